@@ -10,11 +10,17 @@ import java.net.ServerSocket;
  */
 public final class TestPorts {
   private static final int[] OFFSETS = {0, 1, 2, 3, 4, 100, 101, 102, 103, 180, 181};
+  private static final int FIRST_PORT = 21_000;
+  private static final int BLOCK_SIZE = 300;
+  private static final int BLOCKS = 36;
 
   private TestPorts() {}
 
   public static int freeBase() throws IOException {
-    for (int base = 21_000; base < 32_000; base += 300) {
+    // Concurrent test JVMs begin at different blocks, so they do not race for the same one.
+    long firstBlock = ProcessHandle.current().pid();
+    for (int i = 0; i < BLOCKS; i++) {
+      int base = FIRST_PORT + (int) ((firstBlock + i) % BLOCKS) * BLOCK_SIZE;
       if (free(base)) {
         return base;
       }
