@@ -37,6 +37,15 @@ public interface Table {
    */
   void insert(Transaction transaction, Object[] row);
 
+  /**
+   * Adds a row. A record with the same unique key stays locked in mode {@code onDuplicate}. A
+   * caller that will change the duplicate passes {@code EXCLUSIVE}, because lock upgrades can
+   * deadlock.
+   */
+  default void insert(Transaction transaction, Object[] row, LockMode onDuplicate) {
+    insert(transaction, row);
+  }
+
   /** Changes the row that was read under an exclusive lock by this transaction. */
   void update(Transaction transaction, Row current, Object[] row);
 

@@ -1,6 +1,9 @@
 package io.polarj.engine.lock;
 
+import io.polarj.engine.api.Client;
+import io.polarj.engine.api.LockReport;
 import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -9,6 +12,9 @@ import java.util.concurrent.locks.LockSupport;
  * lock at a time.
  */
 public final class LockOwner {
+  /** As in InnoDB, owners without a transaction id are reported with ids above 2^48. */
+  private static final AtomicLong NEXT_REPORTED_ID = new AtomicLong(1L << 48);
+
   final ArrayList<RowLocks.Held> held = new ArrayList<>();
   final ArrayList<MetadataLocks.Held> heldTables = new ArrayList<>(2);
   final ArrayList<MetadataLocks.Held> writtenTables = new ArrayList<>(2);
@@ -17,6 +23,9 @@ public final class LockOwner {
   final ArrayList<MetadataLocks.Held> writeLocks = new ArrayList<>(0);
   private LockOwner tableLocks;
   volatile RowLocks.Request waitingFor;
+  volatile Wait currentWait;
+  private volatile Client client;
+  private long reportedId;
   private volatile int weight;
   private volatile boolean interrupted;
   private volatile Thread waiter;
@@ -106,5 +115,28 @@ public final class LockOwner {
       interrupted = false;
     }
     return was || Thread.currentThread().isInterrupted();
+  }
+
+  public void client(Client session) {
+    client = session;
+  }
+
+  synchronized void transactionId(long id) {
+    reportedId = id;
+  }
+
+  private synchronized long reportedId() {
+    if (reportedId == 0) {
+      reportedId = NEXT_REPORTED_ID.incrementAndGet();
+    }
+    return reportedId;
+  }
+
+  /** Thread-safe. */
+  public LockReport.Owner describe() {
+    Client session = client;
+    return session == null
+        ? new LockReport.Owner(reportedId(), 0, null)
+        : new LockReport.Owner(reportedId(), session.connectionId(), session.currentStatement());
   }
 }

@@ -158,6 +158,12 @@ public final class EngineTransaction implements Transaction {
     rollBackWhole();
   }
 
+  /** Rolls back after a lock wait has ended with {@code Deadlock}. */
+  public void rollBackAsVictim() {
+    victim = true;
+    rollBackWhole();
+  }
+
   private void rollBackWhole() {
     try {
       if (lease != null) {
@@ -227,8 +233,7 @@ public final class EngineTransaction implements Transaction {
     try {
       return shared.rowLocks().acquire(owner, indexId, key, mode, onConflict);
     } catch (EngineException.Deadlock e) {
-      victim = true;
-      rollBackWhole();
+      rollBackAsVictim();
       throw e;
     }
   }

@@ -4,6 +4,7 @@ import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.lock.MetadataLocks;
 import io.polarj.engine.lock.RowLocks;
+import io.polarj.engine.lock.WaitForGraph;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.Mtr;
 import java.nio.ByteBuffer;
@@ -32,6 +33,7 @@ public final class Transactions {
 
   private final TransactionTable table;
   private final Snapshots snapshots;
+  private final WaitForGraph waitForGraph = new WaitForGraph();
   private final RowLocks rowLocks = new RowLocks();
   private final MetadataLocks metadataLocks = new MetadataLocks();
   private final UndoLog undoLog;
@@ -112,6 +114,10 @@ public final class Transactions {
 
   public Snapshots snapshots() {
     return snapshots;
+  }
+
+  public WaitForGraph waitForGraph() {
+    return waitForGraph;
   }
 
   public RowLocks rowLocks() {

@@ -1,0 +1,9 @@
+package io.polarj.engine.api;
+
+/** The session that runs a transaction, as lock reports show it. Thread-safe; must not block. */
+public interface Client {
+  long connectionId();
+
+  /** The statement in progress, or null. */
+  String currentStatement();
+}

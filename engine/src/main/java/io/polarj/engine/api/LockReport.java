@@ -1,0 +1,38 @@
+package io.polarj.engine.api;
+
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The current lock waits and the latest deadlock, which is null if there has been none. Waits are
+ * collected one at a time, so the report is not an atomic snapshot.
+ */
+public record LockReport(List<Waiter> waiters, Deadlock latestDeadlock) {
+  public static final LockReport EMPTY = new LockReport(List.of(), null);
+
+  /** A lock owner. Without a session, {@code connectionId} is 0 and {@code statement} is null. */
+  public record Owner(long transactionId, long connectionId, String statement) {}
+
+  /**
+   * A held or requested lock. A row lock has InnoDB's name for its {@code mode}, the {@code
+   * position} of its record as {@code space:page:slot}, and the record's key as {@code data}.
+   */
+  public record Lock(
+      String schema, String table, String index, String mode, String position, String data) {
+    public static Lock metadata(String schema, String table, String mode) {
+      return new Lock(schema, table, null, mode, null, null);
+    }
+
+    public boolean isRowLock() {
+      return index != null;
+    }
+  }
+
+  /** An owner that blocks a request. {@code lock} is null if the lock table does not report it. */
+  public record Blocker(Owner owner, Lock lock) {}
+
+  public record Waiter(Owner owner, Lock lock, Instant since, List<Blocker> blockers) {}
+
+  /** Each member of {@code cycle} waited for the next, and the last one for the first. */
+  public record Deadlock(Instant time, List<Waiter> cycle, int victimIndex) {}
+}

@@ -1,0 +1,72 @@
+package io.polarj.engine.lock;
+
+import io.polarj.engine.api.LockReport;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A queued lock request: a node of the {@link WaitForGraph}. The requesting thread creates it. The
+ * graph calls the abstract methods from any thread, without holding a monitor of a lock table.
+ */
+public abstract class Wait {
+  final LockOwner owner;
+  private final Thread thread = Thread.currentThread();
+  private final Instant since = Instant.now();
+  private volatile boolean granted;
+  private volatile boolean victim;
+
+  Wait(LockOwner owner) {
+    this.owner = owner;
+  }
+
+  /** The other owners that block this request; empty once the request has left its queue. */
+  abstract List<LockOwner> blockers();
+
+  /** Removes the request from its queue. Returns false if it was granted first. */
+  abstract boolean withdraw();
+
+  abstract LockReport.Lock describe();
+
+  /** The lock with which {@code blocker} blocks this request, or null if it is not reported. */
+  LockReport.Lock describeBlocking(LockOwner blocker) {
+    return null;
+  }
+
+  /** The cost of aborting this request. The lightest member of a deadlock becomes the victim. */
+  long weight() {
+    return owner.weight();
+  }
+
+  /** Ends the wait. The caller holds the monitor that {@link #withdraw} takes. */
+  final void grant() {
+    granted = true;
+    LockSupport.unpark(thread);
+  }
+
+  final boolean granted() {
+    return granted;
+  }
+
+  final void chooseAsVictim() {
+    victim = true;
+    LockSupport.unpark(thread);
+  }
+
+  final boolean victim() {
+    return victim;
+  }
+
+  final boolean pending() {
+    return !granted && !victim && owner.currentWait == this;
+  }
+
+  final LockReport.Waiter report() {
+    List<LockReport.Blocker> blockers =
+        blockers().stream()
+            .distinct()
+            .map(blocker -> new LockReport.Blocker(blocker.describe(), describeBlocking(blocker)))
+            .toList();
+    return new LockReport.Waiter(owner.describe(), describe(), since, blockers);
+  }
+}
