@@ -1,28 +1,30 @@
 package io.polarj.server.config;
 
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Sizes as people write them: {@code 64M}, {@code 1G}, {@code 4096}. */
+/** Sizes as people write them: {@code 64M}, {@code 1.5G}, {@code 4096}. */
 public final class ByteSize {
   private static final String UNITS = "KMGT";
+  private static final Pattern SIZE = Pattern.compile("([+-]?\\d*\\.?\\d+)\\s*([KMGT])?I?B?");
 
   private ByteSize() {}
 
   public static long parse(String text) {
-    String upper = text.strip().toUpperCase(Locale.ROOT);
-    if (upper.endsWith("B")) {
-      upper = upper.substring(0, upper.length() - 1);
+    Matcher parts = SIZE.matcher(text.strip().toUpperCase(Locale.ROOT));
+    if (parts.matches()) {
+      int exponent = parts.group(2) == null ? 0 : UNITS.indexOf(parts.group(2)) + 1;
+      BigDecimal number = new BigDecimal(parts.group(1));
+      BigInteger bytes = number.multiply(BigDecimal.valueOf(1024).pow(exponent)).toBigInteger();
+      // Without a unit, the point in 4.096 could only be a thousands separator.
+      if (bytes.bitLength() < Long.SIZE && (exponent > 0 || number.scale() == 0)) {
+        return bytes.longValue();
+      }
     }
-    if (upper.endsWith("I")) {
-      upper = upper.substring(0, upper.length() - 1);
-    }
-    int unit = upper.isEmpty() ? -1 : UNITS.indexOf(upper.charAt(upper.length() - 1));
-    String digits = unit < 0 ? upper : upper.substring(0, upper.length() - 1);
-    try {
-      return Math.multiplyExact(Long.parseLong(digits.strip()), 1L << (10 * (unit + 1)));
-    } catch (NumberFormatException | ArithmeticException e) {
-      throw new IllegalArgumentException("'" + text + "' is not a size such as 512M or 4G");
-    }
+    throw new IllegalArgumentException("'" + text + "' is not a size such as 512M or 4G");
   }
 
   public static String format(long bytes) {

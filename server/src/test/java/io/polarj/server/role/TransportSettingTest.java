@@ -25,7 +25,7 @@ final class TransportSettingTest {
     assertThat(settings("rdma").transport()).isEqualTo(Transport.RDMA);
     assertThatThrownBy(() -> settings("ucx"))
         .isInstanceOf(StartException.class)
-        .hasMessage("setting net.transport = ucx: transport 'ucx': say tcp or rdma");
+        .hasMessage("settings: net.transport: 'ucx' must be tcp or rdma");
   }
 
   @Test

@@ -1,0 +1,353 @@
+package io.polarj.server.config;
+
+import static io.polarj.server.config.ValueType.duration;
+import static io.polarj.server.config.ValueType.factor;
+import static io.polarj.server.config.ValueType.flag;
+import static io.polarj.server.config.ValueType.host;
+import static io.polarj.server.config.ValueType.hostOrOff;
+import static io.polarj.server.config.ValueType.inputFile;
+import static io.polarj.server.config.ValueType.integer;
+import static io.polarj.server.config.ValueType.jdbcUrl;
+import static io.polarj.server.config.ValueType.oneOf;
+import static io.polarj.server.config.ValueType.size;
+import static io.polarj.server.config.ValueType.text;
+import static java.time.temporal.ChronoUnit.HOURS;
+import static java.time.temporal.ChronoUnit.MILLIS;
+import static java.time.temporal.ChronoUnit.SECONDS;
+
+import io.polarj.platform.disk.DeviceMode;
+import io.polarj.platform.loop.IdleMode;
+import io.polarj.sql.protocol.auth.AuthPlugin;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Every setting with its type, default and description. Validation, {@code polarj settings} and the
+ * reference in docs/SETTINGS.md derive from these declarations.
+ */
+public final class Keys {
+  private static final Map<String, Setting<?>> ALL = new LinkedHashMap<>();
+
+  // Clients
+
+  public static final Setting<String> MYSQL_HOST =
+      declare("mysql.host", host(), "127.0.0.1", "Address that the SQL listeners bind to.");
+  public static final Setting<Integer> MAX_CONNECTIONS =
+      declare(
+          "max.connections",
+          integer(1),
+          "512",
+          "Maximum number of client connections per database node.");
+  public static final Setting<AuthPlugin> AUTHENTICATION =
+      declare(
+          "authentication",
+          oneOf(AuthPlugin.values(), AuthPlugin::pluginName),
+          "mysql_native_password",
+          "Authentication plugin that the server proposes to clients.");
+  public static final Setting<String> TLS_CERTIFICATE =
+      declare(
+          "tls.certificate",
+          inputFile(),
+          "",
+          "PEM certificate chain. Together with tls.key it enables TLS for clients.");
+  public static final Setting<String> TLS_KEY =
+      declare("tls.key", inputFile(), "", "PEM private key of tls.certificate.");
+
+  // Database
+
+  public static final Setting<Long> BUFFER_POOL_SIZE =
+      declare("buffer.pool.size", size("1M"), "512M", "Page cache of the primary.");
+  public static final Setting<Long> REPLICA_BUFFER_POOL_SIZE =
+      declare("replica.buffer.pool.size", size("1M"), "256M", "Page cache of each read replica.");
+  public static final Setting<Long> REDO_FILE_SIZE =
+      declare(
+          "redo.file.size",
+          size("256K").where(bytes -> bytes % 4096 == 0, "a multiple of 4K"),
+          "64M",
+          "Size of each redo file. Fixed when the cluster is created.");
+  public static final Setting<Long> REDO_AGE_MAX =
+      declare(
+          "redo.age.max",
+          size("1M"),
+          "128M",
+          "Redo since the last checkpoint at which writers wait. Page flushing targets half"
+              + " of it.");
+  public static final Setting<Duration> LOCK_WAIT_TIMEOUT =
+      declare(
+          "lock.wait.timeout",
+          duration(SECONDS, "1s", "1073741824s")
+              .where(wait -> wait.toMillisPart() == 0, "in whole seconds"),
+          "50",
+          "How long a transaction waits for a row lock: the default of"
+              + " innodb_lock_wait_timeout.");
+
+  // Volume and disks
+
+  public static final Setting<Long> VOLUME_SIZE =
+      declare(
+          "volume.size",
+          size("1M"),
+          "16G",
+          "Initial size of the database's volume, a multiple of chunk.size.");
+  public static final Setting<Long> CHUNK_SIZE =
+      declare(
+          "chunk.size",
+          size("1M").where(bytes -> bytes % (1 << 20) == 0, "a multiple of 1M"),
+          "1G",
+          "Size of a chunk, the unit of replication. Fixed when the cluster is created.");
+  public static final Setting<Integer> CHUNKSERVERS =
+      declare(
+          "chunkservers",
+          integer(3, 64),
+          "3",
+          "Number of ChunkServers, each with one disk. Fixed when the cluster is created.");
+  public static final Setting<String> CHUNKSERVER_DOMAIN =
+      declare(
+          "chunkserver.domain",
+          text("rack/host or a host").where(domain -> !domain.isBlank(), "not empty"),
+          "host-{node}",
+          "Failure domain of a ChunkServer. {node} stands for its number.");
+  public static final Setting<Long> DISK_SIZE =
+      declare(
+          "disk.size",
+          size("64M"),
+          "24G",
+          "Size of each ChunkServer's sparse disk file. Fixed when the disk is created.");
+  public static final Setting<Long> DISK_WAL_SIZE =
+      declare(
+          "disk.wal.size",
+          size("8M"),
+          "64M",
+          "Write-ahead log of each disk, at most half of disk.size. Fixed when the disk is"
+              + " created.");
+  public static final Setting<String> DISK_WAL_DIRECTORY =
+      declare(
+          "disk.wal.directory",
+          text("the path of a directory"),
+          "",
+          "Directory for separate write-ahead log files. If empty, each log is inside its"
+              + " disk file. Fixed when the disk is created.");
+  public static final Setting<DeviceMode> DISK_ENGINE =
+      declare(
+          "disk.engine",
+          oneOf(DeviceMode.class),
+          "auto",
+          "Disk I/O engine. auto uses io_uring where it is available, and blocking file I/O"
+              + " elsewhere.");
+  public static final Setting<Duration> DISK_SLOW =
+      declare(
+          "disk.slow",
+          duration(MILLIS, "0", "2147483647"),
+          "500",
+          "A disk is reported as slow when half of its requests take longer. 0 disables the"
+              + " check.");
+  public static final Setting<Duration> DISK_IDLE =
+      declare(
+          "disk.idle",
+          duration(SECONDS, "0", "1d"),
+          "60",
+          "Delay before free blocks of a sparse disk are released to the host. 0 disables"
+              + " the release.");
+  public static final Setting<Duration> SCRUB_PERIOD =
+      declare(
+          "scrub.period",
+          duration(HOURS)
+              .where(period -> period.isZero() || period.toMillis() >= 100, "0 or at least 100ms"),
+          "24",
+          "Time in which the background scrub verifies every block once. 0 disables it.");
+  public static final Setting<Long> SCRUB_RATE =
+      declare(
+          "scrub.rate",
+          size("64K"),
+          "32M",
+          "Maximum bytes per second that the background scrub reads.");
+  public static final Setting<Long> COPY_RATE =
+      declare(
+          "copy.rate",
+          size().where(rate -> rate == 0 || rate >= 1 << 20, "0 or at least 1M"),
+          "64M",
+          "Maximum bytes per second that a ChunkServer sends to rebuild replicas. 0 means"
+              + " no limit.");
+
+  // ParallelRaft
+
+  public static final Setting<Duration> RAFT_ELECTION =
+      declare(
+          "raft.election",
+          duration(MILLIS, "100ms", "12d"),
+          "400",
+          "Election timeout: how long a chunk's followers wait for their leader.");
+  public static final Setting<String> RAFT_ORDER =
+      declare(
+          "raft.order",
+          oneOf("parallel", "strict"),
+          "parallel",
+          "strict acknowledges, commits and applies entries in log order, as plain Raft"
+              + " does.");
+  public static final Setting<Integer> RAFT_LOOK_BEHIND =
+      declare(
+          "raft.look.behind",
+          integer(0, 64),
+          "64",
+          "Maximum number of earlier entries that an entry may overtake.");
+  public static final Setting<String> RAFT_READS =
+      declare(
+          "raft.reads",
+          oneOf("lease", "quorum"),
+          "lease",
+          "How a leader confirms its leadership before a read: by its lease, or by asking a"
+              + " majority.");
+  public static final Setting<Integer> RAFT_CLOCK_DRIFT =
+      declare(
+          "raft.clock.drift",
+          integer(0, 49),
+          "5",
+          "Maximum difference in clock rate between hosts that leases tolerate, in percent.");
+
+  // PolarCtrl
+
+  public static final Setting<String> CTRL_DATABASE =
+      declare(
+          "ctrl.database",
+          jdbcUrl(),
+          "",
+          "Database for PolarCtrl's state. If empty, PolarCtrl uses H2 in the data"
+              + " directory.");
+  public static final Setting<String> CTRL_HTTP_HOST =
+      declare("ctrl.http.host", hostOrOff(), "127.0.0.1", "Address that the admin API binds to.");
+  public static final Setting<Duration> CTRL_NODE_LOSS =
+      declare(
+          "ctrl.node.loss",
+          duration(SECONDS),
+          "1800",
+          "Time without a heartbeat before a ChunkServer is marked LOST and its replicas"
+              + " are rebuilt on other servers. 0 disables the timeout.");
+  public static final Setting<Integer> CTRL_MOVES_MAX =
+      declare(
+          "ctrl.moves.max",
+          integer(0),
+          "2",
+          "Maximum number of chunk replicas that are repaired or moved concurrently.");
+  public static final Setting<Boolean> CTRL_REBALANCE =
+      declare(
+          "ctrl.rebalance",
+          flag(),
+          "on",
+          "Move replicas off failing or full disks and out of shared racks, and balance"
+              + " replicas and leaders across nodes.");
+  public static final Setting<Boolean> CTRL_REMAKE =
+      declare(
+          "ctrl.remake",
+          flag("majority"),
+          "majority",
+          "majority rebuilds a replica automatically when it alone differs from all the"
+              + " others.");
+  public static final Setting<Boolean> CTRL_SHARED_HOSTS =
+      declare("ctrl.shared.hosts", flag(), "off", "Allow two replicas of a chunk on one host.");
+  public static final Setting<Double> CTRL_OVERCOMMIT =
+      declare(
+          "ctrl.overcommit",
+          factor(),
+          "0",
+          "Maximum ratio of provisioned bytes to a disk's size, for new volumes. 0 means no"
+              + " limit.");
+
+  // PolarSwitch
+
+  public static final Setting<String> POLARSWITCH =
+      declare(
+          "polarswitch",
+          oneOf("embedded", "daemon"),
+          "embedded",
+          "Run PolarSwitch inside each process, or as one daemon per host.");
+  public static final Setting<String> POLARSWITCH_SOCKET =
+      declare(
+          "polarswitch.socket",
+          text("a path"),
+          "",
+          "Socket of the daemon. If empty, it is polarswitch/socket in the data directory.");
+  public static final Setting<Integer> POLARSWITCH_RINGS =
+      declare(
+          "polarswitch.rings",
+          integer(0, 16),
+          "0",
+          "Shared-memory rings per client of the daemon. 0 means one for every four"
+              + " processors.");
+  public static final Setting<Long> POLARSWITCH_MEMORY =
+      declare(
+          "polarswitch.memory",
+          size("1M")
+              .where(bytes -> bytes <= 1 << 30, "at most 1G")
+              .where(bytes -> bytes % 4096 == 0, "a multiple of 4K"),
+          "8M",
+          "Shared memory for each ring.");
+  public static final Setting<Integer> POLARSWITCH_CLIENTS =
+      declare(
+          "polarswitch.clients",
+          integer(1),
+          "64",
+          "Maximum number of clients of the daemon. Each mount is one client.");
+
+  // Processes and network
+
+  public static final Setting<Long> PROCESS_HEAP =
+      declare(
+          "process.heap",
+          size(),
+          "384M",
+          "Heap of each role's process under `up --processes`. ChunkServers get more for a"
+              + " large disk.");
+  public static final Setting<String> LOOPS =
+      declare(
+          "loops",
+          oneOf("shared", "separate"),
+          "shared",
+          "Whether the storage roles of an embedded cluster share one event loop thread.");
+  public static final Setting<IdleMode> LOOP_IDLE =
+      declare(
+          "loop.idle",
+          oneOf(IdleMode.class),
+          "hybrid",
+          "How an idle event loop waits. hybrid spins briefly and then sleeps; busy never"
+              + " sleeps.");
+  public static final Setting<String> INTERNAL_HOST =
+      declare(
+          "internal.host",
+          host(),
+          "127.0.0.1",
+          "Address of the connections between roles. Fixed when the cluster is created.");
+  public static final Setting<Transport> NET_TRANSPORT =
+      declare(
+          "net.transport",
+          oneOf(Transport.class),
+          "tcp",
+          "Transport between roles. It must be the same on all hosts.");
+  public static final Setting<Integer> NET_CONNECTIONS =
+      declare("net.connections", integer(1, 16), "2", "TCP connections from a node to each peer.");
+  public static final Setting<Boolean> NET_HOST_SOCKETS =
+      declare(
+          "net.host.sockets",
+          flag(),
+          "on",
+          "Use Unix domain sockets instead of TCP between the processes of one host.");
+
+  private Keys() {}
+
+  private static <T> Setting<T> declare(
+      String name, ValueType<T> type, String defaultText, String description) {
+    Setting<T> setting = new Setting<>(name, type, defaultText, description);
+    ALL.put(name, setting);
+    return setting;
+  }
+
+  /** Returns the setting of that name, or null. */
+  static Setting<?> named(String name) {
+    return ALL.get(name);
+  }
+
+  static List<Setting<?>> all() {
+    return List.copyOf(ALL.values());
+  }
+}
