@@ -4,6 +4,7 @@ import io.polarj.engine.page.PageOps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongPredicate;
 
 /**
  * Redo of pages that are not (or not certainly) as new in storage: recovery's whole log, a
@@ -48,7 +49,7 @@ public final class PendingRedo {
   }
 
   /** Forgets a tablespace's pages. */
-  void removeIf(java.util.function.LongPredicate pageIds) {
+  public void removeIf(LongPredicate pageIds) {
     pages.keySet().removeIf(pageIds::test);
   }
 

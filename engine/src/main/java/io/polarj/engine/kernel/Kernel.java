@@ -7,6 +7,8 @@ import io.polarj.engine.buffer.PageWriter;
 import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.mtr.LogicalPayload;
+import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.mtr.PageMtr;
@@ -22,9 +24,11 @@ import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.recovery.RedoScan;
 import io.polarj.engine.redo.LogWriter;
 import io.polarj.engine.redo.RedoFiles;
+import io.polarj.engine.redo.Timelines;
 import io.polarj.engine.space.SpaceAllocator;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
@@ -93,8 +97,9 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
               .run(fileSystem, checkpoint);
       // The new epoch is durable before anything is written in it: blocks that a torn write left
       // beyond the end can not be taken for the continuation.
-      Checkpoint begun = checkpoint.nextEpoch(end.epoch() + 1);
-      CheckpointFile.write(fileSystem, begun);
+      Checkpoint begun =
+          CheckpointFile.beginEpoch(
+              fileSystem, checkpoint.withTimelines(end.timelines()), end.epoch() + 1);
       return new Kernel(fileSystem, settings, environment, tablespaces, pending, begun, end);
     } catch (IOException e) {
       throw new EngineException.StorageFailure("the volume can not be read", e);
@@ -119,7 +124,12 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
         new LogWriter(files, settings.logBufferBytes(), checkpoint.epoch(), end.lsn(), end.tail());
     int frames = (int) Math.max(16, settings.bufferPoolBytes() / PageLayout.PAGE_BYTES);
     pool = new BufferPool(frames, tablespaces, pending, checkpoint.lsn());
-    pageWriter = new PageWriter(pool, tablespaces, log, environment.flushBound());
+    pageWriter =
+        new PageWriter(
+            pool,
+            tablespaces,
+            log,
+            () -> Math.min(environment.flushBound().lsn(), log.remote().confirmedLsn()));
     pool.writer(pageWriter);
     allocator = new SpaceAllocator(tablespaces, this::innerMtr);
     flusher =
@@ -135,8 +145,30 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
             this::innerMtr,
             environment.participant(),
             environment.retention(),
-            checkpoint);
+            checkpoint.withTimelines(beginTimeline(end)));
     recoverer = Thread.ofPlatform().daemon().name("page-recovery").unstarted(this::recoverPages);
+  }
+
+  private Timelines beginTimeline(RedoScan.End end) {
+    long id = new SecureRandom().nextLong() >>> 1 | 1;
+    logRecord(LogicalType.TIMELINE, id);
+    return end.timelines().fork(id, end.lsn());
+  }
+
+  private long logRecord(LogicalType type, long value) {
+    Mtr mtr = innerMtr();
+    mtr.logical(type, LogicalPayload.of(value));
+    return mtr.commit();
+  }
+
+  /** The history of the log, including the timeline that this start began. */
+  public Timelines timelines() {
+    return checkpointer.current().timelines();
+  }
+
+  /** The local log, for shipping redo to standbys. */
+  public LogWriter log() {
+    return log;
   }
 
   /**
@@ -246,6 +278,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   /** The engine is being closed: what finds no room from now on has failed. */
   public void waitForRoomNoMore() {
     log.shortage().close();
+    log.remote().abort();
   }
 
   /** Whether nobody should wait for room any more. */
@@ -257,9 +290,13 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     return log.newestLsn() - checkpointer.current().lsn();
   }
 
-  /** Returns when redo below the LSN is durable (E2). Throws {@code StorageFailure}. */
+  /**
+   * Returns when redo below the LSN is durable (E2), on synchronous standbys too. Throws {@code
+   * StorageFailure}.
+   */
   public void waitDurable(long lsn) {
     log.waitDurable(lsn);
+    log.remote().await(lsn);
   }
 
   /** End of what has been logged so far. */
@@ -268,7 +305,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   }
 
   public long durableLsn() {
-    return log.durableLsn();
+    return log.remote().durableLsn();
   }
 
   public long checkpointLsn() {
@@ -292,7 +329,8 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
 
   /** Called with each new durable LSN by the thread that wrote; must be quick. */
   public void onDurable(LongConsumer listener) {
-    log.addListener(listener);
+    log.addListener(_ -> listener.accept(durableLsn()));
+    log.remote().addListener(listener);
   }
 
   /** Called with the LSN of each checkpoint. */
@@ -303,6 +341,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   /** Makes an empty tablespace; its file is durable, its header is in the log. Returns the LSN. */
   public long createSpace(int spaceId) {
     tablespaces.create(spaceId);
+    logRecord(LogicalType.FILE_CREATE, spaceId);
     try {
       return allocator.format(spaceId);
     } catch (EngineException.NoSpace e) {
@@ -321,6 +360,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
    * and nobody may begin to use it; ids are never used again.
    */
   public void dropSpace(int spaceId) {
+    log.waitDurable(logRecord(LogicalType.FILE_DROP, spaceId));
     pool.dropSpace(spaceId, true);
   }
 
@@ -371,7 +411,10 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     try {
       if (log.failure() == null) {
         log.waitDurable(log.newestLsn());
-        flushAndCheckpoint();
+        // Pages that a synchronous standby has not confirmed are left to recovery.
+        if (log.remote().confirmedLsn() >= log.newestLsn()) {
+          flushAndCheckpoint();
+        }
       }
     } finally {
       stop();

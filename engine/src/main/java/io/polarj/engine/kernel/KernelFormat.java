@@ -4,6 +4,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.redo.RedoFormat;
+import io.polarj.engine.redo.Timelines;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 
@@ -29,7 +30,16 @@ final class KernelFormat {
       // Last: a volume with a checkpoint is complete.
       CheckpointFile.write(
           fileSystem,
-          new Checkpoint(0, RedoFormat.FIRST_LSN, 0, idHigh, idLow, fileBytes, new byte[0]));
+          new Checkpoint(
+              0,
+              RedoFormat.FIRST_LSN,
+              0,
+              idHigh,
+              idLow,
+              fileBytes,
+              new byte[0],
+              Timelines.initial(idLow),
+              0));
     } catch (IOException e) {
       throw new EngineException.StorageFailure("the volume can not be formatted", e);
     }

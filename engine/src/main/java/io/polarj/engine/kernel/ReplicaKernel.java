@@ -4,6 +4,8 @@ import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.mtr.LogicalPayload;
+import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.mtr.PageMtr;
@@ -15,6 +17,7 @@ import io.polarj.engine.recovery.GroupApplier;
 import io.polarj.engine.recovery.LogicalListener;
 import io.polarj.engine.redo.RedoGroup;
 import io.polarj.engine.redo.RedoReader;
+import io.polarj.engine.redo.Timelines;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;
@@ -38,6 +41,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
   private final GroupApplier applier;
   private final Checkpoint start;
   private volatile long appliedLsn;
+  private volatile Timelines timelines;
 
   /** Opens over a read-only mount; applies nothing yet. */
   public static ReplicaKernel open(
@@ -62,8 +66,44 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
     int frames = (int) Math.max(16, settings.bufferPoolBytes() / PageLayout.PAGE_BYTES);
     pool = new BufferPool(frames, tablespaces, pending, 0);
     reader = new RedoReader(fileSystem, checkpoint.redoFileBytes(), checkpoint.lsn());
-    applier = new GroupApplier(pool, pending, treeLatches, listener);
+    timelines = checkpoint.timelines();
+    applier =
+        new GroupApplier(
+            pool,
+            pending,
+            treeLatches,
+            (startLsn, endLsn, type, payload) -> {
+              if (type == LogicalType.TIMELINE.code()) {
+                fork(LogicalPayload.field(payload, 0), startLsn);
+              }
+              listener.logical(startLsn, endLsn, type, payload);
+            });
     appliedLsn = checkpoint.lsn();
+  }
+
+  private synchronized void fork(long id, long forkLsn) {
+    timelines = timelines.fork(id, forkLsn);
+  }
+
+  /** The history of the log, at least up to the applied LSN. */
+  public Timelines timelines() {
+    return timelines;
+  }
+
+  /**
+   * Whether the volume still holds the history that this replica has applied. After a restore or a
+   * new base copy it does not, and the cached pages are invalid. Call it when a new writer has
+   * started.
+   */
+  public boolean matchesVolume() {
+    refresh();
+    try {
+      Checkpoint now = CheckpointFile.read(fileSystem);
+      return now.copyEpoch() == start.copyEpoch()
+          && now.timelines().contains(timelines.idAt(appliedLsn), appliedLsn);
+    } catch (IOException e) {
+      throw new EngineException.StorageFailure("the checkpoint cannot be read", e);
+    }
   }
 
   /** The checkpoint that this replica started from. */

@@ -1,10 +1,12 @@
 package io.polarj.engine.mtr;
 
+import io.polarj.engine.error.EngineException;
+
 /** Kinds of logical redo records. Codes are part of the format. */
 public enum LogicalType {
-  /** u64 transaction id: it committed at this group's end LSN. */
+  /** u64 transaction id, u64 epoch milliseconds: it committed at this group's end LSN. */
   TRX_COMMIT(1),
-  /** u64 transaction id: it was rolled back completely. */
+  /** u64 transaction id, u64 epoch milliseconds: it was rolled back completely. */
   TRX_ROLLBACK(2),
   /** State of the transaction table, so that a replica can start here: next id, active ids. */
   TRX_STATE(3),
@@ -13,12 +15,32 @@ public enum LogicalType {
   /** Room for other engines: their WAL travels in the same redo. */
   FOREIGN(5),
   /** u64 LSN: from here on, what ended at or below it may be purged; older snapshots are over. */
-  PURGE(6);
+  PURGE(6),
+  /** u64 tablespace id: its file was created. Precedes all redo for its pages. */
+  FILE_CREATE(7),
+  /** u64 tablespace id: its file is removed. Durable before the removal. */
+  FILE_DROP(8),
+  /** u64 timeline id: a primary started, and its timeline forks at this group's start LSN. */
+  TIMELINE(9);
+
+  private static final LogicalType[] ALL = values();
 
   private final int code;
 
   LogicalType(int code) {
     this.code = code;
+  }
+
+  /** The type of the record at an LSN. Throws {@code Corruption} for an unknown code. */
+  public static LogicalType of(int code, long lsn) {
+    for (LogicalType type : ALL) {
+      if (type.code == code) {
+        return type;
+      }
+    }
+    throw new EngineException.Corruption(
+        "the redo record at LSN %d has the unknown type %d; use the PolarJ version that wrote it"
+            .formatted(lsn, code));
   }
 
   public int code() {

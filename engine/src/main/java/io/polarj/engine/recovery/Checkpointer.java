@@ -121,6 +121,10 @@ public final class Checkpointer implements AutoCloseable {
     participant.writeState(mtrs.get());
     long stateEnd = log.newestLsn();
     log.waitDurable(stateEnd);
+    if (!log.remote().await(stateEnd, INTERVAL_NANOS)) {
+      // A replica that started from this checkpoint would wait for the unannounced state record.
+      return current.lsn();
+    }
     long lsn = Math.min(before, log.durableLsn());
     lsn = Math.min(lsn, pool.oldestDirtyLsn());
     if (recovering) {

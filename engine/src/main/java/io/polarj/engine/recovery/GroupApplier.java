@@ -4,6 +4,7 @@ import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.buffer.Frame;
 import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.buffer.PendingRedo.Change;
+import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.redo.RedoGroup;
 import java.util.ArrayList;
@@ -82,7 +83,7 @@ public final class GroupApplier {
 
           @Override
           public void logical(int type, byte[] payload) {
-            logicalTypes.add(type);
+            logicalTypes.add(LogicalType.of(type, group.startLsn()).code());
             logicalPayloads.add(payload);
           }
 

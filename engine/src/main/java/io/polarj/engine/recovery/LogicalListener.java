@@ -7,7 +7,7 @@ public interface LogicalListener {
 
   /**
    * A record of the group that spans {@code startLsn} to {@code endLsn}. {@code type} is a {@code
-   * LogicalType} code, perhaps one that this version does not know.
+   * LogicalType} code.
    */
   void logical(long startLsn, long endLsn, int type, byte[] payload);
 }

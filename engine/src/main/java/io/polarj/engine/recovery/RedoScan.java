@@ -2,20 +2,31 @@ package io.polarj.engine.recovery;
 
 import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.mtr.LogicalPayload;
+import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.redo.RedoGroup;
 import io.polarj.engine.redo.RedoReader;
+import io.polarj.engine.redo.Timelines;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Recovery's first step: reads the log from the checkpoint to its end into pending redo. */
 public final class RedoScan {
+  private static final Logger LOG = LoggerFactory.getLogger(RedoScan.class);
+
   private final Tablespaces tablespaces;
   private final PendingRedo pending;
   private final LogicalListener listener;
   private final Map<Integer, Boolean> spaces = new HashMap<>();
+  private final Set<Integer> missing = new TreeSet<>();
+  private Timelines timelines;
 
   /**
    * Where the log ends.
@@ -23,8 +34,9 @@ public final class RedoScan {
    * @param lsn end of the last whole group
    * @param epoch the highest seen
    * @param tail payload of the last block up to there
+   * @param timelines the history up to there
    */
-  public record End(long lsn, long epoch, byte[] tail) {}
+  public record End(long lsn, long epoch, byte[] tail, Timelines timelines) {}
 
   public RedoScan(Tablespaces tablespaces, PendingRedo pending, LogicalListener listener) {
     this.tablespaces = tablespaces;
@@ -33,14 +45,47 @@ public final class RedoScan {
   }
 
   public End run(FileSystem fileSystem, Checkpoint checkpoint) throws IOException {
+    timelines = checkpoint.timelines();
     try (RedoReader reader =
         new RedoReader(fileSystem, checkpoint.redoFileBytes(), checkpoint.lsn())) {
       for (RedoGroup group; (group = reader.next(Long.MAX_VALUE)) != null; ) {
         add(group);
       }
       reader.checkEndIsPlausible();
-      return new End(reader.lsn(), Math.max(reader.epoch(), checkpoint.epoch()), reader.tail());
+      restoreMissingFiles();
+      return new End(
+          reader.lsn(), Math.max(reader.epoch(), checkpoint.epoch()), reader.tail(), timelines);
     }
+  }
+
+  private void track(LogicalType type, long startLsn, byte[] payload) {
+    if (type == LogicalType.TIMELINE) {
+      timelines = timelines.fork(LogicalPayload.field(payload, 0), startLsn);
+    } else if (type == LogicalType.FILE_CREATE) {
+      int spaceId = LogicalPayload.spaceId(payload);
+      spaces.put(spaceId, true);
+      if (!tablespaces.exists(spaceId)) {
+        missing.add(spaceId);
+      }
+    } else if (type == LogicalType.FILE_DROP) {
+      int spaceId = LogicalPayload.spaceId(payload);
+      spaces.remove(spaceId);
+      if (missing.remove(spaceId)) {
+        pending.removeIf(pageId -> PageId.space(pageId) == spaceId);
+      }
+    }
+  }
+
+  /** A file that was created after the checkpoint can be rebuilt from redo; an older one cannot. */
+  private void restoreMissingFiles() {
+    missing.forEach(tablespaces::create);
+    spaces.forEach((spaceId, exists) -> {
+      if (!exists) {
+        LOG.warn(
+            "{} has redo but does not exist; unless its table was dropped, restore the database from a backup",
+            Tablespaces.path(spaceId));
+      }
+    });
   }
 
   private void add(RedoGroup group) {
@@ -48,7 +93,7 @@ public final class RedoScan {
         new RedoGroup.Visitor() {
           @Override
           public void page(long pageId, byte[] bytes, int offset, int length) {
-            // A file that is gone was dropped later in this log.
+
             if (spaces.computeIfAbsent(PageId.space(pageId), tablespaces::exists)) {
               pending.add(
                   pageId,
@@ -58,6 +103,7 @@ public final class RedoScan {
 
           @Override
           public void logical(int type, byte[] payload) {
+            track(LogicalType.of(type, group.startLsn()), group.startLsn(), payload);
             listener.logical(group.startLsn(), group.endLsn(), type, payload);
           }
 

@@ -53,6 +53,7 @@ public final class LogWriter implements AutoCloseable {
   private final AtomicReference<Waiter> waiters = new AtomicReference<>();
   private final List<LongConsumer> listeners = new CopyOnWriteArrayList<>();
   private final Thread background;
+  private final RemoteDurability remote = new RemoteDurability(this::durableLsn);
   private long written; // position; under the lock
   private volatile long writes; // changed under the lock
   private int staged; // blocks that wait in staging to be written again; under the lock
@@ -93,6 +94,11 @@ public final class LogWriter implements AutoCloseable {
 
   public long durableLsn() {
     return durableLsn;
+  }
+
+  /** Durability on synchronous standbys. All other methods concern the local volume only. */
+  public RemoteDurability remote() {
+    return remote;
   }
 
   public long epoch() {
@@ -232,6 +238,7 @@ public final class LogWriter implements AutoCloseable {
         refusedNanos = System.nanoTime() | 1;
       } else {
         failure = e;
+        remote.abort();
       }
       return false;
     }
@@ -322,6 +329,7 @@ public final class LogWriter implements AutoCloseable {
     if (failure == null) {
       failure = cause;
     }
+    remote.abort();
     wakeWaiters();
   }
 

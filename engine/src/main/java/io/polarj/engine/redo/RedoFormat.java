@@ -1,5 +1,7 @@
 package io.polarj.engine.redo;
 
+import io.polarj.engine.error.EngineException;
+
 /**
  * The redo stream. It is a sequence of 4 KiB blocks; an LSN is the byte offset in it, headers
  * included. A <i>position</i> counts payload bytes only: reserving space is one atomic addition of
@@ -7,7 +9,7 @@ package io.polarj.engine.redo;
  *
  * <pre>
  * block    0 u32 crc32c of bytes 4..4095
- *          4 u32 magic and version 0x504A5201
+ *          4 u32 magic 0x504A52 and, in the low byte, the format version
  *          8 u64 block LSN (of its byte 0)
  *         16 u64 epoch: grows with every start of a writer
  *         24 u32 bytes used, header included
@@ -30,7 +32,11 @@ public final class RedoFormat {
   public static final int BLOCK_LSN = 8;
   public static final int BLOCK_EPOCH = 16;
   public static final int BLOCK_USED = 24;
-  public static final int MAGIC_VALUE = 0x504A5201;
+
+  /** The format of the redo and its checkpoint. Older formats are read; newer ones are refused. */
+  public static final int VERSION = 2;
+
+  public static final int MAGIC_VALUE = 0x504A5200 | VERSION;
   public static final int GROUP_HEADER = 8;
   public static final int SECTION_HEADER = 8;
   public static final int PAGE_SECTION = 1;
@@ -47,6 +53,16 @@ public final class RedoFormat {
   public static final long FIRST_LSN = BLOCK_HEADER;
 
   private RedoFormat() {}
+
+  /** Throws {@code Corruption} if the low byte of a magic number names a newer format. */
+  public static void requireSupported(int magic, String what) {
+    int version = magic & 0xff;
+    if (version > VERSION) {
+      throw new EngineException.Corruption(
+          "%s has redo format %d, but this version of PolarJ reads formats 1 to %d; upgrade PolarJ"
+              .formatted(what, version, VERSION));
+    }
+  }
 
   public static long lsn(long position) {
     return position / PAYLOAD_BYTES * BLOCK_BYTES + BLOCK_HEADER + position % PAYLOAD_BYTES;

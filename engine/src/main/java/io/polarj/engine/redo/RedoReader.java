@@ -163,6 +163,7 @@ public final class RedoReader implements AutoCloseable {
       if (chunk.get(LONG, base + RedoFormat.BLOCK_LSN) != blockLsn + base || blockEpoch < epoch) {
         break;
       }
+      RedoFormat.requireSupported(chunk.get(INT, base + RedoFormat.BLOCK_MAGIC), file.path());
       int from = RedoFormat.BLOCK_HEADER + (int) (at % RedoFormat.PAYLOAD_BYTES);
       int to = (int) Math.min(used, Math.max(0, limitLsn - blockLsn - base));
       if (to <= from) {
@@ -196,7 +197,7 @@ public final class RedoReader implements AutoCloseable {
   private boolean checksumHolds(int block) {
     long base = (long) block * RedoFormat.BLOCK_BYTES;
     int used = chunk.get(INT, base + RedoFormat.BLOCK_USED);
-    if (chunk.get(INT, base + RedoFormat.BLOCK_MAGIC) != RedoFormat.MAGIC_VALUE
+    if (chunk.get(INT, base + RedoFormat.BLOCK_MAGIC) >>> 8 != RedoFormat.MAGIC_VALUE >>> 8
         || used < RedoFormat.BLOCK_HEADER
         || used > RedoFormat.BLOCK_BYTES) {
       return false;

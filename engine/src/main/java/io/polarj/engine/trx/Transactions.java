@@ -5,6 +5,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.lock.MetadataLocks;
 import io.polarj.engine.lock.RowLocks;
 import io.polarj.engine.lock.WaitForGraph;
+import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.Mtr;
 import java.nio.ByteBuffer;
@@ -174,7 +175,7 @@ public final class Transactions {
       undoLog.appendEnd(mtr, segment, trxId, rolledBack, undone);
       mtr.logical(
           rolledBack ? LogicalType.TRX_ROLLBACK : LogicalType.TRX_COMMIT,
-          ByteBuffer.allocate(8).order(ByteOrder.LITTLE_ENDIAN).putLong(trxId).array());
+          LogicalPayload.of(trxId, System.currentTimeMillis()));
       synchronized (endOrder) {
         lsn = mtr.commit();
         table.end(trxId, lsn);

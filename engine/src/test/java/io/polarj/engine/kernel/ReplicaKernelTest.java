@@ -114,6 +114,7 @@ final class ReplicaKernelTest {
     ReplicaKernel replica =
         ReplicaKernel.open(fs.readOnlyMount(), SETTINGS, (_, end, _, _) -> commits.add(end));
     replica.applyTo(primary.durableLsn());
+    commits.clear();
     AtomicBoolean stop = new AtomicBoolean();
     try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
       Callable<Long> reader =
@@ -183,6 +184,8 @@ final class ReplicaKernelTest {
             });
     opened.set(replica);
     long before = replica.applyTo(primary.durableLsn());
+    startsTold.clear();
+    appliedThen.clear();
     Mtr change = primary.begin();
     change.putLong(change.fix(pageId, Latch.EXCLUSIVE), 200, 1);
     change.logical(LogicalType.TRX_COMMIT, new byte[8]);

@@ -1,0 +1,115 @@
+package io.polarj.engine.redo;
+
+import io.polarj.engine.error.EngineException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Extends durability to synchronous standbys. Once {@link #require} has been called, redo counts as
+ * durable only when they have confirmed it. Commits, snapshots, announcements and page flushes all
+ * use that LSN, so a commit is neither acknowledged nor visible earlier.
+ *
+ * <p>Any thread may read and wait. One thread requires, confirms and releases.
+ */
+public final class RemoteDurability {
+  private static final long NOT_REQUIRED = Long.MAX_VALUE;
+  private static final long STARTING = -1;
+
+  private final LongSupplier localLsn;
+  private final List<LongConsumer> listeners = new CopyOnWriteArrayList<>();
+  private volatile long confirmedLsn = NOT_REQUIRED;
+  private volatile boolean aborted;
+
+  public RemoteDurability(LongSupplier localLsn) {
+    this.localLsn = localLsn;
+  }
+
+  /** The end of the redo that is durable both locally and remotely. Never decreases. */
+  public long durableLsn() {
+    // Read first: if require() has not begun by the second read, it starts at or above this value.
+    long local = localLsn.getAsLong();
+    return Math.min(local, confirmedLsn());
+  }
+
+  /** The confirmed LSN, or {@code Long.MAX_VALUE} without a synchronous standby. */
+  public long confirmedLsn() {
+    long confirmed;
+    while ((confirmed = confirmedLsn) == STARTING) {
+      Thread.onSpinWait();
+    }
+    return confirmed;
+  }
+
+  /** Requires confirmations from now on. Returns an LSN that covers all acknowledged commits. */
+  public synchronized long require() {
+    if (confirmedLsn == NOT_REQUIRED) {
+      confirmedLsn = STARTING;
+      confirmedLsn = localLsn.getAsLong();
+    }
+    return confirmedLsn;
+  }
+
+  /** Records that every synchronous standby has stored the redo below the LSN. */
+  public void confirm(long lsn) {
+    synchronized (this) {
+      if (lsn <= confirmedLsn) {
+        return;
+      }
+      confirmedLsn = lsn;
+      notifyAll();
+    }
+    long durable = durableLsn();
+    listeners.forEach(listener -> listener.accept(durable));
+  }
+
+  /** Returns to local durability. */
+  public void release() {
+    confirm(NOT_REQUIRED);
+  }
+
+  /** The listener receives the durable LSN after each confirmation and must not block. */
+  public void addListener(LongConsumer listener) {
+    listeners.add(listener);
+  }
+
+  /** Fails all current and future waits for unconfirmed redo: the primary is stopping. */
+  public synchronized void abort() {
+    aborted = true;
+    notifyAll();
+  }
+
+  /** Waits for the confirmation of locally durable redo. Throws {@code StorageFailure}. */
+  public void await(long lsn) {
+    if (!await(lsn, Long.MAX_VALUE)) {
+      throw new EngineException.StorageFailure(
+          "the primary stopped before the synchronous standby confirmed the commit; the outcome of the transaction is unknown",
+          null);
+    }
+  }
+
+  /** Returns false after a timeout or {@link #abort}. Not interruptible. */
+  public boolean await(long lsn, long timeoutNanos) {
+    return confirmedLsn() >= lsn || block(lsn, timeoutNanos);
+  }
+
+  private synchronized boolean block(long lsn, long timeoutNanos) {
+    boolean interrupted = false;
+    long start = System.nanoTime();
+    long left = timeoutNanos;
+    while (confirmedLsn < lsn && !aborted && left > 0) {
+      try {
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
+      left = timeoutNanos - (System.nanoTime() - start);
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    return confirmedLsn >= lsn;
+  }
+}

@@ -1,0 +1,56 @@
+package io.polarj.engine.redo;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The history of a redo log. Every start of a primary begins a timeline with a random id, and its
+ * first record names that id. Two logs that have the same timeline at an LSN are therefore
+ * identical up to that LSN, even after a promotion, clone or restore has reused epochs and LSNs.
+ *
+ * @param entries oldest first; only the newest {@link #MAX_ENTRIES} are kept
+ */
+public record Timelines(List<Timeline> entries) {
+  public static final int MAX_ENTRIES = 200;
+
+  /** A timeline covers the redo from {@code forkLsn} to the fork of its successor. */
+  public record Timeline(long id, long forkLsn) {}
+
+  public Timelines {
+    entries = List.copyOf(entries);
+  }
+
+  /** The history of a log without TIMELINE records. */
+  public static Timelines initial(long databaseId) {
+    return new Timelines(List.of(new Timeline(databaseId, 0)));
+  }
+
+  /** Adds a timeline. A fork that the history already covers is a replay and changes nothing. */
+  public Timelines fork(long id, long forkLsn) {
+    if (forkLsn <= current().forkLsn()) {
+      return this;
+    }
+    List<Timeline> next = new ArrayList<>(entries);
+    next.add(new Timeline(id, forkLsn));
+    return new Timelines(next.subList(Math.max(0, next.size() - MAX_ENTRIES), next.size()));
+  }
+
+  public Timeline current() {
+    return entries.getLast();
+  }
+
+  /** The timeline of the redo that ends at the LSN, or 0 if that is older than the history. */
+  public long idAt(long lsn) {
+    for (Timeline timeline : entries.reversed()) {
+      if (timeline.forkLsn() < lsn) {
+        return timeline.id();
+      }
+    }
+    return 0;
+  }
+
+  /** Whether a position belongs to this history. The caller checks it against the log's end. */
+  public boolean contains(long id, long lsn) {
+    return id != 0 && idAt(lsn) == id;
+  }
+}
