@@ -13,10 +13,10 @@ import io.polarj.sql.protocol.MySqlServer;
 import io.polarj.sql.protocol.ServerContext;
 import io.polarj.sql.protocol.auth.Accounts;
 import io.polarj.sql.protocol.auth.AuthPlugin;
-import io.polarj.sql.session.GlobalVariables;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.session.SessionServices;
+import io.polarj.sql.variable.GlobalVariables;
 import java.io.File;
 import java.io.IOException;
 import java.util.List;
@@ -36,6 +36,7 @@ final class SqlFront implements AutoCloseable {
     GlobalVariables globals = new GlobalVariables();
     globals.define("port", (long) listeners.get(0).port());
     globals.define("max_connections", (long) settings.maxConnections());
+    globals.define("innodb_lock_wait_timeout", (long) settings.primaryEngine().lockWaitSeconds());
     globals.define("default_authentication_plugin", settings.text("authentication"));
     SslContext tls = tls(settings);
     if (tls != null) {
@@ -51,8 +52,7 @@ final class SqlFront implements AutoCloseable {
             new SqlEngine(engine, new NodeInfo(sessions, primaryAddress)),
             Accounts.of(settings.users()),
             AuthPlugin.named(settings.text("authentication")),
-            tls,
-            settings.maxConnections());
+            tls);
     MySqlServer server = new MySqlServer(context);
     try {
       for (Listener listener : listeners) {

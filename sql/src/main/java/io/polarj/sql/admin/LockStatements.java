@@ -4,7 +4,7 @@ import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Session.TableId;
+import io.polarj.sql.session.SessionLocks.TableId;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -38,7 +38,7 @@ final class LockStatements {
     if (wanted.containsValue(true) && session.refusesWrites()) {
       throw EngineErrors.readOnly(null, "");
     }
-    session.lockTables(wanted);
+    session.locks().lockTables(wanted);
   }
 
   private static void tables(Words words) {
@@ -86,15 +86,15 @@ final class LockStatements {
     boolean locks = words.acceptAll("WITH", "READ", "LOCK");
     words.expectEnd();
     if (locks && named.isEmpty()) {
-      session.lockAllTables();
+      session.locks().lockAllTables();
     } else if (locks) {
-      session.lockTables(named);
+      session.locks().lockTables(named);
     }
   }
 
   static void unlock(Words words, Session session) {
     tables(words);
     words.expectEnd();
-    session.unlockTables();
+    session.locks().unlockTables();
   }
 }

@@ -208,7 +208,8 @@ public final class SessionStatements {
   /** The value of an expression in this session. */
   private Object evaluate(String expression) {
     OneValue value = new OneValue();
-    engine.execute(session, "SELECT " + expression, value);
+    engine.execute(
+        session, "SELECT (" + expression + ") LIMIT 1", value); // overrides sql_select_limit
     return value.value;
   }
 

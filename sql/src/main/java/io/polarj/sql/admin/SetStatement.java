@@ -1,11 +1,15 @@
 package io.polarj.sql.admin;
 
-import io.polarj.engine.api.IsolationLevel;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.session.Session;
-import java.util.List;
+import io.polarj.sql.session.VariableAssignments;
+import io.polarj.sql.variable.CharsetVariables;
+import io.polarj.sql.variable.VariableCatalog;
+import io.polarj.sql.variable.VariableReference;
+import io.polarj.sql.variable.VariableScope;
+import io.polarj.sql.variable.Variables;
 import java.util.Locale;
 import java.util.function.Function;
 
@@ -14,16 +18,16 @@ import java.util.function.Function;
  * else is evaluated as an expression by the executor.
  */
 final class SetStatement {
-  private static final List<String> SCOPES =
-      List.of("GLOBAL", "SESSION", "LOCAL", "PERSIST", "PERSIST_ONLY");
-
   private final Words words;
-  private final Session session;
+  private final VariableAssignments assignments;
   private final Function<String, Object> evaluator;
+
+  /** The most recent scope keyword also applies to later assignments that have none. */
+  private VariableScope scope = VariableScope.SESSION;
 
   SetStatement(Words words, Session session, Function<String, Object> evaluator) {
     this.words = words;
-    this.session = session;
+    this.assignments = new VariableAssignments(session);
     this.evaluator = evaluator;
   }
 
@@ -32,81 +36,54 @@ final class SetStatement {
       assignment();
     } while (words.acceptSymbol(","));
     words.expectEnd();
+    assignments.apply();
   }
 
   private void assignment() {
-    if (words.accept("NAMES")) {
+    if (words.accept("NAMES") || words.acceptAll("CHARACTER", "SET") || words.accept("CHARSET")) {
       names();
-    } else if (words.acceptAll("CHARACTER", "SET") || words.accept("CHARSET")) {
-      session.setNames(words.nameOrString(), null);
     } else if (words.peek().is("PASSWORD") || words.peek().is("ROLE")) {
       throw SqlError.NOT_SUPPORTED_YET.with("SET " + words.peek().text());
     } else if (words.peek().kind() == TokenKind.SYSTEM_VARIABLE) {
-      systemVariable();
+      VariableReference target = VariableReference.parse(words.next().text());
+      equalsSign();
+      assignments.system(target.variable(), target.scope(), value());
     } else if (words.peek().kind() == TokenKind.USER_VARIABLE) {
       String name = words.next().text();
       equalsSign();
-      session.userVariable(name, evaluator.apply(words.expressionText()));
+      assignments.user(name, evaluator.apply(words.expressionText()));
     } else {
-      String scope = scope();
+      boolean scoped = acceptScope();
       if (words.accept("TRANSACTION")) {
-        transaction(scope);
+        transaction(scoped ? scope : VariableScope.BOTH);
       } else {
-        systemVariable(scope, words.name());
+        String name = words.name();
+        equalsSign();
+        assignments.system(VariableCatalog.require(name), scope, value());
       }
     }
   }
 
-  /** GLOBAL, SESSION and the like, unless that is the name of a variable; empty for none. */
-  private String scope() {
-    for (String word : SCOPES) {
-      if (words.peek().is(word) && !words.peek(1).isOperator("=")) {
-        words.next();
-        return word;
-      }
+  private boolean acceptScope() {
+    if (words.accept("PERSIST") || words.accept("PERSIST_ONLY")) {
+      throw SqlError.NOT_SUPPORTED_YET.with("SET PERSIST");
     }
-    return "";
+    boolean global = words.accept("GLOBAL");
+    if (global || words.accept("SESSION") || words.accept("LOCAL")) {
+      scope = global ? VariableScope.GLOBAL : VariableScope.SESSION;
+      return true;
+    }
+    return false;
   }
 
   private void names() {
-    if (words.accept("DEFAULT")) {
-      session.setNames("utf8mb4", null);
-      return;
-    }
-    String characterSet = words.nameOrString();
-    session.setNames(characterSet, words.accept("COLLATE") ? words.nameOrString() : null);
-  }
-
-  /** {@code @@name}, {@code @@global.name}, {@code @@session.name}. */
-  private void systemVariable() {
-    String name = words.next().text();
-    int point = name.indexOf('.');
-    String scope = point < 0 ? "" : name.substring(0, point).toUpperCase(Locale.ROOT);
-    if (!scope.isEmpty() && !SCOPES.contains(scope)) {
-      throw SqlError.UNKNOWN_SYSTEM_VARIABLE.with(name);
-    }
-    systemVariable(scope, name.substring(point + 1));
-  }
-
-  private void systemVariable(String scope, String name) {
-    equalsSign();
-    boolean global = scope.equals("GLOBAL");
-    if (scope.startsWith("PERSIST")) {
-      throw SqlError.NOT_SUPPORTED_YET.with("SET PERSIST");
-    }
-    if (words.peek().is("DEFAULT") && endsAt(words.peek(1))) {
-      words.next();
-      if (global) {
-        throw SqlError.NOT_SUPPORTED_YET.with("SET GLOBAL ... = DEFAULT");
-      }
-      session.resetSystemVariable(name);
-      return;
-    }
-    Object value = value();
-    if (global) {
-      session.setGlobalVariable(name, value);
-    } else {
-      session.setSystemVariable(name, value);
+    Object charset = words.accept("DEFAULT") ? VariableAssignments.DEFAULT : words.nameOrString();
+    assignments.system(CharsetVariables.CHARACTER_SET_CLIENT, VariableScope.SESSION, charset);
+    assignments.system(CharsetVariables.CHARACTER_SET_RESULTS, VariableScope.SESSION, charset);
+    assignments.system(CharsetVariables.CHARACTER_SET_CONNECTION, VariableScope.SESSION, charset);
+    if (words.accept("COLLATE")) {
+      assignments.system(
+          CharsetVariables.COLLATION_CONNECTION, VariableScope.SESSION, words.nameOrString());
     }
   }
 
@@ -122,7 +99,13 @@ final class SetStatement {
         }
         case WORD -> {
           String word = words.next().text();
-          return word.equalsIgnoreCase("NULL") ? null : word;
+          return switch (word.toUpperCase(Locale.ROOT)) {
+            case "NULL" -> null;
+            case "DEFAULT" -> VariableAssignments.DEFAULT;
+            case "TRUE" -> 1L;
+            case "FALSE" -> 0L;
+            default -> word;
+          };
         }
         case INTEGER, DECIMAL -> {
           return words.next().value();
@@ -133,41 +116,18 @@ final class SetStatement {
     return evaluator.apply(words.expressionText());
   }
 
-  private void transaction(String scope) {
-    IsolationLevel isolation = null;
-    String isolationName = null;
-    Boolean readOnly = null;
+  private void transaction(VariableScope target) {
     do {
       if (words.acceptAll("ISOLATION", "LEVEL")) {
-        isolationName = isolationName();
-        isolation = Session.isolationOf(isolationName);
+        assignments.system(Variables.TRANSACTION_ISOLATION, target, isolationName());
       } else if (words.acceptAll("READ", "ONLY")) {
-        readOnly = true;
+        assignments.system(Variables.TRANSACTION_READ_ONLY, target, "ON");
       } else if (words.acceptAll("READ", "WRITE")) {
-        readOnly = false;
+        assignments.system(Variables.TRANSACTION_READ_ONLY, target, "OFF");
       } else {
         throw words.syntaxError();
       }
     } while (words.acceptSymbol(","));
-    switch (scope) {
-      case "" -> session.nextTransaction(isolation, readOnly);
-      case "GLOBAL" -> {
-        if (isolationName != null) {
-          session.setGlobalVariable("transaction_isolation", isolationName);
-        }
-        if (readOnly != null) {
-          session.setGlobalVariable("transaction_read_only", readOnly ? 1L : 0L);
-        }
-      }
-      default -> {
-        if (isolationName != null) {
-          session.setSystemVariable("transaction_isolation", isolationName);
-        }
-        if (readOnly != null) {
-          session.setSystemVariable("transaction_read_only", readOnly ? 1L : 0L);
-        }
-      }
-    }
   }
 
   private String isolationName() {

@@ -11,9 +11,10 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.ProcessInfo;
+import io.polarj.sql.session.ReportedVariables;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.VariableScope;
 import io.polarj.sql.session.Warnings;
+import io.polarj.sql.variable.VariableScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -283,7 +284,8 @@ final class ShowStatement {
 
   private void variables(boolean global, ResultSink sink) {
     ShowTable table = new ShowTable().text("Variable_name", "Value");
-    session.variables(global ? VariableScope.GLOBAL : VariableScope.SESSION).forEach(table::row);
+    ReportedVariables.show(session, global ? VariableScope.GLOBAL : VariableScope.SESSION)
+        .forEach(table::row);
     finish(table, sink);
   }
 

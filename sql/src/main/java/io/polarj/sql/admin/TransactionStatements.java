@@ -1,7 +1,8 @@
 package io.polarj.sql.admin;
 
-import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.variable.CompletionType;
+import io.polarj.sql.variable.Variables;
 
 /** BEGIN, START TRANSACTION, COMMIT, ROLLBACK, SAVEPOINT, RELEASE SAVEPOINT. */
 final class TransactionStatements {
@@ -10,7 +11,7 @@ final class TransactionStatements {
   static void begin(Words words, Session session) {
     words.accept("WORK");
     words.expectEnd();
-    session.startTransaction(null, false);
+    session.transactions().start(null, false);
   }
 
   static void start(Words words, Session session) {
@@ -30,15 +31,12 @@ final class TransactionStatements {
       words.acceptSymbol(",");
     }
     words.expectEnd();
-    session.startTransaction(readOnly, snapshot);
+    session.transactions().start(readOnly, snapshot);
   }
 
   static void commit(Words words, Session session) {
-    boolean chain = chain(words);
-    session.commit();
-    if (chain) {
-      session.startTransaction(null, false);
-    }
+    words.accept("WORK");
+    complete(words, session, true);
   }
 
   static void rollback(Words words, Session session) {
@@ -47,43 +45,38 @@ final class TransactionStatements {
       words.accept("SAVEPOINT");
       String name = words.name();
       words.expectEnd();
-      session.rollbackToSavepoint(name);
+      session.transactions().rollbackTo(name);
       return;
     }
-    boolean chain = chain(words);
-    session.rollback();
-    if (chain) {
-      session.startTransaction(null, false);
-    }
+    complete(words, session, false);
   }
 
   static void savepoint(Words words, Session session) {
     String name = words.name();
     words.expectEnd();
-    session.savepoint(name);
+    session.transactions().savepoint(name);
   }
 
   static void release(Words words, Session session) {
     words.expect("SAVEPOINT");
     String name = words.name();
     words.expectEnd();
-    session.releaseSavepoint(name);
+    session.transactions().release(name);
   }
 
-  /** [WORK] [AND [NO] CHAIN] [[NO] RELEASE] */
-  private static boolean chain(Words words) {
-    words.accept("WORK");
-    boolean chain = false;
-    if (words.accept("AND")) {
-      chain = !words.accept("NO");
-      words.expect("CHAIN");
-    }
-    if (words.accept("NO")) {
-      words.expect("RELEASE");
-    } else if (words.accept("RELEASE")) {
-      throw SqlError.NOT_SUPPORTED_YET.with("RELEASE of the connection");
-    }
+  /** {@code [AND [NO] CHAIN] [[NO] RELEASE]}; completion_type supplies the defaults. */
+  private static void complete(Words words, Session session, boolean commit) {
+    CompletionType type = session.variable(Variables.COMPLETION_TYPE);
+    boolean explicitChain = words.acceptAll("AND", "CHAIN");
+    boolean chain =
+        explicitChain || (!words.acceptAll("AND", "NO", "CHAIN") && type == CompletionType.CHAIN);
+    boolean release =
+        (!explicitChain && words.accept("RELEASE"))
+            || (!words.acceptAll("NO", "RELEASE") && type == CompletionType.RELEASE);
     words.expectEnd();
-    return chain;
+    session.transactions().complete(commit, chain);
+    if (release) {
+      session.disconnectAfterReply();
+    }
   }
 }

@@ -88,6 +88,12 @@ public enum SqlError {
       1228, "HY000", "Variable '%s' is a SESSION variable and can't be used with SET GLOBAL"),
   GLOBAL_VARIABLE(
       1229, "HY000", "Variable '%s' is a GLOBAL variable and should be set with SET GLOBAL"),
+  VARIABLE_IS_READONLY(
+      1621, "HY000", "SESSION variable '%s' is read-only. Use SET GLOBAL to assign the value"),
+  TOO_BIG_SELECT(
+      1104,
+      "42000",
+      "The SELECT would examine more than MAX_JOIN_SIZE rows; check your WHERE and use SET SQL_BIG_SELECTS=1 or SET MAX_JOIN_SIZE=# if the SELECT is okay"),
   WRONG_VALUE_FOR_VAR(1231, "42000", "Variable '%s' can't be set to the value of '%s'"),
   WRONG_TYPE_FOR_VAR(1232, "42000", "Incorrect argument type to variable '%s'"),
   LOCK_OR_ACTIVE_TRANSACTION(

@@ -7,6 +7,7 @@ import static io.polarj.sql.expr.FunctionLibrary.unstable;
 
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.variable.Variables;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
@@ -27,20 +28,7 @@ final class SessionFunctions {
           c.session().userVariable((String) a[0], a[1]);
           return a[1];
         });
-    unstable(
-        "@@",
-        1,
-        1,
-        text(255),
-        (a, c) -> {
-          String name = (String) a[0];
-          int point = name.indexOf('.');
-          boolean scoped =
-              name.startsWith("session.")
-                  || name.startsWith("global.")
-                  || name.startsWith("persist.");
-          return c.session().systemVariable(scoped ? name.substring(point + 1) : name);
-        });
+    unstable("@@", 1, 1, text(255), (a, c) -> c.session().systemVariable((String) a[0]));
     unstable("DATABASE", 0, 0, text(64), (a, c) -> c.session().currentSchema());
     alias("SCHEMA", "DATABASE");
     unstable("USER", 0, 0, text(288), (a, c) -> c.session().user());
@@ -48,13 +36,13 @@ final class SessionFunctions {
     alias("SESSION_USER", "USER");
     alias("SYSTEM_USER", "USER");
     unstable("CURRENT_ROLE", 0, 0, text(64), (a, c) -> "NONE");
-    unstable("VERSION", 0, 0, text(64), (a, c) -> c.session().systemVariable("version"));
+    unstable("VERSION", 0, 0, text(64), (a, c) -> c.session().variable(Variables.VERSION));
     unstable(
         "CONNECTION_ID",
         0,
         0,
         always(MySqlTypes.UNSIGNED_BIGINT),
-        (a, c) -> c.session().connectionId());
+        (a, c) -> c.session().variable(Variables.PSEUDO_THREAD_ID));
     unstable(
         "LAST_INSERT_ID",
         0,

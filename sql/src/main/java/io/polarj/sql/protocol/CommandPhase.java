@@ -9,6 +9,7 @@ import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.variable.Variables;
 import java.util.List;
 
 /**
@@ -62,7 +63,9 @@ final class CommandPhase {
   void welcome(String schema) {
     session.countsFoundRows(foundRows);
     if (interactive) {
-      session.setSystemVariable("wait_timeout", session.systemVariable("interactive_timeout"));
+      session
+          .variables()
+          .set(Variables.WAIT_TIMEOUT, session.variable(Variables.INTERACTIVE_TIMEOUT));
     }
     if (!schema.isEmpty()) {
       session.currentSchema(schema);
@@ -74,7 +77,7 @@ final class CommandPhase {
   /** Runs until the client quits; throws when the connection breaks. */
   void run() throws PacketChannel.Closed {
     while (!ended && !session.killed()) {
-      PacketFramer.Packet packet = channel.read((long) session.systemVariable("wait_timeout"));
+      PacketFramer.Packet packet = channel.read(session.variable(Variables.WAIT_TIMEOUT));
       try {
         channel.writer().sequence(packet.sequence() + 1);
         answer(packet);

@@ -6,6 +6,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionRegistry;
+import io.polarj.sql.variable.Variables;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -63,7 +64,7 @@ final class Connection implements Runnable {
   }
 
   private void serve(PacketChannel packets, Session session) throws PacketChannel.Closed {
-    SqlException refusal = refusal();
+    SqlException refusal = refusal(session);
     if (refusal != null) {
       Handshake.refuse(packets, refusal);
       return;
@@ -73,8 +74,8 @@ final class Connection implements Runnable {
     try {
       Handshake.Result client = handshake.run();
       packets.trust(
-          Math.toIntExact((long) session.systemVariable("max_allowed_packet")),
-          () -> (long) session.systemVariable("net_write_timeout"));
+          Math.toIntExact(session.variable(Variables.MAX_ALLOWED_PACKET)),
+          () -> session.variable(Variables.NET_WRITE_TIMEOUT));
       commands = new CommandPhase(packets, server, session, handshake, client.capabilities());
       commands.welcome(client.schema());
     } catch (SqlException e) {
@@ -89,8 +90,8 @@ final class Connection implements Runnable {
    * Why this connection can't be served, or null. SQLSTATE 08004 makes drivers go to their next
    * host.
    */
-  private SqlException refusal() {
-    if (server.services().sessions().size() > server.maxConnections()) {
+  private SqlException refusal(Session session) {
+    if (server.services().sessions().size() > session.variable(Variables.MAX_CONNECTIONS)) {
       return SqlError.CON_COUNT.with();
     }
     if (!listener.readOnly() && server.services().engine().readOnly()) {

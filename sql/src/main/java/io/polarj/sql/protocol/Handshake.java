@@ -5,6 +5,7 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.protocol.auth.Accounts;
 import io.polarj.sql.protocol.auth.AuthPlugin;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.variable.Variables;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -77,7 +78,7 @@ final class Handshake {
   }
 
   private String version() {
-    return session.systemVariable("version").toString();
+    return session.variable(Variables.VERSION);
   }
 
   private Response readResponse() throws PacketChannel.Closed {

@@ -7,6 +7,7 @@ import io.polarj.sql.lex.StatementSplitter;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.variable.Variables;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -118,7 +119,7 @@ final class PreparedStatements {
   void sendLongData(PacketReader in) {
     PreparedHandle handle = handles.get(in.readInt());
     if (handle != null) {
-      int limit = Math.toIntExact((long) session.systemVariable("max_allowed_packet"));
+      int limit = Math.toIntExact(session.variable(Variables.MAX_ALLOWED_PACKET));
       handle.addLongData(in.readShort(), in.readRest(), limit);
     }
   }

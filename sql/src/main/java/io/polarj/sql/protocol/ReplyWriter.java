@@ -3,6 +3,7 @@ package io.polarj.sql.protocol;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.variable.Variables;
 
 /** OK, EOF, ERR and column definition packets. Owned by the connection's thread. */
 final class ReplyWriter {
@@ -29,8 +30,8 @@ final class ReplyWriter {
   }
 
   static int status(Session session, int extra) {
-    return (session.inTransaction() ? IN_TRANSACTION : 0)
-        | (session.autocommit() ? AUTOCOMMIT : 0)
+    return (session.transactions().open() ? IN_TRANSACTION : 0)
+        | (session.variable(Variables.AUTOCOMMIT) ? AUTOCOMMIT : 0)
         | extra;
   }
 

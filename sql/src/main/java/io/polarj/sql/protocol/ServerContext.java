@@ -15,5 +15,4 @@ public record ServerContext(
     SqlEngine engine,
     Accounts accounts,
     AuthPlugin defaultPlugin,
-    SslContext tls,
-    int maxConnections) {}
+    SslContext tls) {}

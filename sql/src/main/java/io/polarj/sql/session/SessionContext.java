@@ -2,6 +2,10 @@ package io.polarj.sql.session;
 
 import io.polarj.engine.api.Transaction;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.variable.SqlMode;
+import io.polarj.sql.variable.SystemVariable;
+import io.polarj.sql.variable.VariableReference;
+import io.polarj.sql.variable.Variables;
 import java.time.Instant;
 import java.time.ZoneId;
 
@@ -15,11 +19,20 @@ public interface SessionContext {
   /** The current database, or null. */
   String currentSchema();
 
+  /** The value in effect for this session. Cheap enough to read for each row. */
+  <T> T variable(SystemVariable<T> variable);
+
   /**
-   * The value of @@name in the session (else global) scope; throws UNKNOWN_SYSTEM_VARIABLE. Values:
-   * Long, String, BigDecimal, Double, null.
+   * The SQL value of {@code @@name}; the name may have a scope prefix. Server code uses {@link
+   * #variable}.
    */
-  Object systemVariable(String name);
+  default Object systemVariable(String name) {
+    return sqlValue(VariableReference.parse(name).variable());
+  }
+
+  private <T> Object sqlValue(SystemVariable<T> variable) {
+    return variable.type().toSql(variable(variable));
+  }
 
   /** The value of @name, null when unset. */
   Object userVariable(String name);
@@ -81,18 +94,24 @@ public interface SessionContext {
   /** NOW(): fixed for the statement. */
   Instant statementTime();
 
-  /**
-   * @@time_zone.
-   */
-  ZoneId timeZone();
+  default ZoneId timeZone() {
+    return variable(Variables.TIME_ZONE).zone();
+  }
 
   /** STRICT_TRANS_TABLES or STRICT_ALL_TABLES is on (the default). */
-  boolean strictMode();
+  default boolean strictMode() {
+    return variable(Variables.SQL_MODE).strict();
+  }
 
-  /** ONLY_FULL_GROUP_BY, NO_BACKSLASH_ESCAPES, ANSI_QUOTES, PIPES_AS_CONCAT... of @@sql_mode. */
-  boolean sqlMode(String flag);
+  default boolean sqlMode(SqlMode flag) {
+    return variable(Variables.SQL_MODE).has(flag);
+  }
 
-  /** A key of everything in the session that a cached plan depends on (schema, sql_mode). */
+  default boolean sqlMode(String flag) {
+    return sqlMode(SqlMode.valueOf(flag));
+  }
+
+  /** A key of everything in the session that a cached plan depends on (database and variables). */
   String planKey();
 
   /** Adds a warning for SHOW WARNINGS. */
@@ -127,12 +146,12 @@ public interface SessionContext {
 
   /** How many rows a query without a LIMIT gives the client. */
   default long selectLimit() {
-    return (long) systemVariable("sql_select_limit");
+    return variable(Variables.SQL_SELECT_LIMIT);
   }
 
   /** Whether rows are changed only where a key leads to them, or up to a LIMIT. */
   default boolean safeUpdates() {
-    return Long.valueOf(1).equals(systemVariable("sql_safe_updates"));
+    return variable(Variables.SQL_SAFE_UPDATES);
   }
 
   /** A query begins that max_execution_time limits. */

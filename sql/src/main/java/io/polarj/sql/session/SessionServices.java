@@ -6,7 +6,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.platform.clock.Clock;
 import io.polarj.sql.error.EngineErrors;
-import java.time.Instant;
+import io.polarj.sql.variable.GlobalVariables;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
@@ -20,10 +20,6 @@ public record SessionServices(
     long startedMillis) {
   private static final Set<String> VIRTUAL_SCHEMAS =
       Set.of("information_schema", "mysql", "performance_schema", "sys");
-
-  Instant now() {
-    return Instant.ofEpochMilli(clock.wallMillis());
-  }
 
   public long uptimeSeconds() {
     return Math.max(0, (clock.wallMillis() - startedMillis) / 1000);

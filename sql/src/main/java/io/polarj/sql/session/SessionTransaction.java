@@ -5,6 +5,9 @@ import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Transaction;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.variable.SystemVariable;
+import io.polarj.sql.variable.VariableValues;
+import io.polarj.sql.variable.Variables;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,54 +15,106 @@ import java.util.List;
  * A session's transaction and what begins and ends it: autocommit, START TRANSACTION, implicit
  * commits, named savepoints. One thread, but {@link #interrupt} may come from any.
  */
-final class SessionTransaction {
+public final class SessionTransaction {
   private record Named(String name, Savepoint savepoint) {}
 
   private final Engine engine;
   private final TableLocks tableLocks;
+  private final SessionVariables variables;
   private final List<Named> savepoints = new ArrayList<>();
   private volatile Transaction current;
   private boolean explicit;
 
-  SessionTransaction(Engine engine, TableLocks tableLocks) {
+  /**
+   * The source of the isolation level and access mode of the open transaction, or of the next one
+   * after SET TRANSACTION. Null when the session's values apply.
+   */
+  private VariableValues characteristics;
+
+  SessionTransaction(Engine engine, TableLocks tableLocks, SessionVariables variables) {
     this.engine = engine;
     this.tableLocks = tableLocks;
+    this.variables = variables;
   }
 
-  private Transaction begin(IsolationLevel isolation, boolean readOnly) {
-    Transaction holder = tableLocks.holder();
-    return holder == null
-        ? engine.begin(isolation, readOnly)
-        : engine.begin(isolation, readOnly, holder);
-  }
-
-  /** The transaction, begun now if there is none. */
-  Transaction require(IsolationLevel isolation, boolean readOnly, int lockWaitSeconds) {
-    Transaction transaction = current;
-    if (transaction == null) {
-      transaction = begin(isolation, readOnly);
-      current = transaction;
-    }
-    transaction.lockWaitTimeout(lockWaitSeconds);
+  /** Returns the open transaction, beginning one if necessary. */
+  Transaction require() {
+    Transaction transaction = current == null ? begin() : current;
+    transaction.lockWaitTimeout(Math.toIntExact(variables.get(Variables.INNODB_LOCK_WAIT_TIMEOUT)));
     return transaction;
   }
 
-  /** Begins an explicit transaction; the one before was ended by the caller. */
-  void start(IsolationLevel isolation, boolean readOnly, boolean withSnapshot) {
-    current = begin(isolation, readOnly);
-    explicit = true;
-    if (withSnapshot) {
-      current.openSnapshot();
+  private Transaction begin() {
+    VariableValues chosen = characteristics();
+    IsolationLevel isolation = chosen.get(Variables.TRANSACTION_ISOLATION).level();
+    boolean readOnly = chosen.get(Variables.TRANSACTION_READ_ONLY);
+    Transaction holder = tableLocks.holder();
+    current =
+        holder == null
+            ? engine.begin(isolation, readOnly)
+            : engine.begin(isolation, readOnly, holder);
+    characteristics = chosen;
+    return current;
+  }
+
+  private VariableValues characteristics() {
+    return characteristics == null ? variables.values() : characteristics;
+  }
+
+  /** SET TRANSACTION without a scope. */
+  <T> void setForNext(SystemVariable<T> variable, T value) {
+    characteristics = characteristics().with(variable, value);
+  }
+
+  /** Between transactions, SET SESSION overrides an earlier SET TRANSACTION. */
+  <T> void sessionValueChanged(SystemVariable<T> variable, T value) {
+    if (current == null && characteristics != null) {
+      setForNext(variable, value);
     }
   }
 
-  /** Whether the client is told SERVER_STATUS_IN_TRANS. */
-  boolean open(boolean autocommit) {
-    return explicit || (!autocommit && current != null);
+  /** START TRANSACTION. {@code readOnly} is null if the statement gives no access mode. */
+  public void start(Boolean readOnly, boolean withSnapshot) {
+    if (current != null) {
+      commit();
+    }
+    tableLocks.release();
+    if (readOnly != null) {
+      setForNext(Variables.TRANSACTION_READ_ONLY, readOnly);
+    }
+    Transaction transaction = begin();
+    explicit = true;
+    if (withSnapshot) {
+      transaction.openSnapshot();
+    }
   }
 
-  boolean explicit() {
-    return explicit;
+  /** COMMIT or ROLLBACK. A chained transaction keeps the isolation level and the access mode. */
+  public void complete(boolean commit, boolean chain) {
+    VariableValues kept = characteristics;
+    if (commit) {
+      commit();
+    } else {
+      rollback();
+    }
+    if (chain) {
+      characteristics = kept;
+      start(null, false);
+    }
+  }
+
+  /** Whether a multi-statement transaction is open (SERVER_STATUS_IN_TRANS). */
+  public boolean open() {
+    return explicit || (current != null && !autocommit());
+  }
+
+  /** Whether the open transaction, or else the next one, is READ ONLY. */
+  public boolean readOnly() {
+    return characteristics().get(Variables.TRANSACTION_READ_ONLY);
+  }
+
+  private boolean autocommit() {
+    return variables.get(Variables.AUTOCOMMIT);
   }
 
   void commit() {
@@ -80,14 +135,14 @@ final class SessionTransaction {
    * After each statement: ends a statement's own transaction, forgets one that the engine has
    * rolled back.
    */
-  void statementEnded(boolean autocommit, boolean failed) {
+  void statementEnded(boolean failed) {
     Transaction transaction = current;
     if (transaction == null) {
       return;
     }
     if (transaction.rolledBack() || !transaction.active()) {
       forget();
-    } else if (autocommit && !explicit) {
+    } else if (!explicit && autocommit()) {
       if (failed) {
         rollback();
       } else {
@@ -96,21 +151,21 @@ final class SessionTransaction {
     }
   }
 
-  void savepoint(String name) {
-    if (current == null) {
+  public void savepoint(String name) {
+    if (current == null && autocommit()) {
       return; // autocommit: MySQL accepts it without effect
     }
     savepoints.removeIf(entry -> entry.name().equalsIgnoreCase(name));
-    savepoints.add(new Named(name, current.savepoint()));
+    savepoints.add(new Named(name, require().savepoint()));
   }
 
-  void rollbackTo(String name) {
+  public void rollbackTo(String name) {
     int at = indexOf(name);
     current.rollbackTo(savepoints.get(at).savepoint());
     savepoints.subList(at + 1, savepoints.size()).clear();
   }
 
-  void release(String name) {
+  public void release(String name) {
     int at = indexOf(name);
     savepoints.subList(at, savepoints.size()).clear();
   }
@@ -135,6 +190,7 @@ final class SessionTransaction {
     Transaction transaction = current;
     current = null;
     explicit = false;
+    characteristics = null;
     savepoints.clear();
     return transaction;
   }

@@ -1,41 +1,74 @@
 package io.polarj.sql.session;
 
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.variable.Variables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * What SHOW WARNINGS shows: messages of the last statement that could have any. Bounded, as in
- * MySQL.
- */
+/** A session's diagnostics area: the conditions that SHOW WARNINGS lists, up to max_error_count. */
 public final class Warnings {
-  private static final int KEPT = 1024;
-
-  /** One message; level is Note, Warning or Error. */
+  /** One condition. The level is Note, Warning or Error. */
   public record Entry(String level, int code, String message) {}
 
+  private final SessionVariables variables;
   private final List<Entry> entries = new ArrayList<>();
   private int count;
+  private int errors;
+  private int previousCount;
+  private int previousErrors;
+
+  Warnings(SessionVariables variables) {
+    this.variables = variables;
+  }
+
+  /** Saves the counts for {@code @@warning_count} and {@code @@error_count}. */
+  void beginStatement(boolean keepEntries) {
+    previousCount = count;
+    previousErrors = errors;
+    if (!keepEntries) {
+      clear();
+    }
+  }
 
   void clear() {
     entries.clear();
     count = 0;
+    errors = 0;
   }
 
-  void add(String level, SqlError error, Object... arguments) {
-    add(level, error.code(), String.format(Locale.ROOT, error.pattern(), arguments));
+  void note(SqlError error, Object... arguments) {
+    if (variables.get(Variables.SQL_NOTES)) {
+      add("Note", error.code(), error.pattern(), arguments);
+    }
   }
 
-  void add(String level, int code, String message) {
+  void warn(SqlError error, Object... arguments) {
+    add("Warning", error.code(), error.pattern(), arguments);
+  }
+
+  void error(int code, String message) {
+    errors++;
+    add("Error", code, "%s", new Object[] {message});
+  }
+
+  private void add(String level, int code, String pattern, Object[] arguments) {
     count++;
-    if (entries.size() < KEPT) {
-      entries.add(new Entry(level, code, message));
+    if (entries.size() < variables.get(Variables.MAX_ERROR_COUNT)) {
+      entries.add(new Entry(level, code, String.format(Locale.ROOT, pattern, arguments)));
     }
   }
 
   public int count() {
     return count;
+  }
+
+  long previousCount() {
+    return previousCount;
+  }
+
+  long previousErrors() {
+    return previousErrors;
   }
 
   public List<Entry> entries() {

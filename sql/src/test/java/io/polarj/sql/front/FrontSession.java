@@ -3,6 +3,11 @@ package io.polarj.sql.front;
 import io.polarj.engine.api.Transaction;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.variable.SqlMode;
+import io.polarj.sql.variable.SqlModes;
+import io.polarj.sql.variable.SystemVariable;
+import io.polarj.sql.variable.VariableValues;
+import io.polarj.sql.variable.Variables;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -15,6 +20,10 @@ import java.util.Map;
 final class FrontSession implements SessionContext {
   final List<String> warnings = new ArrayList<>();
   final Map<String, Object> variables = new HashMap<>();
+  VariableValues systemVariables =
+      VariableValues.DEFAULTS
+          .with(Variables.PSEUDO_THREAD_ID, 7L)
+          .with(Variables.SQL_MODE, SqlModes.of(SqlMode.ONLY_FULL_GROUP_BY));
   boolean strict = true;
   private long lastInsertId;
 
@@ -34,13 +43,8 @@ final class FrontSession implements SessionContext {
   }
 
   @Override
-  public Object systemVariable(String name) {
-    return switch (name) {
-      case "autocommit" -> 1L;
-      case "version" -> "8.0.36-PolarJ";
-      case "group_concat_max_len" -> 1024L;
-      default -> throw SqlError.UNKNOWN_SYSTEM_VARIABLE.with(name);
-    };
+  public <T> T variable(SystemVariable<T> variable) {
+    return systemVariables.get(variable);
   }
 
   @Override
@@ -91,11 +95,6 @@ final class FrontSession implements SessionContext {
   @Override
   public boolean strictMode() {
     return strict;
-  }
-
-  @Override
-  public boolean sqlMode(String flag) {
-    return flag.equals("ONLY_FULL_GROUP_BY");
   }
 
   @Override

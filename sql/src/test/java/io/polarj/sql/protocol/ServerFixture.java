@@ -9,10 +9,10 @@ import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.protocol.auth.Accounts;
 import io.polarj.sql.protocol.auth.AuthPlugin;
-import io.polarj.sql.session.GlobalVariables;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.session.SessionServices;
+import io.polarj.sql.variable.GlobalVariables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -52,8 +52,7 @@ public final class ServerFixture implements AutoCloseable {
                 new SqlEngine(engine, new Info(sessions)),
                 Accounts.of(Map.of("root", "", "ann", PASSWORD)),
                 plugin,
-                tls,
-                200));
+                tls));
     this.port = server.listen(new Listener("127.0.0.1", port, false));
     this.readOnlyPort = server.listen(new Listener("127.0.0.1", 0, true));
     engine.createSchema("test");

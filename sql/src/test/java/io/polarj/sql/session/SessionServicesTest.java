@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.memory.MemoryEngine;
+import io.polarj.sql.variable.GlobalVariables;
 import org.junit.jupiter.api.Test;
 
 final class SessionServicesTest {

@@ -5,24 +5,33 @@ import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Transaction;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.variable.SqlMode;
+import io.polarj.sql.variable.SqlModes;
+import io.polarj.sql.variable.SystemVariable;
+import io.polarj.sql.variable.VariableValues;
+import io.polarj.sql.variable.Variables;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** A session without a connection. */
 public final class TestSession implements SessionContext {
   private final Engine engine;
   private final Map<String, Object> userVariables = new HashMap<>();
-  public final Map<String, Object> systemVariables = new HashMap<>();
+  public VariableValues systemVariables =
+      VariableValues.DEFAULTS
+          .with(Variables.PSEUDO_THREAD_ID, 7L)
+          .with(
+              Variables.SQL_MODE,
+              SqlModes.of(SqlMode.ONLY_FULL_GROUP_BY, SqlMode.STRICT_TRANS_TABLES));
   public final List<String> warnings = new ArrayList<>();
   public String schema;
   public boolean strict = true;
-  public String sqlMode = "ONLY_FULL_GROUP_BY,STRICT_TRANS_TABLES";
+
   public Instant now = Instant.parse("2026-03-01T12:00:00Z");
   public boolean killed;
   public long lastRowCount = -1;
@@ -34,16 +43,6 @@ public final class TestSession implements SessionContext {
   public TestSession(Engine engine, String schema) {
     this.engine = engine;
     this.schema = schema;
-    systemVariables.put("innodb_lock_wait_timeout", 50L);
-    systemVariables.put("lock_wait_timeout", 50L);
-    systemVariables.put("auto_increment_increment", 1L);
-    systemVariables.put("auto_increment_offset", 1L);
-    systemVariables.put("div_precision_increment", 4L);
-    systemVariables.put("version", "8.0.36-PolarJ");
-    systemVariables.put("autocommit", 1L);
-    systemVariables.put("group_concat_max_len", 1024L);
-    systemVariables.put("sql_select_limit", Long.MAX_VALUE);
-    systemVariables.put("sql_safe_updates", 0L);
   }
 
   public void begin() {
@@ -93,15 +92,8 @@ public final class TestSession implements SessionContext {
   }
 
   @Override
-  public Object systemVariable(String name) {
-    String key = name.toLowerCase(Locale.ROOT);
-    if (key.equals("sql_mode")) {
-      return sqlMode;
-    }
-    if (!systemVariables.containsKey(key)) {
-      throw SqlError.UNKNOWN_SYSTEM_VARIABLE.with(name);
-    }
-    return systemVariables.get(key);
+  public <T> T variable(SystemVariable<T> variable) {
+    return systemVariables.get(variable);
   }
 
   @Override
@@ -155,13 +147,8 @@ public final class TestSession implements SessionContext {
   }
 
   @Override
-  public boolean sqlMode(String flag) {
-    return ("," + sqlMode + ",").contains("," + flag + ",");
-  }
-
-  @Override
   public String planKey() {
-    return schema + "|" + sqlMode;
+    return schema + "|" + systemVariables.planKey();
   }
 
   @Override

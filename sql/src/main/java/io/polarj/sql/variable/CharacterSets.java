@@ -1,4 +1,4 @@
-package io.polarj.sql.session;
+package io.polarj.sql.variable;
 
 import io.polarj.engine.schema.Collation;
 import io.polarj.sql.error.SqlError;

@@ -1,4 +1,4 @@
-package io.polarj.sql.session;
+package io.polarj.sql.variable;
 
 import java.time.DateTimeException;
 import java.time.ZoneId;

@@ -1,4 +1,4 @@
-package io.polarj.sql.session;
+package io.polarj.sql.variable;
 
 /** Where a system variable lives. */
 public enum VariableScope {

@@ -1,0 +1,65 @@
+package io.polarj.sql.session;
+
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.variable.SystemVariable;
+import io.polarj.sql.variable.VariableCatalog;
+import io.polarj.sql.variable.VariableReference;
+import io.polarj.sql.variable.VariableScope;
+import io.polarj.sql.variable.VariableValues;
+import io.polarj.sql.variable.Variables;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** System variables as clients see them, including those derived from the session's state. */
+public final class ReportedVariables {
+  private ReportedVariables() {}
+
+  /** The value of {@code @@name}. */
+  static Object value(Session session, VariableReference reference) {
+    SystemVariable<?> variable = reference.variable();
+    VariableScope scope = reference.scope();
+    if (scope != VariableScope.BOTH
+        && variable.scope() != VariableScope.BOTH
+        && scope != variable.scope()) {
+      throw SqlError.INCORRECT_GLOBAL_LOCAL_VAR.with(variable, variable.scope());
+    }
+    return source(session, variable, scope).toSql(variable);
+  }
+
+  /** The rows of SHOW VARIABLES, ordered by name. */
+  public static Map<String, String> show(Session session, VariableScope scope) {
+    Map<String, String> rows = new TreeMap<>();
+    for (SystemVariable<?> variable : VariableCatalog.all()) {
+      if (scope != VariableScope.GLOBAL || variable.scope() != VariableScope.SESSION) {
+        rows.put(variable.name(), source(session, variable, scope).show(variable));
+      }
+    }
+    return rows;
+  }
+
+  /** A snapshot that has the variable's current value. */
+  private static VariableValues source(
+      Session session, SystemVariable<?> variable, VariableScope scope) {
+    boolean global = scope == VariableScope.GLOBAL || variable.scope() == VariableScope.GLOBAL;
+    VariableValues stored =
+        global ? session.services().globals().values() : session.variables().values();
+    return switch (variable.name()) {
+      case "read_only" -> stored.with(Variables.READ_ONLY, session.refusesWrites());
+      case "super_read_only" -> stored.with(Variables.SUPER_READ_ONLY, session.refusesWrites());
+      case "innodb_read_only" -> stored.with(Variables.INNODB_READ_ONLY, session.refusesWrites());
+      case "last_insert_id" -> stored.with(Variables.LAST_INSERT_ID, session.lastInsertId());
+      case "warning_count" ->
+          stored.with(Variables.WARNING_COUNT, session.warnings().previousCount());
+      case "error_count" -> stored.with(Variables.ERROR_COUNT, session.warnings().previousErrors());
+      case "timestamp" ->
+          stored.with(
+              Variables.TIMESTAMP,
+              BigDecimal.valueOf(
+                  ChronoUnit.MICROS.between(Instant.EPOCH, session.statementTime()), 6));
+      default -> stored;
+    };
+  }
+}

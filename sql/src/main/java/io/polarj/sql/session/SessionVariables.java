@@ -1,0 +1,56 @@
+package io.polarj.sql.session;
+
+import io.polarj.sql.variable.GlobalVariables;
+import io.polarj.sql.variable.SystemVariable;
+import io.polarj.sql.variable.VariableScope;
+import io.polarj.sql.variable.VariableValues;
+import io.polarj.sql.variable.Variables;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/** A session's system variables and user variables. Used by the connection's thread only. */
+public final class SessionVariables {
+  private final GlobalVariables globals;
+  private final long connectionId;
+  private final Map<String, Object> userVariables = new HashMap<>();
+  private VariableValues values;
+
+  SessionVariables(GlobalVariables globals, long connectionId) {
+    this.globals = globals;
+    this.connectionId = connectionId;
+    reset();
+  }
+
+  void reset() {
+    userVariables.clear();
+    values = defaults();
+  }
+
+  /** The values with which a session starts, and which {@code SET name = DEFAULT} restores. */
+  VariableValues defaults() {
+    return globals.values().with(Variables.PSEUDO_THREAD_ID, connectionId);
+  }
+
+  VariableValues values() {
+    return values;
+  }
+
+  /** The value in effect: the session's, or the current global value of a global-only variable. */
+  public <T> T get(SystemVariable<T> variable) {
+    return (variable.scope() == VariableScope.GLOBAL ? globals.values() : values).get(variable);
+  }
+
+  /** Assigns a valid value. Values from clients go through {@link VariableAssignments}. */
+  public <T> void set(SystemVariable<T> variable, T value) {
+    values = variable.assign(values, value);
+  }
+
+  Object user(String name) {
+    return userVariables.get(name.toLowerCase(Locale.ROOT));
+  }
+
+  void user(String name, Object value) {
+    userVariables.put(name.toLowerCase(Locale.ROOT), value);
+  }
+}

@@ -1,0 +1,105 @@
+package io.polarj.sql.session;
+
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.variable.SqlMode;
+import io.polarj.sql.variable.SystemVariable;
+import io.polarj.sql.variable.VariableScope;
+import io.polarj.sql.variable.Variables;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The assignments of one SET statement. Each is validated when it is added, and none takes effect
+ * before {@link #apply}. A failing SET therefore changes nothing, and all of its expressions see
+ * the old values.
+ */
+public final class VariableAssignments {
+  /** The value that stands for the keyword DEFAULT. */
+  public static final Object DEFAULT = new Object();
+
+  private final Session session;
+  private final List<Runnable> changes = new ArrayList<>();
+  private boolean commits;
+
+  public VariableAssignments(Session session) {
+    this.session = session;
+  }
+
+  public void user(String name, Object value) {
+    changes.add(() -> session.userVariable(name, value));
+  }
+
+  /** Adds an assignment. {@link VariableScope#BOTH} stands for {@code @@name} without a scope. */
+  public void system(SystemVariable<?> variable, VariableScope scope, Object given) {
+    if (variable.support() == SystemVariable.Support.READ_ONLY) {
+      throw SqlError.INCORRECT_GLOBAL_LOCAL_VAR.with(variable, "read only");
+    }
+    boolean characteristic =
+        variable == Variables.TRANSACTION_ISOLATION || variable == Variables.TRANSACTION_READ_ONLY;
+    if (scope == VariableScope.GLOBAL) {
+      global(variable, given);
+    } else if (scope == VariableScope.BOTH && characteristic) {
+      nextTransaction(variable, given);
+    } else {
+      session(variable, given);
+    }
+  }
+
+  public void apply() {
+    if (commits) {
+      session.implicitCommit(); // first, because it is the only step that can fail
+    }
+    changes.forEach(Runnable::run);
+  }
+
+  private <T> void global(SystemVariable<T> variable, Object given) {
+    if (variable.scope() == VariableScope.SESSION) {
+      throw SqlError.LOCAL_VARIABLE.with(variable);
+    }
+    T value = given == DEFAULT ? variable.initial() : parse(variable, given);
+    changes.add(
+        () -> session.services().globals().update(values -> variable.assign(values, value)));
+  }
+
+  private <T> void nextTransaction(SystemVariable<T> variable, Object given) {
+    T value = sessionValue(variable, given);
+    if (session.transactions().open()) {
+      throw SqlError.CANT_CHANGE_TX_CHARACTERISTICS.with();
+    }
+    changes.add(() -> session.transactions().setForNext(variable, value));
+  }
+
+  private <T> void session(SystemVariable<T> variable, Object given) {
+    if (variable.scope() == VariableScope.GLOBAL) {
+      throw SqlError.GLOBAL_VARIABLE.with(variable);
+    }
+    if (variable == Variables.MAX_ALLOWED_PACKET) {
+      throw SqlError.VARIABLE_IS_READONLY.with(variable);
+    }
+    T value = sessionValue(variable, given);
+    if (variable == Variables.AUTOCOMMIT) {
+      commits |= (Boolean) value && !session.variable(Variables.AUTOCOMMIT);
+    } else if (variable == Variables.LAST_INSERT_ID) {
+      changes.add(() -> session.lastInsertId((Long) value));
+    }
+    changes.add(() -> {
+      session.variables().set(variable, value);
+      session.transactions().sessionValueChanged(variable, value);
+    });
+  }
+
+  private <T> T sessionValue(SystemVariable<T> variable, Object given) {
+    return given == DEFAULT ? session.variables().defaults().get(variable) : parse(variable, given);
+  }
+
+  private <T> T parse(SystemVariable<T> variable, Object given) {
+    return variable.parse(
+        given,
+        () -> {
+          if (session.sqlMode(SqlMode.STRICT_ALL_TABLES)) {
+            throw SqlError.WRONG_VALUE_FOR_VAR.with(variable, given);
+          }
+          session.warn(SqlError.TRUNCATED_WRONG_VALUE, variable, given);
+        });
+  }
+}
