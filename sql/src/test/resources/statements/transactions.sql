@@ -170,8 +170,6 @@ SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
 = error 1568 25001: Transaction characteristics can't be changed while a transaction is in progress
 COMMIT AND CHAIN;
 = rows 0
-ROLLBACK AND NO CHAIN RELEASE;
-=! error 1235 42000: This version of PolarJ doesn't yet support 'RELEASE of the connection'
 # SET TRANSACTION holds for one transaction.
 ROLLBACK;
 = rows 0

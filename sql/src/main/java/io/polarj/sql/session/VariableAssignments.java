@@ -56,7 +56,7 @@ public final class VariableAssignments {
     if (variable.scope() == VariableScope.SESSION) {
       throw SqlError.LOCAL_VARIABLE.with(variable);
     }
-    T value = given == DEFAULT ? variable.initial() : parse(variable, given);
+    T value = DEFAULT.equals(given) ? variable.initial() : parse(variable, given);
     changes.add(
         () -> session.services().globals().update(values -> variable.assign(values, value)));
   }
@@ -89,7 +89,9 @@ public final class VariableAssignments {
   }
 
   private <T> T sessionValue(SystemVariable<T> variable, Object given) {
-    return given == DEFAULT ? session.variables().defaults().get(variable) : parse(variable, given);
+    return DEFAULT.equals(given)
+        ? session.variables().defaults().get(variable)
+        : parse(variable, given);
   }
 
   private <T> T parse(SystemVariable<T> variable, Object given) {
