@@ -18,17 +18,25 @@ import picocli.CommandLine.Option;
       "Exit code 1 when something is still damaged at the end."
     })
 final class CtlScrub extends CtlCommand.NodeOrder {
+  /** Polls, one per second, after which the remaining damage is reported as not repaired. */
+  private static final int MAX_POLLS_WITHOUT_REPAIR = 10;
+
   @Option(names = "--no-wait", description = "Do not wait until it is done.")
   private boolean noWait;
 
   private long passesBefore;
+  private long lastRepaired = -1;
+  private int pollsWithoutRepair;
 
   @Override
   int run(CtlClient ctrl, CtlScreen screen) {
     passesBefore = passes(ctrl.get("/v1/nodes"));
     order(ctrl, "scrub", Map.of());
     JsonNode last =
-        screen.watch(() -> ctrl.get("/v1/nodes"), this::progress, nodes -> noWait || ended(nodes));
+        screen.watch(
+            () -> ctrl.get("/v1/nodes"),
+            this::progress,
+            nodes -> noWait || (ended(nodes) && repairsSettled(nodes)));
     return ended(last) && metrics(last).path("openDamage").asLong() > 0 ? 1 : 0;
   }
 
@@ -45,6 +53,15 @@ final class CtlScrub extends CtlCommand.NodeOrder {
       throw new StartException("ChunkServer " + node + " was restarted meanwhile; scrub it again");
     }
     return passes(nodes) > passesBefore;
+  }
+
+  /** The last repairs reach the disk after the pass that found the damage has ended. */
+  private boolean repairsSettled(JsonNode nodes) {
+    long repaired = metrics(nodes).path("repairedSectors").asLong();
+    pollsWithoutRepair = repaired == lastRepaired ? pollsWithoutRepair + 1 : 0;
+    lastRepaired = repaired;
+    return metrics(nodes).path("openDamage").asLong() == 0
+        || pollsWithoutRepair >= MAX_POLLS_WITHOUT_REPAIR;
   }
 
   private String progress(JsonNode nodes) {

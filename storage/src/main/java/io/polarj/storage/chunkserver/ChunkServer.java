@@ -143,7 +143,7 @@ public final class ChunkServer {
             () -> disk.freeBlocks(),
             this::logRoom);
     disk.onCheckpoint(this::relieved);
-    repairs = new Repairs(config.node(), loop, peers::post, config.disk().planted());
+    repairs = new Repairs(config.node(), loop, disk, peers::post, config.disk().planted());
     scrubber = new Scrubber(config.scrub(), loop, repairs);
     clients = new ClientCalls(config, loop, disk, peers, groups, repairs);
     controls = new ControlCalls(config.node(), disk, groups, this::serve, repairs::remove);

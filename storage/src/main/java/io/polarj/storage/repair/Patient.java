@@ -21,6 +21,10 @@ final class Patient {
   final List<Waiter> waiters = new ArrayList<>();
   long damaged;
   long repaired;
+
+  /** Repaired sectors that are in memory only. They count as open until they are durable. */
+  int unsynced;
+
   long refused;
   long scrubbed;
   long passes;
@@ -65,7 +69,9 @@ final class Patient {
 
   /** Sectors and log entries known to be damaged now. */
   int open() {
-    return entryRepairs.size() + repairs.values().stream().mapToInt(SectorRepair::open).sum();
+    return unsynced
+        + entryRepairs.size()
+        + repairs.values().stream().mapToInt(SectorRepair::open).sum();
   }
 
   boolean sound(int firstBlock, int lastBlock) {

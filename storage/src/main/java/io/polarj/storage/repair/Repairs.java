@@ -6,6 +6,7 @@ import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.ChunkReport;
 import io.polarj.storage.raft.PlantedBug;
 import io.polarj.storage.raft.RaftReplica;
+import io.polarj.storage.store.Disk;
 import io.polarj.storage.store.DiskReplica;
 import java.util.ArrayDeque;
 import java.util.Set;
@@ -24,6 +25,7 @@ public final class Repairs {
 
   private final int self;
   private final EventLoop loop;
+  private final Disk disk;
   private final Outlet outlet;
   private final Set<PlantedBug> planted;
   private final Donor donor;
@@ -36,9 +38,10 @@ public final class Repairs {
   private long lastId;
   private boolean closed;
 
-  public Repairs(int self, EventLoop loop, Outlet outlet, Set<PlantedBug> planted) {
+  public Repairs(int self, EventLoop loop, Disk disk, Outlet outlet, Set<PlantedBug> planted) {
     this.self = self;
     this.loop = loop;
+    this.disk = disk;
     this.outlet = outlet;
     this.planted = Set.copyOf(planted);
     this.donor = new Donor(self, outlet);
@@ -235,6 +238,21 @@ public final class Repairs {
   void enqueue(SectorRepair repair) {
     queue.addLast(repair);
     startNext();
+  }
+
+  /**
+   * Forces a repaired sector to disk, and only then counts it. No log entry holds its bytes, so a
+   * restart before the next checkpoint would bring the damage back. If the disk fails instead, the
+   * sector stays open. Concurrent repairs share a checkpoint.
+   */
+  void countWhenDurable(Patient patient) {
+    patient.unsynced++;
+    disk.sync(error -> {
+      if (error == null) {
+        patient.unsynced--;
+        patient.repaired++;
+      }
+    });
   }
 
   /** A repair has ended its round. */

@@ -128,7 +128,7 @@ final class SectorRepair {
     ChunkSectors.Repair outcome = patient.sectors().repair(block, snapshot, sector, bytes);
     switch (outcome) {
       case TAKEN -> {
-        patient.repaired++;
+        repairs.countWhenDurable(patient);
         sectors &= ~(1 << sector);
         LOG.info(
             "chunk {}: sector {} of block {} repaired from node {}",

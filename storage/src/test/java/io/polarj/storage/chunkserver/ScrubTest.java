@@ -48,6 +48,21 @@ class ScrubTest {
   }
 
   @Test
+  void aRepairIsOnDiskAsSoonAsItIsCounted() {
+    cluster.write(0, page(1, 65536));
+    cluster.settle();
+    cluster.rot(1, 9000);
+
+    for (int step = 0; step < 120_000 && health(1).repaired() == 0; step++) {
+      assertThat(health(1).open()).isEqualTo(health(1).damaged());
+      cluster.loop.advance(SECOND / 10_000);
+    }
+
+    assertThat(health(1).repaired()).isEqualTo(1);
+    assertThat(Arrays.mismatch(cluster.raw(1, 0, 65536), page(1, 65536))).isEqualTo(-1);
+  }
+
+  @Test
   void intactBlocksThatDifferAreToldAndNotOverwritten() {
     cluster.write(0, page(1, 8192));
     cluster.write(65536, page(2, 8192));
