@@ -5,6 +5,7 @@ import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.FileStat;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.file.PolarFile;
+import io.polarj.platform.disk.FileAccess;
 import io.polarj.platform.disk.IoCallback;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -58,7 +59,7 @@ final class LocalFile implements PolarFile {
     this.writable = writable;
     this.executor = executor;
     this.buffered = channel;
-    this.direct = openDirect();
+    this.direct = FileAccess.probe(local) == FileAccess.DIRECT ? openDirect() : null;
     this.directWanted = direct != null;
   }
 

@@ -9,6 +9,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -43,15 +44,19 @@ public final class BlockDevices {
 
   private static BlockDevice engine(Path path, long present, EventLoop loop, DeviceMode mode)
       throws IOException {
+    if (mode != DeviceMode.URING && FileAccess.probe(path) == FileAccess.BUFFERED) {
+      LOG.warn("{}: direct I/O in 4 KiB units is unavailable; using buffered I/O with fsync", path);
+      return FileBlockDevice.open(path, FileAccess.BUFFERED, loop);
+    }
     return switch (mode) {
-      case FILE -> FileBlockDevice.open(path, loop);
+      case FILE -> FileBlockDevice.open(path, FileAccess.DIRECT, loop);
       case URING -> openUring(path, present, loop);
       case AUTO -> {
         try {
           yield openUring(path, present, loop);
         } catch (IOException | LinkageError e) {
           LOG.info("{}: the file engine carries the I/O, not io_uring: {}", path, e.getMessage());
-          yield FileBlockDevice.open(path, loop);
+          yield FileBlockDevice.open(path, FileAccess.DIRECT, loop);
         }
       }
     };
@@ -133,7 +138,10 @@ public final class BlockDevices {
   /** A file that cannot be filled does not stay behind: it would be taken for a whole one later. */
   private static void create(Path path, long size, Filling filling) throws IOException {
     try (FileChannel channel =
-        FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+        FileChannel.open(
+            path,
+            Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+            PrivateFiles.FILE_MODE)) {
       try {
         filling.fill(channel);
         channel.force(true);

@@ -39,10 +39,16 @@ final class DeviceCalls {
   }
 
   static int openDirect(String path) {
+    return open(path, O_RDWR_CLOEXEC | directFlag());
+  }
+
+  static int open(String path) {
+    return open(path, O_RDWR_CLOEXEC);
+  }
+
+  private static int open(String path, int flags) {
     try (Arena arena = Arena.ofConfined()) {
-      return (int)
-          Syscall.OPENAT.call(
-              Syscall.AT_FDCWD, arena.allocateFrom(path).address(), O_RDWR_CLOEXEC | directFlag());
+      return (int) Syscall.OPENAT.call(Syscall.AT_FDCWD, arena.allocateFrom(path).address(), flags);
     }
   }
 

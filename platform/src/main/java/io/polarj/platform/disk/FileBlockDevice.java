@@ -1,6 +1,5 @@
 package io.polarj.platform.disk;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import io.polarj.platform.loop.EventLoop;
 import java.io.EOFException;
 import java.io.IOException;
@@ -15,8 +14,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The portable device: a FileChannel opened with O_DIRECT over a file or a block device, with a few
- * threads that carry the blocking calls. Any thread may call; callbacks run on the loop.
+ * The portable device: a FileChannel, with O_DIRECT where possible, over a file or a block device,
+ * with a few threads that carry the blocking calls. Any thread may call; callbacks run on the loop.
  *
  * <p>Why threads and not the loop itself: one call costs 20 to 30 us, a flush up to milliseconds,
  * and while it lasts a loop would serve nobody; with a handful of requests in flight four threads
@@ -53,15 +52,15 @@ final class FileBlockDevice implements BlockDevice {
   }
 
   /** Opens what is there already; its size is the device's, rounded down to the alignment. */
-  static FileBlockDevice open(Path path, EventLoop loop) throws IOException {
-    FileChannel channel =
-        FileChannel.open(
-            path, StandardOpenOption.READ, StandardOpenOption.WRITE, ExtendedOpenOption.DIRECT);
+  static FileBlockDevice open(Path path, FileAccess access, EventLoop loop) throws IOException {
+    FileChannel channel = access.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
     try {
+      if (access == FileAccess.BUFFERED) {
+        // Recovery must not trust pages that a killed process left in the cache only.
+        channel.force(false);
+      }
       HostFile host = HostFile.of(path, channel.size() / ALIGNMENT * ALIGNMENT);
-      FileChannel durable =
-          FileChannel.open(
-              path, StandardOpenOption.WRITE, StandardOpenOption.DSYNC, ExtendedOpenOption.DIRECT);
+      FileChannel durable = access.open(path, StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
       return new FileBlockDevice(path, channel, durable, host, loop);
     } catch (IOException | RuntimeException e) {
       channel.close();

@@ -1,6 +1,5 @@
 package io.polarj.platform.disk;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import io.polarj.platform.linux.SystemError;
 import io.polarj.platform.loop.EventLoop;
 import java.io.EOFException;
@@ -111,7 +110,7 @@ final class HostFile {
   }
 
   private int open() throws IOException {
-    int fd = DeviceCalls.openDirect(path.toString());
+    int fd = DeviceCalls.open(path.toString());
     if (fd < 0) {
       throw new IOException(path + ": open: " + SystemError.message(-fd));
     }
@@ -144,7 +143,7 @@ final class HostFile {
         throw e;
       }
       throw new NoSpaceException(
-          "%s needs %d MiB for good before it can be used, but %s has only %d MiB left"
+          "%s needs %d MiB allocated before it can be used, but %s has only %d MiB left"
               .formatted(path, bytes + (1 << 20) - 1 >> 20, store, store.getUsableSpace() >> 20),
           e);
     } finally {
@@ -155,8 +154,7 @@ final class HostFile {
   /** Writes zeros where zeros are read: that gives a hole its space, and changes nothing. */
   void fillHoles(long offset, int bytes) throws IOException {
     try (FileChannel channel =
-        FileChannel.open(
-            path, StandardOpenOption.READ, StandardOpenOption.WRITE, ExtendedOpenOption.DIRECT)) {
+        FileAccess.probe(path).open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       ByteBuffer piece = AlignedBuffers.allocate(bytes);
       while (piece.hasRemaining()) {
         if (channel.read(piece, offset + piece.position()) <= 0) {

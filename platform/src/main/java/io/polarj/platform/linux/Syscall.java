@@ -28,6 +28,7 @@ public enum Syscall {
   FCNTL(72, 25),
   FTRUNCATE(77, 46),
   FCHMOD(91, 52),
+  UMASK(95, 166),
   MOUNT(165, 40),
   UMOUNT2(166, 39),
   FUTEX(202, 98),
