@@ -1,6 +1,7 @@
 package io.polarj.server;
 
 import io.polarj.bench.BenchCommand;
+import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.command.CheckCommand;
 import io.polarj.server.command.DownCommand;
 import io.polarj.server.command.RoleCommand;
@@ -9,6 +10,7 @@ import io.polarj.server.command.SimulationCommand;
 import io.polarj.server.command.StatusCommand;
 import io.polarj.server.command.UpCommand;
 import io.polarj.server.config.StartException;
+import io.polarj.server.config.SupportedPlatform;
 import io.polarj.server.ctl.CtlCommand;
 import io.polarj.server.pfs.PfsCommand;
 import io.polarj.server.trial.FailoverCommand;
@@ -17,7 +19,9 @@ import io.polarj.server.trial.HopCommand;
 import io.polarj.server.trial.RecoveryCommand;
 import io.polarj.server.trial.RestartCommand;
 import java.io.PrintWriter;
+import java.nio.charset.Charset;
 import java.util.Arrays;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -45,9 +49,20 @@ public final class PolarJ implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(PolarJ.class);
   private static final String ROLE = "role";
 
+  /** Commands that create copies and reports, for which the user's umask applies. */
+  private static final Set<String> WRITE_USER_FILES = Set.of("pfs", "bench", "sim");
+
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
 
   public static void main(String[] arguments) {
+    try {
+      SupportedPlatform.require();
+    } catch (StartException e) {
+      System.exit(failed(e, new PrintWriter(System.err, true, Charset.defaultCharset())));
+    }
+    if (arguments.length > 0 && !WRITE_USER_FILES.contains(arguments[0])) {
+      PrivateFiles.restrictProcess();
+    }
     System.exit(run(arguments));
   }
 

@@ -14,6 +14,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -48,20 +49,22 @@ public final class AdminServer implements AutoCloseable {
 
   private final PolarCtrlServer ctrl;
   private final HttpServer http;
+  private final SameOrigin sameOrigin;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final CtrlMetrics metrics = new CtrlMetrics();
   private final ReentrantLock scraping = new ReentrantLock();
 
-  private AdminServer(PolarCtrlServer ctrl, HttpServer http) {
+  private AdminServer(PolarCtrlServer ctrl, HttpServer http, SameOrigin sameOrigin) {
     this.ctrl = ctrl;
     this.http = http;
+    this.sameOrigin = sameOrigin;
   }
 
-  /** Listens at that address; port 0 chooses one. */
-  public static AdminServer start(PolarCtrlServer ctrl, InetSocketAddress address)
-      throws IOException {
+  /** Listens at that address; port 0 chooses one. {@code aliases} are further host names. */
+  public static AdminServer start(
+      PolarCtrlServer ctrl, InetSocketAddress address, List<String> aliases) throws IOException {
     HttpServer http = HttpServer.create(address, BACKLOG);
-    AdminServer server = new AdminServer(ctrl, http);
+    AdminServer server = new AdminServer(ctrl, http, new SameOrigin(address, aliases));
     http.setExecutor(server.threads);
     http.createContext("/", server::serve);
     http.start();
@@ -97,6 +100,10 @@ public final class AdminServer implements AutoCloseable {
   }
 
   private Answer answer(HttpExchange exchange) throws IOException {
+    Optional<String> refusal = sameOrigin.refusal(exchange.getRequestHeaders());
+    if (refusal.isPresent()) {
+      return error(403, CtrlStatus.INVALID, refusal.get());
+    }
     String[] path = path(exchange.getRequestURI().getRawPath());
     return switch (exchange.getRequestMethod()) {
       case "GET" -> get(path, query(exchange.getRequestURI().getRawQuery()));

@@ -1,5 +1,6 @@
 package io.polarj.polarctrl.admin;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -20,6 +21,7 @@ import io.polarj.storage.protocol.ScrubDisk;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -52,7 +54,11 @@ final class AdminServerTest {
         PolarCtrlServer.start(
                 loop, network, CTRL, new MemoryCtrlStore(), CtrlSettings.forCluster(1))
             .get(60, TimeUnit.SECONDS);
-    admin = AdminServer.start(ctrl, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    admin =
+        AdminServer.start(
+            ctrl,
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            List.of("ctrl.example"));
     report(1, DiskState.HEALTHY);
   }
 
@@ -109,6 +115,28 @@ final class AdminServerTest {
     HttpResponse<String> response = send("POST", path, "application/json", body);
     assertThat(response.statusCode()).as(response.body()).isEqualTo(code);
     return new ObjectMapper().readTree(response.body());
+  }
+
+  @Test
+  void foreignHostsAndOriginsAreRefused() throws IOException {
+    assertThat(statusLine("Host: LocalHost:80")).contains("200");
+    assertThat(statusLine("Host: ctrl.example\r\nOrigin: https://ctrl.example")).contains("200");
+    assertThat(statusLine("Host: other.example")).contains("403");
+    assertThat(statusLine("Host: 127.0.0.1.other.example")).contains("403");
+    assertThat(statusLine("Host: localhost\r\nOrigin: http://other.example")).contains("403");
+    assertThat(statusLine("Host: localhost:80\r\nOrigin: http://localhost:81")).contains("403");
+    assertThat(statusLine("Host: localhost\r\nOrigin: null")).contains("403");
+  }
+
+  private String statusLine(String headers) throws IOException {
+    try (Socket socket = new Socket(admin.address().getAddress(), admin.address().getPort())) {
+      String request = "GET /v1/cluster HTTP/1.1\r\nConnection: close\r\n" + headers + "\r\n\r\n";
+      socket.getOutputStream().write(request.getBytes(UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), UTF_8)
+          .lines()
+          .findFirst()
+          .orElseThrow();
+    }
   }
 
   @Test

@@ -2,20 +2,25 @@ package io.polarj.server.cluster;
 
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.config.SupportedPlatform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What {@code polarj up} was asked for, and its start: directory locked, settings and ports
  * checked, identity made if the cluster is new, then the roles.
  */
 public record ClusterStart(Path data, int readers, int port, boolean processes) {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterStart.class);
   private static final int INTERNAL_PORT_DISTANCE = 100;
   private static final int HIGHEST_READERS = 15;
 
@@ -27,10 +32,12 @@ public record ClusterStart(Path data, int readers, int port, boolean processes) 
 
   /** Returns when the cluster serves. */
   public Cluster run(Consumer<String> progress) {
+    SupportedPlatform.require();
     DataDirectory directory = DataDirectory.open(data);
     try {
       Settings settings = Settings.read(data);
-      Ports ports = new Ports(settings.text("mysql.host"), port, readers);
+      settings.warnings().forEach(LOG::warn);
+      Ports ports = new Ports(settings.get(Keys.MYSQL_HOST), port, readers);
       ports.checkFree();
       ClusterIdentity known = ClusterIdentity.read(data);
       ClusterIdentity identity = known == null ? newIdentity(settings) : known;
@@ -44,7 +51,7 @@ public record ClusterStart(Path data, int readers, int port, boolean processes) 
                   + "): stop what uses it");
       if (known == null) {
         checkSpace(settings.newClusterBytes());
-        write(identity);
+        create(directory, identity);
       }
       Cluster cluster =
           processes
@@ -60,7 +67,7 @@ public record ClusterStart(Path data, int readers, int port, boolean processes) 
   private ClusterIdentity newIdentity(Settings settings) {
     return new ClusterIdentity(
         new SecureRandom().nextLong() | 1,
-        settings.text("internal.host"),
+        settings.get(Keys.INTERNAL_HOST),
         port + INTERNAL_PORT_DISTANCE,
         settings.chunkServers());
   }
@@ -78,9 +85,10 @@ public record ClusterStart(Path data, int readers, int port, boolean processes) 
     }
   }
 
-  private void write(ClusterIdentity made) {
+  private void create(DataDirectory directory, ClusterIdentity identity) {
     try {
-      made.write(data);
+      directory.restrictIfDedicated();
+      identity.write(data);
     } catch (IOException e) {
       throw new StartException("can't write to " + data + ": " + e, e);
     }
@@ -91,7 +99,7 @@ public record ClusterStart(Path data, int readers, int port, boolean processes) 
     Ports.checkFree(identity.host(), identity.polarCtrl().port(), wayOut);
     Ports.checkFree(identity.host(), identity.announcer().port(), wayOut);
     if (settings.adminApi()) {
-      Ports.checkFree(settings.text("ctrl.http.host"), identity.adminPort(), wayOut);
+      Ports.checkFree(settings.get(Keys.CTRL_HTTP_HOST), identity.adminPort(), wayOut);
     }
     for (int node = 1; node <= identity.chunkServers(); node++) {
       Ports.checkFree(identity.host(), identity.chunkServer(node).port(), wayOut);

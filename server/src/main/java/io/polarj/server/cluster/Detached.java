@@ -1,5 +1,6 @@
 package io.polarj.server.cluster;
 
+import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
@@ -23,7 +24,7 @@ public final class Detached {
   public static int start(ClusterStart start) {
     DataDirectory.requireFree(start.data());
     try {
-      Path logs = Files.createDirectories(start.data().resolve("log"));
+      Path logs = PrivateFiles.createDirectories(start.data().resolve("log"));
       Path output = logs.resolve("up.out");
       long before = Files.exists(output) ? Files.size(output) : 0;
       Process process =

@@ -1,14 +1,13 @@
 package io.polarj.server.config;
 
+import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.Address;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Properties;
 
 /**
@@ -59,13 +58,7 @@ public record ClusterIdentity(long clusterId, String host, int basePort, int chu
     properties.setProperty("chunkservers", String.valueOf(chunkServers));
     StringWriter text = new StringWriter();
     properties.store(text, "Made by PolarJ; do not edit.");
-    Path temporary = dataDirectory.resolve(FILE + ".new");
-    Files.writeString(temporary, text.toString());
-    try (FileChannel channel =
-        FileChannel.open(temporary, java.nio.file.StandardOpenOption.WRITE)) {
-      channel.force(true);
-    }
-    Files.move(temporary, dataDirectory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+    PrivateFiles.write(dataDirectory.resolve(FILE), text.toString());
   }
 
   public Address polarCtrl() {

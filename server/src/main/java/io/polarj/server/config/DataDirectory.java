@@ -1,5 +1,6 @@
 package io.polarj.server.config;
 
+import io.polarj.platform.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -7,6 +8,8 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A data directory in use: its lock is held as long as this is open, so that a second program can
@@ -28,10 +31,12 @@ public final class DataDirectory implements AutoCloseable {
   /** Makes the directory if needed and locks it. */
   public static DataDirectory open(Path path) {
     try {
-      Files.createDirectories(path);
+      PrivateFiles.createDirectories(path);
       FileChannel channel =
           FileChannel.open(
-              path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+              path.resolve("lock"),
+              Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
+              PrivateFiles.FILE_MODE);
       FileLock lock = tryLock(channel);
       if (lock == null) {
         channel.close();
@@ -104,6 +109,20 @@ public final class DataDirectory implements AutoCloseable {
     } catch (IOException e) {
       locked.close();
       throw e;
+    }
+  }
+
+  /**
+   * Closes the directory of a new cluster to other users, if the user created it only to hold the
+   * settings. A directory with other content may be shared, and keeps its permissions.
+   */
+  public void restrictIfDedicated() throws IOException {
+    Set<String> own = Set.of(Settings.FILE, PID_FILE, "lock", "log");
+    try (Stream<Path> entries = Files.list(path)) {
+      if (entries.allMatch(entry -> own.contains(entry.getFileName().toString()))
+          && Files.getOwner(path).equals(Files.getOwner(path.resolve(PID_FILE)))) {
+        Files.setPosixFilePermissions(path, PrivateFiles.DIRECTORY_MODE.value());
+      }
     }
   }
 

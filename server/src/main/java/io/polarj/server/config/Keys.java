@@ -5,6 +5,7 @@ import static io.polarj.server.config.ValueType.factor;
 import static io.polarj.server.config.ValueType.flag;
 import static io.polarj.server.config.ValueType.host;
 import static io.polarj.server.config.ValueType.hostOrOff;
+import static io.polarj.server.config.ValueType.hosts;
 import static io.polarj.server.config.ValueType.inputFile;
 import static io.polarj.server.config.ValueType.integer;
 import static io.polarj.server.config.ValueType.jdbcUrl;
@@ -217,6 +218,12 @@ public final class Keys {
               + " directory.");
   public static final Setting<String> CTRL_HTTP_HOST =
       declare("ctrl.http.host", hostOrOff(), "127.0.0.1", "Address that the admin API binds to.");
+  public static final Setting<List<String>> CTRL_HTTP_NAMES =
+      declare(
+          "ctrl.http.names",
+          hosts(),
+          "",
+          "Further names under which clients reach the admin API. Other Host headers are refused.");
   public static final Setting<Duration> CTRL_NODE_LOSS =
       declare(
           "ctrl.node.loss",

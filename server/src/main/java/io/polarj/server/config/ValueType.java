@@ -54,6 +54,16 @@ public record ValueType<T>(String allowed, Function<String, T> parser, Predicate
         text -> checked(lowerCase(text), host -> host.matches("[\\w.:%\\[\\]-]*")));
   }
 
+  static ValueType<List<String>> hosts() {
+    return new ValueType<>(
+        "host names, separated by commas",
+        text ->
+            Arrays.stream(text.split("[,\\s]+"))
+                .filter(name -> !name.isEmpty())
+                .map(host().parser)
+                .toList());
+  }
+
   static ValueType<String> hostOrOff() {
     return new ValueType<>(
         host().allowed + ", or off",

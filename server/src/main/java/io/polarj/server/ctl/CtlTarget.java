@@ -2,6 +2,7 @@ package io.polarj.server.ctl;
 
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ final class CtlTarget {
     if (!settings.adminApi()) {
       throw new StartException("the setting ctrl.http.host is off: PolarCtrl has no admin API");
     }
-    String host = settings.text("ctrl.http.host");
+    String host = settings.get(Keys.CTRL_HTTP_HOST);
     String reachable = host.equals("0.0.0.0") ? "127.0.0.1" : host;
     String admin = reachable + ":" + cluster.adminPort();
     return DataDirectory.inUse(data())

@@ -2,6 +2,7 @@ package io.polarj.server.role;
 
 import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.disk.BlockDevices;
+import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Network;
 import io.polarj.platform.random.RandomStream;
@@ -17,11 +18,8 @@ import io.polarj.storage.disk.Superblock;
 import io.polarj.storage.disk.WalHeader;
 import io.polarj.storage.store.DiskFormatter;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -244,7 +242,7 @@ public final class ChunkServerRole implements Role {
     Path log = wal;
     if (wal != null && !Files.exists(wal)) {
       log = unnamed(wal);
-      Files.createDirectories(wal.toAbsolutePath().getParent());
+      PrivateFiles.createDirectories(wal.toAbsolutePath().getParent());
       Files.deleteIfExists(log);
       BlockDevices.createSparse(log, settings.walBytes() + WalHeader.AREA_OFFSET);
     }
@@ -263,15 +261,11 @@ public final class ChunkServerRole implements Role {
 
   /** Durable on return. */
   private static void name(Path file) throws IOException {
-    Files.move(unnamed(file), file, StandardCopyOption.ATOMIC_MOVE);
-    try (FileChannel directory =
-        FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
-      directory.force(true);
-    }
+    PrivateFiles.rename(unnamed(file), file);
   }
 
   private static void create(Path file, Settings settings) throws IOException {
-    Files.createDirectories(file.getParent());
+    PrivateFiles.createDirectories(file.getParent());
     long usable = Files.getFileStore(file.getParent()).getUsableSpace();
     if (usable < settings.walBytes() + (64 << 20)) {
       throw new StartException(

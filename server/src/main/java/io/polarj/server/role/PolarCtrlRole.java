@@ -1,5 +1,6 @@
 package io.polarj.server.role;
 
+import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Network;
 import io.polarj.polarctrl.admin.AdminServer;
@@ -9,6 +10,7 @@ import io.polarj.polarctrl.state.CtrlSettings;
 import io.polarj.polarctrl.state.Operator;
 import io.polarj.polarctrl.state.StoreException;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +58,7 @@ public final class PolarCtrlRole implements Role {
     try {
       role.run(dataDirectory, settings, networks);
       if (withApi) {
-        role.listen(settings.text("ctrl.http.host"));
+        role.listen(settings.get(Keys.CTRL_HTTP_HOST), settings.get(Keys.CTRL_HTTP_NAMES));
       }
       return role;
     } catch (RuntimeException e) {
@@ -65,17 +68,24 @@ public final class PolarCtrlRole implements Role {
   }
 
   private void run(Path dataDirectory, Settings settings, Networks networks) {
-    String url = settings.text("ctrl.database");
+    String url = settings.get(Keys.CTRL_DATABASE);
     JdbcCtrlStore store;
+    Path directory = dataDirectory.resolve("polarctrl");
     try {
       store =
           url.isEmpty()
-              ? JdbcCtrlStore.openDirectory(dataDirectory.resolve("polarctrl"), cluster.clusterId())
+              ? JdbcCtrlStore.openDirectory(
+                  PrivateFiles.createDirectories(directory), cluster.clusterId())
               : JdbcCtrlStore.open(url, cluster.clusterId());
+      running.push(store);
+      if (url.isEmpty()) {
+        PrivateFiles.sync(directory); // H2 syncs its file, but not the directory entry
+      }
+    } catch (IOException e) {
+      throw new StartException("polarctrl: cannot create " + directory + ": " + e, e);
     } catch (StoreException | IllegalStateException e) {
       throw new StartException("polarctrl: " + e.getMessage(), e);
     }
-    running.push(store);
     ThreadLoop loop = ThreadLoop.start("polarctrl");
     running.push(loop);
     Network network = networks.forNode(loop);
@@ -93,10 +103,10 @@ public final class PolarCtrlRole implements Role {
     running.push(server);
   }
 
-  private void listen(String host) {
+  private void listen(String host, List<String> names) {
     InetSocketAddress address = new InetSocketAddress(host, cluster.adminPort());
     try {
-      running.push(AdminServer.start(server, address));
+      running.push(AdminServer.start(server, address, names));
       api = ", admin http://" + host + ":" + cluster.adminPort();
     } catch (IOException e) {
       throw new StartException(
