@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
  * concatenated. Nullable columns begin with 0 for NULL and 1 for a value. Stateless.
  *
  * <p>Numbers are big-endian with the sign flipped; bytes and characters are escaped (0 becomes 1 1,
- * 1 becomes 1 2) and end with 0, but sort keys of padded collations end themselves.
+ * 1 becomes 1 2) and end with 0, except for sort keys that end themselves.
  */
 final class KeyPart {
   private static final int END = 0;
@@ -133,7 +133,7 @@ final class KeyPart {
       return;
     }
     CollationOrder.writeSortKey(sink, collation, value);
-    if (!CollationOrder.padded(collation)) {
+    if (!CollationOrder.selfTerminating(collation)) {
       sink.put(END);
     }
   }
@@ -165,7 +165,8 @@ final class KeyPart {
       require(key, at, form.width());
       return at + form.width();
     }
-    boolean padded = form.shape() == Shape.CHARACTERS && CollationOrder.padded(collation());
+    boolean padded =
+        form.shape() == Shape.CHARACTERS && CollationOrder.selfTerminating(collation());
     while (true) {
       require(key, at, 1);
       if (!padded && key[at] == END) {

@@ -41,7 +41,7 @@ public final class Dictionary {
   /** Ids below are the engine's own. */
   public static final long FIRST_ID = 16;
 
-  private static final int FORMAT = 1;
+  private static final int FORMAT = 2;
   private final BTree tree;
   private long version;
 
@@ -95,9 +95,12 @@ public final class Dictionary {
       throw new EngineException.Corruption(
           "the volume was not made completely; format it and create it again");
     }
-    if (number(mark) != FORMAT) {
+    if (number(mark) < 1 || number(mark) > FORMAT) {
       throw new EngineException.Corruption(
-          "the volume has dictionary format " + number(mark) + ", this program reads " + FORMAT);
+          "the volume has dictionary format "
+              + number(mark)
+              + ", this program reads 1 to "
+              + FORMAT);
     }
   }
 
@@ -152,12 +155,11 @@ public final class Dictionary {
   }
 
   private static Collation collation(String stored) {
-    for (Collation collation : Collation.values()) {
-      if (collation.sqlName().equals(stored)) {
-        return collation;
-      }
+    Collation collation = Collation.find(stored);
+    if (collation == null) {
+      throw new EngineException.Corruption("dictionary: unknown collation " + stored);
     }
-    throw new EngineException.Corruption("dictionary: unknown collation " + stored);
+    return collation;
   }
 
   private Set<String> names(char kind) {
@@ -211,7 +213,16 @@ public final class Dictionary {
     }
   }
 
+  /** Marks a dictionary of format 1 as current before it gets a row that format 1 cannot hold. */
+  private void upgradeFormat() {
+    byte[] mark = tree.get(key('M'));
+    if (mark != null && number(mark) < FORMAT) {
+      tree.put(key('M'), number(FORMAT));
+    }
+  }
+
   public long putSchema(String name, Collation collation) {
+    upgradeFormat();
     return tree.modify(
         key('S', name), new Change(0, collation.sqlName().getBytes(StandardCharsets.UTF_8)));
   }
@@ -246,6 +257,7 @@ public final class Dictionary {
 
   /** Makes the table, or gives it another definition. Returns the LSN. */
   public long putTable(StoredTable table) {
+    upgradeFormat();
     return tree.modify(key('T', table.id()), new Change(table.id(), TableCodec.encode(table)));
   }
 

@@ -6,6 +6,8 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexOptions;
+import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import java.io.ByteArrayInputStream;
@@ -23,10 +25,11 @@ import java.util.TreeMap;
 
 /**
  * The stored form of a table's definition: big-endian, strings as {u32 length, UTF-8}, enums by
- * name, lists as {u16 count, elements}; the first byte is the format's number.
+ * name, lists as {u16 count, elements}; the first byte is the format's number. Format 1 is still
+ * read: it lacks the last fields of columns and indexes, and its collations have key version 1.
  */
 final class TableCodec {
-  private static final int FORMAT = 1;
+  private static final int FORMAT = 2;
   private static final int NULL = -1;
 
   private TableCodec() {}
@@ -76,6 +79,8 @@ final class TableCodec {
     out.writeBoolean(column.autoIncrement());
     out.writeBoolean(column.onUpdateNow());
     string(out, column.comment());
+    out.writeBoolean(type.zerofill());
+    out.writeBoolean(column.explicitCollation());
   }
 
   private static void index(DataOutputStream out, IndexDef index, StoredTable.StoredIndex stored)
@@ -91,6 +96,9 @@ final class TableCodec {
     }
     out.writeInt(stored.rootPageNo());
     out.writeLong(stored.builtLsn());
+    string(out, index.options().comment());
+    out.writeBoolean(index.options().visible());
+    out.writeBoolean(index.options().usingBtree());
   }
 
   private static void string(DataOutputStream out, String value) throws IOException {
@@ -106,7 +114,7 @@ final class TableCodec {
   static StoredTable decode(byte[] bytes) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
       int format = in.readByte();
-      if (format != FORMAT) {
+      if (format < 1 || format > FORMAT) {
         throw new EngineException.Corruption("table definition of unknown format " + format);
       }
       long id = in.readLong();
@@ -115,25 +123,25 @@ final class TableCodec {
       String name = string(in);
       List<ColumnDef> columns = new ArrayList<>();
       for (int n = in.readUnsignedShort(); n > 0; n--) {
-        columns.add(column(in));
+        columns.add(column(in, format));
       }
       List<IndexDef> indexes = new ArrayList<>();
       List<StoredTable.StoredIndex> stored = new ArrayList<>();
       for (int n = in.readUnsignedShort(); n > 0; n--) {
-        index(in, columns.size(), indexes, stored);
+        index(in, format, columns.size(), indexes, stored);
       }
       Map<String, String> options = new LinkedHashMap<>();
       for (int n = in.readUnsignedShort(); n > 0; n--) {
         options.put(string(in), string(in));
       }
-      return new StoredTable(
-          new TableDef(id, version, schema, name, columns, indexes, options), stored);
+      TableDef def = new TableDef(id, version, schema, name, columns, indexes, options);
+      return new StoredTable(KeyVersions.upgradeUnindexed(def), stored);
     } catch (IOException | IllegalArgumentException e) {
       throw new EngineException.Corruption("table definition can not be read: " + e.getMessage());
     }
   }
 
-  private static ColumnDef column(DataInputStream in) throws IOException {
+  private static ColumnDef column(DataInputStream in, int format) throws IOException {
     String name = string(in);
     TypeKind kind = TypeKind.valueOf(string(in));
     boolean unsigned = in.readBoolean();
@@ -145,12 +153,37 @@ final class TableCodec {
       members.add(string(in));
     }
     ColumnType type = new ColumnType(kind, unsigned, length, scale, collation, members);
-    return new ColumnDef(
-        name, type, in.readBoolean(), string(in), in.readBoolean(), in.readBoolean(), string(in));
+    ColumnDef column =
+        new ColumnDef(
+            name,
+            type,
+            in.readBoolean(),
+            string(in),
+            in.readBoolean(),
+            in.readBoolean(),
+            string(in));
+    if (format == 1) {
+      return column.withType(type.withCollation(withKeyVersion1(collation)));
+    }
+    return column
+        .withType(in.readBoolean() ? type.withZerofill() : type)
+        .withExplicitCollation(in.readBoolean());
+  }
+
+  private static Collation withKeyVersion1(Collation collation) {
+    return switch (collation) {
+      case UTF8MB4_0900_AI_CI -> Collation.UTF8MB4_0900_AI_CI_V1;
+      case UTF8MB4_GENERAL_CI -> Collation.UTF8MB4_GENERAL_CI_V1;
+      default -> collation;
+    };
   }
 
   private static void index(
-      DataInputStream in, int columns, List<IndexDef> indexes, List<StoredTable.StoredIndex> stored)
+      DataInputStream in,
+      int format,
+      int columns,
+      List<IndexDef> indexes,
+      List<StoredTable.StoredIndex> stored)
       throws IOException {
     long id = in.readLong();
     String name = string(in);
@@ -164,8 +197,13 @@ final class TableCodec {
       }
       parts.add(new IndexColumn(column, in.readInt()));
     }
-    indexes.add(new IndexDef(id, name, primary, unique, parts));
+
     stored.add(new StoredTable.StoredIndex(id, in.readInt(), in.readLong()));
+    IndexOptions options =
+        format == 1
+            ? IndexOptions.DEFAULT
+            : new IndexOptions(string(in), in.readBoolean(), in.readBoolean());
+    indexes.add(new IndexDef(id, name, primary, unique, parts, options));
   }
 
   private static String string(DataInputStream in) throws IOException {

@@ -81,7 +81,8 @@ final class TableDefinitions {
   }
 
   static IndexDef withId(IndexDef index, long id) {
-    return new IndexDef(id, index.name(), index.primary(), index.unique(), index.columns());
+    return new IndexDef(
+        id, index.name(), index.primary(), index.unique(), index.columns(), index.options());
   }
 
   static TableDef with(TableDef def, long id, long version, List<IndexDef> indexes) {

@@ -3,7 +3,7 @@ package io.polarj.engine.schema;
 /**
  * A column. {@code defaultSql} is the SQL text of the DEFAULT clause ({@code CURRENT_TIMESTAMP(3)},
  * {@code 'abc'}, {@code 0}), null when there is none; {@code onUpdateNow} for ON UPDATE
- * CURRENT_TIMESTAMP.
+ * CURRENT_TIMESTAMP. {@code explicitCollation}: the definition named a character set or collation.
  */
 public record ColumnDef(
     String name,
@@ -12,8 +12,45 @@ public record ColumnDef(
     String defaultSql,
     boolean autoIncrement,
     boolean onUpdateNow,
-    String comment) {
+    String comment,
+    boolean explicitCollation) {
+  public ColumnDef(
+      String name,
+      ColumnType type,
+      boolean nullable,
+      String defaultSql,
+      boolean autoIncrement,
+      boolean onUpdateNow,
+      String comment) {
+    this(name, type, nullable, defaultSql, autoIncrement, onUpdateNow, comment, false);
+  }
+
   public static ColumnDef of(String name, ColumnType type, boolean nullable) {
     return new ColumnDef(name, type, nullable, null, false, false, "");
+  }
+
+  public ColumnDef withName(String value) {
+    return new ColumnDef(
+        value, type, nullable, defaultSql, autoIncrement, onUpdateNow, comment, explicitCollation);
+  }
+
+  public ColumnDef withType(ColumnType value) {
+    return new ColumnDef(
+        name, value, nullable, defaultSql, autoIncrement, onUpdateNow, comment, explicitCollation);
+  }
+
+  public ColumnDef withNullable(boolean value) {
+    return new ColumnDef(
+        name, type, value, defaultSql, autoIncrement, onUpdateNow, comment, explicitCollation);
+  }
+
+  public ColumnDef withDefault(String value) {
+    return new ColumnDef(
+        name, type, nullable, value, autoIncrement, onUpdateNow, comment, explicitCollation);
+  }
+
+  public ColumnDef withExplicitCollation(boolean value) {
+    return new ColumnDef(
+        name, type, nullable, defaultSql, autoIncrement, onUpdateNow, comment, value);
   }
 }

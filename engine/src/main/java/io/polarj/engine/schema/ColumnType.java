@@ -6,7 +6,8 @@ import java.util.List;
  * A column's type. {@code length}: characters for character types, bytes for binary ones, digits
  * for DECIMAL, bits for BIT, display width (or 0) for integers. {@code scale}: digits after the
  * point for DECIMAL, fraction digits (0 to 6) for TIME, DATETIME and TIMESTAMP. {@code members}: of
- * ENUM and SET, else empty.
+ * ENUM and SET, else empty. {@code coercibility}: IMPLICIT for a column; the types of expressions
+ * have the other values.
  */
 public record ColumnType(
     TypeKind kind,
@@ -14,9 +15,21 @@ public record ColumnType(
     int length,
     int scale,
     Collation collation,
-    List<String> members) {
+    List<String> members,
+    boolean zerofill,
+    Coercibility coercibility) {
   public ColumnType {
     members = List.copyOf(members);
+  }
+
+  public ColumnType(
+      TypeKind kind,
+      boolean unsigned,
+      int length,
+      int scale,
+      Collation collation,
+      List<String> members) {
+    this(kind, unsigned, length, scale, collation, members, false, Coercibility.IMPLICIT);
   }
 
   public static ColumnType of(TypeKind kind) {
@@ -26,5 +39,17 @@ public record ColumnType(
   public static ColumnType varchar(int length) {
     return new ColumnType(
         TypeKind.VARCHAR, false, length, 0, Collation.UTF8MB4_0900_AI_CI, List.of());
+  }
+
+  public ColumnType withZerofill() {
+    return new ColumnType(kind, unsigned, length, scale, collation, members, true, coercibility);
+  }
+
+  public ColumnType withCollation(Collation value) {
+    return new ColumnType(kind, unsigned, length, scale, value, members, zerofill, coercibility);
+  }
+
+  public ColumnType withCoercibility(Coercibility value) {
+    return new ColumnType(kind, unsigned, length, scale, collation, members, zerofill, value);
   }
 }

@@ -8,8 +8,18 @@ import java.util.List;
  * unique in the engine, 0 before creation.
  */
 public record IndexDef(
-    long id, String name, boolean primary, boolean unique, List<IndexColumn> columns) {
+    long id,
+    String name,
+    boolean primary,
+    boolean unique,
+    List<IndexColumn> columns,
+    IndexOptions options) {
   public IndexDef {
     columns = List.copyOf(columns);
+  }
+
+  public IndexDef(
+      long id, String name, boolean primary, boolean unique, List<IndexColumn> columns) {
+    this(id, name, primary, unique, columns, IndexOptions.DEFAULT);
   }
 }

@@ -35,4 +35,12 @@ public record TableDef(
     }
     return -1;
   }
+
+  public TableDef withColumns(List<ColumnDef> value) {
+    return new TableDef(id, version, schema, name, value, indexes, options);
+  }
+
+  public TableDef withOptions(Map<String, String> value) {
+    return new TableDef(id, version, schema, name, columns, indexes, value);
+  }
 }

@@ -70,7 +70,17 @@ final class CodecSamples {
         new Sample(
             new ColumnType(TypeKind.SET, false, 0, 0, Collation.UTF8MB4_0900_AI_CI, members),
             Comparator.comparing(value -> bits(members, (String) value))));
-    for (Collation collation : Collation.values()) {
+    for (Collation collation :
+        List.of(
+            Collation.BINARY,
+            Collation.UTF8MB4_BIN,
+            Collation.UTF8MB4_0900_AI_CI,
+            Collation.UTF8MB4_0900_AI_CI_V1,
+            Collation.UTF8MB4_0900_AS_CS,
+            Collation.UTF8MB4_GENERAL_CI,
+            Collation.UTF8MB4_GENERAL_CI_V1,
+            Collation.UTF8MB4_UNICODE_CI,
+            Collation.LATIN1_SWEDISH_CI)) {
       samples.add(
           new Sample(
               new ColumnType(TypeKind.VARCHAR, false, 60, 0, collation, List.of()),

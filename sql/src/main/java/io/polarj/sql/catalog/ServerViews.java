@@ -63,7 +63,7 @@ final class ServerViews {
 
   private static List<Object[]> collations() {
     List<Object[]> rows = new ArrayList<>();
-    for (Collation collation : Collation.values()) {
+    for (Collation collation : Collation.DECLARABLE) {
       boolean binary = collation == Collation.BINARY;
       boolean isDefault = binary || collation == Collation.UTF8MB4_0900_AI_CI;
       boolean padded =

@@ -1,5 +1,6 @@
 package io.polarj.sql.exec.memory;
 
+import io.polarj.engine.codec.CollationOrder;
 import io.polarj.engine.schema.Collation;
 import java.time.Duration;
 import java.util.Arrays;
@@ -40,10 +41,7 @@ record MemoryKey(Object[] values, Order order, int tail) implements Comparable<M
     }
     if (a instanceof String s) {
       String t = (String) b;
-      return switch (order.collations[i]) {
-        case UTF8MB4_0900_AI_CI, UTF8MB4_GENERAL_CI -> s.compareToIgnoreCase(t);
-        case UTF8MB4_BIN, BINARY -> s.compareTo(t);
-      };
+      return CollationOrder.compare(order.collations[i], s, t);
     }
     if (a instanceof Long x && order.unsigned[i]) {
       return Long.compareUnsigned(x, (Long) b);

@@ -1,0 +1,146 @@
+package io.polarj.engine.codec;
+
+import io.polarj.engine.schema.Collation;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.zip.GZIPInputStream;
+
+/**
+ * The weights and case mappings of a collation, loaded on first use from a resource that {@code
+ * RecordCollations} recorded from MySQL. Index keys depend on these resources, so a released one
+ * must not change. Thread-safe.
+ *
+ * <p>A resource is gzipped text. Each section is a line {@code [name]} followed by the runs of a
+ * {@link CodePointMap}, one per line in hexadecimal.
+ */
+public final class CollationTable {
+  private static final Map<Collation, CollationTable> BY_SOURCE = new ConcurrentHashMap<>();
+
+  /** A racy cache, which is safe because all fields of a table are final. */
+  private static final CollationTable[] BY_ORDINAL = new CollationTable[Collation.values().length];
+
+  private static final int LEVEL_SEPARATOR = 1;
+
+  private final WeightLevel[] levels;
+  private final CodePointMap upper;
+  private final CodePointMap lower;
+
+  private CollationTable(Collation source) {
+    Map<String, List<int[]>> sections = read("collations/" + source.sqlName() + ".gz");
+    levels =
+        IntStream.iterate(1, n -> sections.containsKey("[ranks " + n + "]"), n -> n + 1)
+            .mapToObj(n ->
+                new WeightLevel(
+                    sections.get("[ranks " + n + "]"), sections.get("[weights " + n + "]")))
+            .toArray(WeightLevel[]::new);
+    upper = new CodePointMap(sections.get("[upper]"));
+    lower = new CodePointMap(sections.get("[lower]"));
+  }
+
+  /** The table of any collation except {@code binary}. */
+  public static CollationTable of(Collation collation) {
+    CollationTable table = BY_ORDINAL[collation.ordinal()];
+    if (table == null) {
+      table = BY_SOURCE.computeIfAbsent(source(collation), CollationTable::new);
+      BY_ORDINAL[collation.ordinal()] = table;
+    }
+    return table;
+  }
+
+  /** The collation whose resource this one uses: all Unicode encodings share those of utf8mb4. */
+  public static Collation source(Collation collation) {
+    String name = collation.sqlName();
+    return collation.characterSet().isUnicode()
+        ? Collation.find("utf8mb4" + name.substring(name.indexOf('_')))
+        : collation;
+  }
+
+  private static Map<String, List<int[]>> read(String resource) {
+    String text;
+    try (InputStream packed = CollationTable.class.getResourceAsStream(resource);
+        InputStream in = new GZIPInputStream(Objects.requireNonNull(packed, resource))) {
+      text = new String(in.readAllBytes(), StandardCharsets.US_ASCII);
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot read the resource " + resource, e);
+    }
+    Map<String, List<int[]>> sections = new HashMap<>();
+    List<int[]> runs = new ArrayList<>();
+    for (String line : text.lines().toList()) {
+      if (line.startsWith("[")) {
+        runs = new ArrayList<>();
+        sections.put(line, runs);
+      } else {
+        String[] fields = line.split(" ", -1);
+        int[] run = new int[fields.length];
+        Arrays.setAll(run, i -> HexFormat.fromHexDigits(fields[i]));
+        runs.add(run);
+      }
+    }
+    return sections;
+  }
+
+  /** Whether the character set of the source collation has this character. */
+  public boolean contains(int codePoint) {
+    return levels[0].contains(codePoint);
+  }
+
+  public int toUpperCase(int codePoint) {
+    int[] mapped = upper.find(codePoint);
+    return mapped == null ? codePoint : mapped[0];
+  }
+
+  public int toLowerCase(int codePoint) {
+    int[] mapped = lower.find(codePoint);
+    return mapped == null ? codePoint : mapped[0];
+  }
+
+  /** The result of MySQL's WEIGHT_STRING. It orders like the sort key but is longer. */
+  public byte[] weightString(String value) {
+    ByteSink sink = new ByteSink(2 * value.length());
+    for (int i = 0; i < levels.length; i++) {
+      if (i > 0) {
+        sink.putBigEndian(0, 2);
+      }
+      levels[i].writeWeights(sink, value);
+    }
+    return sink.toArray();
+  }
+
+  boolean sameWeights(int left, int right) {
+    for (WeightLevel level : levels) {
+      if (!Arrays.equals(level.ranksOf(left), level.ranksOf(right))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** See {@link WeightLevel#compareAscii}. */
+  int compareAscii(String left, String right) {
+    int order = 0;
+    for (int i = 0; i < levels.length && order == 0; i++) {
+      order = levels[i].compareAscii(left, right);
+    }
+    return order;
+  }
+
+  void writeKey(ByteSink sink, String value, boolean padSpace) {
+    for (int i = 0; i < levels.length; i++) {
+      if (i > 0) {
+        sink.put(LEVEL_SEPARATOR);
+      }
+      levels[i].writeKey(sink, value, padSpace);
+    }
+  }
+}

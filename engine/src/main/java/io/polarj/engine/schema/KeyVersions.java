@@ -1,0 +1,56 @@
+package io.polarj.engine.schema;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
+
+/**
+ * Tracks which indexes still hold sort keys of version 1, whose weights only approximate MySQL's.
+ *
+ * <p>The key version is part of a column's collation. A column keeps its outdated collation for as
+ * long as an index contains it, and every comparison of the column uses that collation. Index
+ * lookups, table scans and unique checks therefore always agree.
+ */
+public final class KeyVersions {
+  private KeyVersions() {}
+
+  /** The indexes on a column with an outdated collation. */
+  public static List<IndexDef> outdatedIndexes(TableDef table) {
+    return table.indexes().stream()
+        .filter(index ->
+            index.columns().stream()
+                .anyMatch(
+                    part -> table.columns().get(part.column()).type().collation().isOutdated()))
+        .toList();
+  }
+
+  /** Upgrades every column, for a table whose indexes are about to be built. */
+  public static TableDef upgradeAll(TableDef table) {
+    return upgrade(table, column -> true);
+  }
+
+  /** Upgrades the columns whose sort keys are in no index. */
+  public static TableDef upgradeUnindexed(TableDef table) {
+    return upgrade(table, column -> !hasSortKeys(table, column));
+  }
+
+  private static boolean hasSortKeys(TableDef table, int column) {
+    TypeKind kind = table.columns().get(column).type().kind();
+    return kind != TypeKind.ENUM
+        && kind != TypeKind.SET
+        && table.indexes().stream()
+            .flatMap(index -> index.columns().stream())
+            .anyMatch(part -> part.column() == column);
+  }
+
+  private static TableDef upgrade(TableDef table, IntPredicate eligible) {
+    List<ColumnDef> columns = new ArrayList<>(table.columns());
+    for (int i = 0; i < columns.size(); i++) {
+      ColumnType type = columns.get(i).type();
+      if (type.collation().isOutdated() && eligible.test(i)) {
+        columns.set(i, columns.get(i).withType(type.withCollation(type.collation().current())));
+      }
+    }
+    return table.withColumns(columns);
+  }
+}

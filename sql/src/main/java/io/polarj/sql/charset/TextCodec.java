@@ -1,0 +1,130 @@
+package io.polarj.sql.charset;
+
+import io.polarj.engine.schema.CharacterSet;
+import io.polarj.engine.schema.Collation;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Converts between strings and the bytes of a character set. Thread-safe.
+ *
+ * <p>Decoding is lossless, because a statement may carry binary data in a string literal. A byte
+ * that belongs to no character becomes a <em>raw byte</em>, the lone surrogate U+DC00 plus its
+ * value, and encoding restores it. Text columns refuse raw bytes.
+ */
+public abstract sealed class TextCodec permits UnicodeCodec, CodePageCodec {
+  private static final char RAW_BYTE = '\udc00';
+  private static final int BYTES_IN_MESSAGE = 6;
+  private static final Map<CharacterSet, TextCodec> CODECS = new ConcurrentHashMap<>();
+
+  final CharacterSet characterSet;
+
+  TextCodec(CharacterSet characterSet) {
+    this.characterSet = characterSet;
+  }
+
+  /** The codec of {@code binary} reads UTF-8, as MySQL does for the names in a statement. */
+  public static TextCodec of(CharacterSet characterSet) {
+    if (characterSet == CharacterSet.UTF8MB4 || characterSet == CharacterSet.BINARY) {
+      return UnicodeCodec.UTF8;
+    }
+    TextCodec codec = CODECS.get(characterSet);
+    return codec != null
+        ? codec
+        : CODECS.computeIfAbsent(
+            characterSet, set -> set.isUnicode() ? new UnicodeCodec(set) : new CodePageCodec(set));
+  }
+
+  public static TextCodec of(Collation collation) {
+    return of(collation.characterSet());
+  }
+
+  /** Whether the character set has this character. */
+  public abstract boolean contains(int codePoint);
+
+  /** Encodes text; characters outside the character set become question marks. */
+  public abstract byte[] encode(String text);
+
+  abstract String decodeNonAscii(byte[] bytes, int from, int to, boolean backslashEscapes);
+
+  public final String decode(byte[] bytes) {
+    return decodeStatement(bytes, 0, bytes.length, false);
+  }
+
+  /** With {@code backslashEscapes}, a backslash escapes one byte, as it does in MySQL's lexer. */
+  public final String decodeStatement(byte[] bytes, int from, int to, boolean backslashEscapes) {
+    return characterSet.minBytes() == 1 && isAscii(bytes, from, to)
+        ? new String(bytes, from, to - from, StandardCharsets.ISO_8859_1)
+        : decodeNonAscii(bytes, from, to, backslashEscapes);
+  }
+
+  /** Reads a binary string as text. Leading zeros complete a first character that is too short. */
+  public final String reinterpret(byte[] bytes) {
+    int missing = Math.floorMod(-bytes.length, characterSet.minBytes());
+    return decode(
+        missing == 0
+            ? bytes
+            : ByteBuffer.allocate(missing + bytes.length).put(missing, bytes).array());
+  }
+
+  /** Converts the UTF-8 of a stored value to this character set. */
+  public final byte[] fromUtf8(byte[] utf8) {
+    boolean same =
+        characterSet == CharacterSet.UTF8MB4
+            || (characterSet.minBytes() == 1 && isAscii(utf8, 0, utf8.length));
+    return same ? utf8 : encode(new String(utf8, StandardCharsets.UTF_8));
+  }
+
+  /** The index of the first raw byte or character outside the character set, or -1. */
+  public final int firstInvalid(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) >= 0x80) {
+        int codePoint = text.codePointAt(i);
+        if (!contains(codePoint)) {
+          return i;
+        }
+        i += Character.charCount(codePoint) - 1;
+      }
+    }
+    return -1;
+  }
+
+  /** Replaces raw bytes and characters outside the character set with question marks. */
+  public final String replaceInvalid(String text) {
+    if (firstInvalid(text) < 0) {
+      return text;
+    }
+    StringBuilder valid = new StringBuilder(text.length());
+    text.codePoints().forEach(c -> valid.appendCodePoint(contains(c) ? c : '?'));
+    return valid.toString();
+  }
+
+  /** The first bytes of the text as MySQL quotes them in errors, for example {@code \xFEab}. */
+  public final String describe(String text) {
+    byte[] bytes = encode(text.substring(0, Math.min(text.length(), 2 * BYTES_IN_MESSAGE)));
+    StringBuilder quoted = new StringBuilder();
+    for (int i = 0; i < Math.min(bytes.length, BYTES_IN_MESSAGE); i++) {
+      quoted.append(bytes[i] >= ' ' ? Character.toString(bytes[i]) : "\\x%02X".formatted(bytes[i]));
+    }
+    return quoted + (bytes.length > BYTES_IN_MESSAGE ? "..." : "");
+  }
+
+  public static boolean isRawByte(int codePoint) {
+    return (codePoint & ~0xff) == RAW_BYTE;
+  }
+
+  static char rawByte(byte value) {
+    return (char) (RAW_BYTE | (value & 0xff));
+  }
+
+  private static boolean isAscii(byte[] bytes, int from, int to) {
+    for (int i = from; i < to; i++) {
+      if (bytes[i] < 0) {
+        return false;
+      }
+    }
+    return true;
+  }
+}
