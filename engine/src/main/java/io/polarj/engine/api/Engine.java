@@ -4,6 +4,9 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -84,6 +87,30 @@ public interface Engine extends AutoCloseable {
   void truncateTable(String schema, String table, int waitSeconds);
 
   void renameTable(String schema, String table, String newSchema, String newTable, int waitSeconds);
+
+  /** Applies the renames in order as one atomic change: no node sees an intermediate state. */
+  default void renameTables(List<TableRename> renames, int waitSeconds) {
+    throw new EngineException.NotSupported("renaming several tables atomically");
+  }
+
+  /**
+   * Runs a DDL statement under the requested metadata locks, so that the definitions it reads stay
+   * current. The DDL methods that it calls on this thread upgrade these locks and follow the
+   * request's limits. All locks are held until it returns. A nested call adds more locks.
+   */
+  default <T> T runDdl(DdlRequest request, Supplier<T> statement) {
+    return statement.get();
+  }
+
+  /** The granted and pending metadata locks of this node. */
+  default List<MetadataLockInfo> metadataLocks() {
+    return List.of();
+  }
+
+  /** The state of undo purge; empty on a node that does not purge. */
+  default Optional<PurgeStatus> purgeStatus() {
+    return Optional.empty();
+  }
 
   /**
    * Gives the table another definition, whose name and ids are ignored, and its rows converted to

@@ -4,6 +4,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** The engine of a replica: every change of a definition is refused with {@code ReadOnly}. */
@@ -46,6 +47,11 @@ public interface ReadOnlyEngine extends Engine {
   @Override
   default void renameTable(
       String schema, String table, String newSchema, String newTable, int waitSeconds) {
+    throw refused();
+  }
+
+  @Override
+  default void renameTables(List<TableRename> renames, int waitSeconds) {
     throw refused();
   }
 

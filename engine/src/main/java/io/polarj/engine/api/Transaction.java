@@ -47,6 +47,9 @@ public interface Transaction {
   /** Seconds to wait for a lock (innodb_lock_wait_timeout). */
   void lockWaitTimeout(int seconds);
 
+  /** Seconds to wait for a metadata lock (lock_wait_timeout). Defaults to the row lock timeout. */
+  default void metadataLockWaitTimeout(int seconds) {}
+
   /** Ends a lock wait of this transaction with {@code EngineException.Interrupted}. */
   void interrupt();
 

@@ -30,6 +30,7 @@ import java.util.TreeSet;
  * 'S' name       its collation's name, or empty for the default: a schema
  * 'X' name       (empty): the schema is being dropped, with all its tables
  * 'T' u64 id     a table, see TableCodec
+ * 'R'            {u32 length, table}...: definitions that supersede older 'T' rows
  * 'A' u64 id     u64 AUTO_INCREMENT bound of a table
  * 'D' u64 id     u64 LSN: the table was dropped there, its file is to be removed; or NOT_YET
  * </pre>
@@ -124,9 +125,10 @@ public final class Dictionary {
     Map<String, Collation> collations = collations();
     collations.keySet().forEach(name -> schemas.put(name, new TreeMap<>()));
     Set<String> going = names('X');
+    Map<Long, StoredTable> batch = pendingBatch();
     TreeCursor tables = tree.scan(KeyBounds.prefix(key('T')), false);
     while (tables.next()) {
-      StoredTable table = TableCodec.decode(tables.value());
+      StoredTable table = newest(TableCodec.decode(tables.value()), batch);
       if (going.contains(table.def().schema())) {
         continue;
       }
@@ -232,6 +234,7 @@ public final class Dictionary {
    * is there any more, and {@link #finishSchemaDrops} does after a crash what is left to do.
    */
   public void dropSchema(String name) {
+    finishBatch();
     tree.modify(key('X', name), new Change(0, new byte[0]));
     removeSchema(name);
   }
@@ -259,6 +262,59 @@ public final class Dictionary {
   public long putTable(StoredTable table) {
     upgradeFormat();
     return tree.modify(key('T', table.id()), new Change(table.id(), TableCodec.encode(table)));
+  }
+
+  /**
+   * Replaces the definitions of existing tables atomically and returns the LSN. The 'R' row is the
+   * commit point; {@link #finishBatch} then copies its definitions into the tables' own rows.
+   */
+  public long putTables(List<StoredTable> tables) {
+    if (tables.size() == 1) {
+      return putTable(tables.getFirst());
+    }
+    finishBatch();
+    upgradeFormat();
+    List<byte[]> rows = tables.stream().map(TableCodec::encode).toList();
+    ByteBuffer batch =
+        ByteBuffer.allocate(rows.stream().mapToInt(row -> Integer.BYTES + row.length).sum());
+    rows.forEach(row -> batch.putInt(row.length).put(row));
+    long lsn = tree.modify(key('R'), new Change(0, batch.array()));
+    finishBatch();
+    return lsn;
+  }
+
+  /** Completes a {@link #putTables} call, including one that a crash interrupted. */
+  public void finishBatch() {
+    Map<Long, StoredTable> batch = pendingBatch();
+    for (long id : batch.keySet()) {
+      StoredTable current = table(id);
+      if (current != null) {
+        putTable(newest(current, batch));
+      }
+    }
+    tree.remove(key('R'));
+  }
+
+  private Map<Long, StoredTable> pendingBatch() {
+    Map<Long, StoredTable> tables = new TreeMap<>();
+    byte[] stored = tree.get(key('R'));
+    ByteBuffer batch = ByteBuffer.wrap(stored == null ? new byte[0] : stored);
+    while (batch.hasRemaining()) {
+      int length = batch.remaining() < Integer.BYTES ? -1 : batch.getInt();
+      if (length < 0 || length > batch.remaining()) {
+        throw new EngineException.Corruption("dictionary: truncated batch of table definitions");
+      }
+      byte[] row = new byte[length];
+      batch.get(row);
+      StoredTable table = TableCodec.decode(row);
+      tables.put(table.id(), table);
+    }
+    return tables;
+  }
+
+  private static StoredTable newest(StoredTable table, Map<Long, StoredTable> batch) {
+    StoredTable batched = batch.getOrDefault(table.id(), table);
+    return batched.def().version() > table.def().version() ? batched : table;
   }
 
   /**

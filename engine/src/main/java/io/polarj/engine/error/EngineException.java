@@ -1,5 +1,7 @@
 package io.polarj.engine.error;
 
+import java.util.List;
+
 /** An operation of the engine that failed for a reason its caller is to be told. */
 public sealed class EngineException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -40,6 +42,24 @@ public sealed class EngineException extends RuntimeException {
 
     public LockWaitTimeout(String what) {
       super("lock wait timeout for " + what);
+    }
+  }
+
+  /** Transactions on replicas blocked DDL for longer than its limit. The change was not made. */
+  public static final class ReplicaLockTimeout extends EngineException {
+    private static final long serialVersionUID = 1L;
+
+    public ReplicaLockTimeout(int seconds, List<String> readers) {
+      super("the table is still in use after " + seconds + " s by " + String.join(", ", readers));
+    }
+  }
+
+  /** A replica revoked this transaction's metadata locks and has rolled it back. */
+  public static final class Preempted extends EngineException {
+    private static final long serialVersionUID = 1L;
+
+    public Preempted(String reason) {
+      super("the replica rolled back this transaction because " + reason);
     }
   }
 

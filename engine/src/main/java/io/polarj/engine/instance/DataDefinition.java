@@ -1,5 +1,7 @@
 package io.polarj.engine.instance;
 
+import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.TableRename;
 import io.polarj.engine.btree.BTree;
 import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.CatalogView;
@@ -8,9 +10,7 @@ import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.dictionary.StoredTable.StoredIndex;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
-import io.polarj.engine.lock.LockOwner;
-import io.polarj.engine.lock.MetadataLocks;
-import io.polarj.engine.lock.MetadataLocks.Name;
+import io.polarj.engine.lock.MetadataMode;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.schema.Collation;
@@ -27,17 +27,15 @@ import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
- * Creates, changes and drops schemas and tables. Each statement takes the metadata locks of the
- * names it changes, then does its work under the one lock for changes of the dictionary, and is
- * there once its dictionary row is: files and trees are made before it, removed after it. What a
- * crash leaves without a row is removed at the next start. Any thread.
+ * Creates, changes and drops schemas and tables. A change commits with one dictionary row, under
+ * exclusive metadata locks on every node. Files and trees are created before that row and removed
+ * after it; startup removes what a crash left without a row. Tables stay readable while they are
+ * copied or indexed. Thread-safe.
  */
 final class DataDefinition {
   private final Kernel kernel;
@@ -48,11 +46,8 @@ final class DataDefinition {
   private final TreeLatches latches;
   private final LoserRollback losers;
   private final Purge purge;
-  private final DefinitionBarrier barrier;
+  private final DdlRunner statements;
   private final Object dictionaryLock = new Object();
-
-  /** Who waits for locks, or works, for which thread. */
-  private final Map<Thread, LockOwner> changes = new ConcurrentHashMap<>();
 
   DataDefinition(
       Kernel kernel,
@@ -62,7 +57,7 @@ final class DataDefinition {
       TableRegistry tables,
       LoserRollback losers,
       Purge purge,
-      DefinitionBarrier barrier) {
+      DdlRunner statements) {
     this.kernel = kernel;
     this.transactions = transactions;
     this.dictionary = dictionary;
@@ -71,56 +66,35 @@ final class DataDefinition {
     this.latches = kernel.treeLatches();
     this.losers = losers;
     this.purge = purge;
-    this.barrier = barrier;
+    this.statements = statements;
   }
 
-  /**
-   * Runs a change under exclusive metadata locks. On return what it did is durable, and no replica
-   * answers from the definition before (R6): what that one named can be taken away.
-   */
-  private <T> T change(long waitMillis, Supplier<T> work, Name... names) {
-    MetadataLocks locks = transactions.metadataLocks();
-    TreeMap<String, Name> ordered = new TreeMap<>();
-    for (Name name : names) {
-      ordered.put(name.toString(), name);
-    }
-    List<Name> taken = new ArrayList<>();
-    LockOwner changing = new LockOwner();
-    changing.timeoutMillis(waitMillis);
-    changes.put(Thread.currentThread(), changing);
-    long lsn;
+  /** Runs a change under exclusive metadata locks. */
+  private <T> T change(long waitMillis, Supplier<T> work, ObjectName... names) {
+    return statements.call(
+        waitMillis,
+        statement -> {
+          statement.lock(List.of(names), MetadataMode.EXCLUSIVE);
+          return commit(statement, work);
+        });
+  }
+
+  /** Changes the dictionary and returns when the change is durable and visible. */
+  private <T> T commit(DdlStatement statement, Supplier<T> work) {
     T result;
-    try {
-      locks.acquireSharedToWrite(changing, MetadataLocks.DEFINITIONS);
-      for (Name name : ordered.values()) {
-        locks.acquireExclusive(changing, name, waitMillis);
-        taken.add(name);
+    long lsn;
+    synchronized (dictionaryLock) {
+      try {
+        result = work.get();
+      } finally {
+        catalog.publish(dictionary.load());
       }
-      synchronized (dictionaryLock) {
-        try {
-          result = work.get();
-        } finally {
-          catalog.publish(dictionary.load());
-        }
-        lsn = kernel.newestLsn();
-      }
-      kernel.waitDurable(lsn);
-      transactions.advance(lsn);
-    } finally {
-      changes.remove(Thread.currentThread());
-      taken.forEach(locks::releaseExclusive);
-      locks.releaseAll(changing);
+      lsn = kernel.newestLsn();
     }
-    barrier.await(lsn);
+    statement.markChanged();
+    kernel.waitDurable(lsn);
+    transactions.advance(lsn);
     return result;
-  }
-
-  /** See {@link io.polarj.engine.api.Engine#interruptDefinition}. */
-  void interrupt(Thread thread) {
-    LockOwner changing = changes.get(thread);
-    if (changing != null) {
-      changing.interrupt();
-    }
   }
 
   void createSchema(String schema, Collation collation, long waitMillis) {
@@ -133,36 +107,26 @@ final class DataDefinition {
           }
           return dictionary.putSchema(schema, collation);
         },
-        new Name(schema, ""));
+        ObjectName.ofSchema(schema));
   }
 
   void dropSchema(String schema, long waitMillis) {
-    if (!catalog.schemaExists(schema)) {
-      throw new EngineException.NoSuchSchema(schema);
-    }
-    List<Name> names = new ArrayList<>(List.of(new Name(schema, "")));
-    catalog.tables(schema).forEach(table -> names.add(new Name(schema, table.name())));
-    List<StoredTable> gone = new ArrayList<>();
-    change(
+    statements.run(
         waitMillis,
-        () -> {
-          CatalogView view = catalog.view();
-          if (!view.schemas().containsKey(schema)) {
+        statement -> {
+          statement.lockSchemaAndTables(schema);
+          if (!catalog.schemaExists(schema)) {
             throw new EngineException.NoSuchSchema(schema);
           }
-          for (StoredTable table : view.schemas().get(schema).values()) {
-            if (!names.contains(new Name(schema, table.def().name()))) {
-              throw new EngineException.LockWaitTimeout("schema " + schema + ": a table was added");
-            }
-          }
-          for (StoredTable table : view.schemas().get(schema).values()) {
-            gone.add(table);
-          }
-          dictionary.dropSchema(schema);
-          return null;
-        },
-        names.toArray(Name[]::new));
-    gone.forEach(table -> tables.discard(table.id()));
+          List<TableDef> dropped = catalog.tables(schema);
+          commit(
+              statement,
+              () -> {
+                dictionary.dropSchema(schema);
+                return null;
+              });
+          dropped.forEach(table -> tables.discard(table.id()));
+        });
     purge.wake();
   }
 
@@ -177,7 +141,7 @@ final class DataDefinition {
           if (catalog.table(given.schema(), given.name()) != null) {
             throw new EngineException.AlreadyExists(given.schema() + "." + given.name());
           }
-          StoredTable table = build(TableDefinitions.withoutCounter(given), 0);
+          StoredTable table = build(TableDefinitions.withoutCounter(given));
           long first = TableDefinitions.firstAutoIncrement(given);
           if (first > 1) {
             dictionary.autoIncrement(table.id(), first);
@@ -185,11 +149,15 @@ final class DataDefinition {
           dictionary.putTable(table);
           return table.def();
         },
-        new Name(given.schema(), given.name()));
+        new ObjectName(given.schema(), given.name()));
   }
 
-  /** Makes the file and the empty trees of a table with new ids. */
-  private StoredTable build(TableDef given, long builtLsn) {
+  /**
+   * Creates the file and the empty trees of a table with new ids. A snapshot that is already open
+   * on any node gets {@code TableChanged} from it. The caller holds the dictionary lock.
+   */
+  private StoredTable build(TableDef given) {
+    long builtLsn = kernel.newestLsn() + 1;
     TableDefinitions.require(given);
     long first = dictionary.reserveIds(1 + given.indexes().size());
     List<IndexDef> indexes = new ArrayList<>();
@@ -240,7 +208,7 @@ final class DataDefinition {
               dictionary.removeTable(stored.id());
               return stored.id();
             },
-            new Name(schema, table));
+            new ObjectName(schema, table));
     tables.discard(id);
     purge.wake();
   }
@@ -253,18 +221,18 @@ final class DataDefinition {
             waitMillis,
             () -> {
               StoredTable old = require(schema, table);
-              StoredTable empty = build(old.def(), publishedLsn());
+              StoredTable empty = build(old.def());
               // Its row is the commit point: of two tables with a name the newer one counts.
               dictionary.putTable(empty);
               dictionary.removeTable(old.id());
               return old.id();
             },
-            new Name(schema, table));
+            new ObjectName(schema, table));
     tables.discard(id);
     purge.wake();
   }
 
-  /** The rows go into a new table, whose row in the dictionary replaces the old one's. */
+  /** Copies the rows into a new table, whose dictionary row replaces the old one. */
   void rebuildTable(
       String schema,
       String table,
@@ -274,33 +242,40 @@ final class DataDefinition {
     require(schema, table);
     kernel.awaitRoom();
     losers.await(waitMillis);
-    long id =
-        change(
-            waitMillis,
-            () -> {
-              StoredTable old = require(schema, table);
-              TableDef named = TableDefinitions.renamed(given, schema, table, 0);
-              StoredTable made = build(TableDefinitions.withoutCounter(named), publishedLsn());
-              try {
-                TableData from = tables.of(old).data();
-                new TableCopy(from, tables.of(made).data(), conversion).run();
-              } catch (RuntimeException e) {
-                tables.discard(made.id());
-                kernel.dropSpace(made.spaceId());
-                throw e;
-              }
-              long first = TableDefinitions.firstAutoIncrement(given);
-              tables
-                  .of(made)
-                  .observeAutoIncrement(Math.max(first, tables.of(old).peekAutoIncrement()) - 1);
-              // As in truncateTable: of two tables with a name the newer one counts.
-              dictionary.putTable(made);
-              dictionary.removeTable(old.id());
-              return old.id();
-            },
-            new Name(schema, table));
-    tables.discard(id);
+    statements.run(
+        waitMillis,
+        statement -> rebuild(statement, new ObjectName(schema, table), given, conversion));
     purge.wake();
+  }
+
+  private void rebuild(
+      DdlStatement statement, ObjectName name, TableDef given, UnaryOperator<Object[]> conversion) {
+    statement.lock(List.of(name), MetadataMode.SHARED_NO_WRITE);
+    StoredTable old = require(name.schema(), name.table());
+    TableDef named = TableDefinitions.renamed(given, name.schema(), name.table(), 0);
+    StoredTable copy;
+    synchronized (dictionaryLock) {
+      copy = build(TableDefinitions.withoutCounter(named));
+    }
+    try {
+      new TableCopy(tables.of(old).data(), tables.of(copy).data(), conversion).run();
+      statement.lock(List.of(name), MetadataMode.EXCLUSIVE);
+    } catch (RuntimeException e) {
+      tables.discard(copy.id());
+      kernel.dropSpace(copy.spaceId());
+      throw e;
+    }
+    long first = TableDefinitions.firstAutoIncrement(given);
+    tables.of(copy).observeAutoIncrement(Math.max(first, tables.of(old).peekAutoIncrement()) - 1);
+    commit(
+        statement,
+        () -> {
+          // As in truncateTable: of two tables with one name, the newer one counts.
+          dictionary.putTable(copy);
+          dictionary.removeTable(old.id());
+          return null;
+        });
+    tables.discard(old.id());
   }
 
   /**
@@ -313,84 +288,82 @@ final class DataDefinition {
     return lsn;
   }
 
-  void renameTable(
-      String schema, String table, String newSchema, String newTable, long waitMillis) {
-    require(schema, table);
+  void renameTables(List<TableRename> steps, long waitMillis) {
     change(
         waitMillis,
-        () -> {
-          StoredTable stored = require(schema, table);
-          if (!catalog.schemaExists(newSchema)) {
-            throw new EngineException.NoSuchSchema(newSchema);
-          }
-          if (catalog.table(newSchema, newTable) != null) {
-            throw new EngineException.AlreadyExists(newSchema + "." + newTable);
-          }
-          TableDef def =
-              TableDefinitions.renamed(stored.def(), newSchema, newTable, dictionary.nextVersion());
-          return dictionary.putTable(new StoredTable(def, stored.indexes()));
-        },
-        new Name(schema, table),
-        new Name(newSchema, newTable));
+        () ->
+            dictionary.putTables(
+                TableRenames.resolve(catalog.view(), steps, dictionary.nextVersion())),
+        steps.stream()
+            .flatMap(step -> Stream.of(step.from(), step.to()))
+            .toArray(ObjectName[]::new));
   }
 
   void createIndex(String schema, String table, IndexDef given, long waitMillis) {
     require(schema, table);
     kernel.awaitRoom();
     losers.await(waitMillis);
-    change(
-        waitMillis,
-        () -> {
-          StoredTable stored = require(schema, table);
-          IndexDef index = TableDefinitions.withId(given, dictionary.reserveIds(1));
-          List<IndexDef> indexes = new ArrayList<>(stored.def().indexes());
-          indexes.add(index);
-          TableDef def =
-              TableDefinitions.with(stored.def(), stored.id(), dictionary.nextVersion(), indexes);
-          TableDefinitions.require(def);
-          long builtLsn = publishedLsn();
-          int root = createTree(stored.spaceId(), index.id());
-          BTree tree = new BTree(kernel, latches, stored.spaceId(), root, index.id());
-          try {
-            new IndexBuild(tables.of(stored).data(), def, index, tree).run();
-          } catch (RuntimeException e) {
-            freeTree(tree);
-            throw e;
-          }
-          List<StoredIndex> roots = new ArrayList<>(stored.indexes());
-          roots.add(new StoredIndex(index.id(), root, builtLsn));
-          return dictionary.putTable(new StoredTable(def, roots));
-        },
-        new Name(schema, table));
+    statements.run(
+        waitMillis, statement -> addIndex(statement, new ObjectName(schema, table), given));
   }
 
-  void dropIndex(String schema, String table, String name, long waitMillis) {
+  private void addIndex(DdlStatement statement, ObjectName name, IndexDef given) {
+    statement.lock(List.of(name), MetadataMode.SHARED_NO_WRITE);
+    StoredTable stored = require(name.schema(), name.table());
+    IndexDef index;
+    long version;
+    synchronized (dictionaryLock) {
+      index = TableDefinitions.withId(given, dictionary.reserveIds(1));
+      version = dictionary.nextVersion();
+    }
+    List<IndexDef> indexes = new ArrayList<>(stored.def().indexes());
+    indexes.add(index);
+    TableDef def = TableDefinitions.with(stored.def(), stored.id(), version, indexes);
+    TableDefinitions.require(def);
+    long builtLsn = publishedLsn();
+    int root = createTree(stored.spaceId(), index.id());
+    BTree tree = new BTree(kernel, latches, stored.spaceId(), root, index.id());
+    try {
+      new IndexBuild(tables.of(stored).data(), def, index, tree).run();
+      statement.lock(List.of(name), MetadataMode.EXCLUSIVE);
+    } catch (RuntimeException e) {
+      freeTree(tree);
+      throw e;
+    }
+    List<StoredIndex> roots = new ArrayList<>(stored.indexes());
+    roots.add(new StoredIndex(index.id(), root, builtLsn));
+    commit(statement, () -> dictionary.putTable(new StoredTable(def, roots)));
+  }
+
+  void dropIndex(String schema, String table, String index, long waitMillis) {
     require(schema, table);
     losers.await(waitMillis);
-    BTree[] gone = new BTree[1];
-    StoredTable changed =
-        change(
-            waitMillis,
-            () -> {
-              StoredTable stored = require(schema, table);
-              int at = TableDefinitions.secondaryIndex(stored.def(), name);
-              List<IndexDef> indexes = new ArrayList<>(stored.def().indexes());
-              List<StoredIndex> roots = new ArrayList<>(stored.indexes());
-              indexes.remove(at);
-              StoredIndex root = roots.remove(at);
-              TableDef def =
-                  TableDefinitions.with(
-                      stored.def(), stored.id(), dictionary.nextVersion(), indexes);
-              StoredTable without = new StoredTable(def, roots);
-              dictionary.putTable(without);
-              gone[0] =
-                  new BTree(kernel, latches, stored.spaceId(), root.rootPageNo(), root.indexId());
-              return without;
-            },
-            new Name(schema, table));
-    // Background work that began with the old definition is over before the pages go.
-    tables.of(changed).data().awaitBackgroundWork();
-    freeTree(gone[0]);
+    statements.run(
+        waitMillis, statement -> removeIndex(statement, new ObjectName(schema, table), index));
+  }
+
+  private void removeIndex(DdlStatement statement, ObjectName name, String index) {
+    statement.lock(List.of(name), MetadataMode.EXCLUSIVE);
+    StoredTable stored = require(name.schema(), name.table());
+    int at = TableDefinitions.secondaryIndex(stored.def(), index);
+    List<IndexDef> indexes = new ArrayList<>(stored.def().indexes());
+    List<StoredIndex> roots = new ArrayList<>(stored.indexes());
+    indexes.remove(at);
+    StoredIndex root = roots.remove(at);
+    commit(
+        statement,
+        () -> {
+          TableDef def =
+              TableDefinitions.with(stored.def(), stored.id(), dictionary.nextVersion(), indexes);
+          return dictionary.putTable(new StoredTable(def, roots));
+        });
+    TableData data = tables.of(require(name.schema(), name.table())).data();
+    BTree tree = new BTree(kernel, latches, stored.spaceId(), root.rootPageNo(), root.indexId());
+    statement.afterRelease(() -> {
+      // Purge may still be working with the old definition.
+      data.awaitBackgroundWork();
+      data.unlessDropped(() -> freeTree(tree));
+    });
   }
 
   private void freeTree(BTree tree) {
@@ -402,6 +375,7 @@ final class DataDefinition {
   void cleanUp(FileSystem fileSystem) {
     synchronized (dictionaryLock) {
       dictionary.finishSchemaDrops();
+      dictionary.finishBatch();
       CatalogView view = dictionary.load();
       for (Dictionary.Dropped dropped : dictionary.dropped()) {
         StoredTable table = view.byId().get(dropped.tableId());

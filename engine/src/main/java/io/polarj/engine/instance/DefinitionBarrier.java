@@ -1,15 +1,32 @@
 package io.polarj.engine.instance;
 
+import java.util.List;
+
 /**
- * What a changed definition waits for before its statement returns (R6): that no replica answers
- * from an older one any more. Called with the LSN below which the change is durable, by the
- * statement's thread, which holds no latch and no metadata lock.
+ * The replicas' part in a DDL statement (R6). They grant its metadata lock before the change and
+ * apply the change before the statement returns. Called by the statement's thread, which holds no
+ * latch.
  */
 @FunctionalInterface
 public interface DefinitionBarrier {
   /** There are no replicas. */
   DefinitionBarrier NONE = _ -> {};
 
-  /** Returns when every replica has taken the redo below the LSN, or answers nothing any more. */
+  /**
+   * The state of a DDL lock across all replicas.
+   *
+   * @param readers descriptions of the sessions that block the lock; empty if it is granted, or
+   *     only waits for a replica to apply redo or lose its lease
+   */
+  record LockState(boolean granted, List<String> readers) {
+    public static final LockState GRANTED = new LockState(true, List.of());
+  }
+
+  /** Waits up to the timeout for every replica to grant the lock that was logged below the LSN. */
+  default LockState awaitLock(long lockId, long lsn, long timeoutNanos) {
+    return LockState.GRANTED;
+  }
+
+  /** Returns when every replica has applied the redo below the LSN or has stopped serving reads. */
   void await(long lsn);
 }

@@ -1,10 +1,15 @@
 package io.polarj.engine.instance;
 
 import io.polarj.engine.api.Catalog;
+import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.MetadataLockInfo;
+import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.PurgeStatus;
 import io.polarj.engine.api.Table;
+import io.polarj.engine.api.TableRename;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.btree.BTree;
 import io.polarj.engine.buffer.FlushBound;
@@ -16,6 +21,7 @@ import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.lock.MetadataLocks;
+import io.polarj.engine.lock.MetadataMode;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.recovery.CheckpointParticipant;
 import io.polarj.engine.recovery.RedoRetention;
@@ -30,6 +36,7 @@ import io.polarj.engine.table.TableRegistry;
 import io.polarj.engine.trx.CommitLog;
 import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.Purge;
+import io.polarj.engine.trx.PurgeHorizon;
 import io.polarj.engine.trx.TransactionTable;
 import io.polarj.engine.trx.Transactions;
 import io.polarj.engine.trx.UndoLog;
@@ -41,8 +48,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -65,6 +74,7 @@ public final class PrimaryEngine implements Engine {
   private final CatalogCache catalog;
   private final TableRegistry tables;
   private final DataDefinition definition;
+  private final DdlRunner ddlStatements;
   private final Purge purge;
   private final LoserRollback losers;
   private final Bounds bounds;
@@ -81,10 +91,11 @@ public final class PrimaryEngine implements Engine {
   /** Joins the checkpointer, which exists first, with the transactions. */
   private static final class Participant implements CheckpointParticipant {
     volatile Transactions transactions;
+    volatile DdlLockLog ddlLocks;
 
     @Override
     public void writeState(Mtr mtr) {
-      transactions.logState(mtr);
+      ddlLocks.writeState(mtr, transactions::logState);
     }
 
     @Override
@@ -179,16 +190,18 @@ public final class PrimaryEngine implements Engine {
     purge.remoteBound(bounds.purge);
     transactions.onEnd(purge::wake);
     losers = new LoserRollback(transactions, found.get(0).losers());
+    participant.ddlLocks = new DdlLockLog(kernel);
+    ddlStatements =
+        new DdlRunner(
+            new DdlStatement.Services(
+                kernel,
+                catalog,
+                transactions.metadataLocks(),
+                participant.ddlLocks,
+                () -> bounds.definitions));
     definition =
         new DataDefinition(
-            kernel,
-            transactions,
-            dictionary,
-            catalog,
-            tables,
-            losers,
-            purge,
-            lsn -> bounds.definitions.await(lsn));
+            kernel, transactions, dictionary, catalog, tables, losers, purge, ddlStatements);
     participant.transactions = transactions;
     kernel.start();
     definition.cleanUp(fileSystem);
@@ -262,7 +275,12 @@ public final class PrimaryEngine implements Engine {
   @Override
   public Transaction begin(IsolationLevel isolation, boolean readOnly) {
     requireOpen();
-    return transactions.begin(isolation, readOnly);
+    EngineTransaction transaction = transactions.begin(isolation, readOnly);
+    DdlStatement enclosing = ddlStatements.of(Thread.currentThread());
+    if (enclosing != null) {
+      transaction.lockOwner().under(enclosing.owner());
+    }
+    return transaction;
   }
 
   private void requireOpen() {
@@ -281,54 +299,48 @@ public final class PrimaryEngine implements Engine {
 
   @Override
   public Table openTable(Transaction transaction, String schema, String table) {
-    EngineTransaction own = (EngineTransaction) transaction;
-    own.requireActive();
-    transactions
-        .metadataLocks()
-        .acquireShared(own.lockOwner(), new MetadataLocks.Name(schema, table));
-    return tables.of(stored(schema, table));
+    return tables.of(lock(transaction, schema, table, MetadataMode.SHARED_READ));
   }
 
   @Override
   public Table openTableToWrite(Transaction transaction, String schema, String table) {
-    EngineTransaction own = (EngineTransaction) transaction;
-    own.requireActive();
-    transactions
-        .metadataLocks()
-        .acquireSharedToWrite(own.lockOwner(), new MetadataLocks.Name(schema, table));
-    return tables.of(stored(schema, table));
+    return tables.of(lock(transaction, schema, table, MetadataMode.SHARED_WRITE));
   }
 
   @Override
   public void lockTable(Transaction holder, String schema, String table, boolean write) {
-    EngineTransaction own = (EngineTransaction) holder;
-    own.requireActive();
-    stored(schema, table); // locks of names stay, so they are of tables
-    transactions
-        .metadataLocks()
-        .lockTable(own.lockOwner(), new MetadataLocks.Name(schema, table), write);
-    stored(schema, table);
+    lock(holder, schema, table, write ? MetadataMode.EXCLUSIVE : MetadataMode.SHARED_READ_ONLY);
   }
 
   @Override
   public void lockAllTables(Transaction holder) {
-    EngineTransaction own = (EngineTransaction) holder;
-    own.requireActive();
-    MetadataLocks locks = transactions.metadataLocks();
-    locks.lockTable(own.lockOwner(), MetadataLocks.DEFINITIONS, false);
+    ((EngineTransaction) holder).lockMetadata(MetadataLocks.GLOBAL, MetadataMode.SHARED_READ_ONLY);
     for (String schema : catalog.schemas()) {
-      for (TableDef table : catalog.tables(schema)) {
-        locks.lockTable(own.lockOwner(), new MetadataLocks.Name(schema, table.name()), false);
-      }
+      catalog.tables(schema).forEach(table -> lockTable(holder, schema, table.name(), false));
     }
   }
 
-  private StoredTable stored(String schema, String table) {
+  private StoredTable lock(
+      Transaction transaction, String schema, String table, MetadataMode mode) {
+    EngineTransaction own = (EngineTransaction) transaction;
+    int heldBefore = own.lockOwner().metadata().count();
+    own.lockMetadata(new ObjectName(schema, table), mode);
     StoredTable stored = catalog.view().table(schema, table);
     if (stored == null) {
+      transactions.metadataLocks().releaseSince(own.lockOwner(), heldBefore);
       throw new EngineException.NoSuchTable(schema, table);
     }
     return stored;
+  }
+
+  @Override
+  public List<MetadataLockInfo> metadataLocks() {
+    return transactions.metadataLocks().list();
+  }
+
+  @Override
+  public <T> T runDdl(DdlRequest request, Supplier<T> statement) {
+    return ddlStatements.call(request, _ -> statement.get());
   }
 
   @Override
@@ -359,7 +371,13 @@ public final class PrimaryEngine implements Engine {
   @Override
   public void renameTable(
       String schema, String table, String newSchema, String newTable, int waitSeconds) {
-    definition.renameTable(schema, table, newSchema, newTable, waitSeconds * 1000L);
+    ObjectName from = new ObjectName(schema, table);
+    renameTables(List.of(new TableRename(from, new ObjectName(newSchema, newTable))), waitSeconds);
+  }
+
+  @Override
+  public void renameTables(List<TableRename> renames, int waitSeconds) {
+    definition.renameTables(renames, waitSeconds * 1000L);
   }
 
   @Override
@@ -384,7 +402,10 @@ public final class PrimaryEngine implements Engine {
 
   @Override
   public void interruptDefinition(Thread thread) {
-    definition.interrupt(thread);
+    DdlStatement statement = ddlStatements.of(thread);
+    if (statement != null) {
+      statement.interrupt();
+    }
   }
 
   @Override
@@ -435,7 +456,17 @@ public final class PrimaryEngine implements Engine {
     bounds.definitions = barrier;
   }
 
-  /** The oldest snapshot that a replica may still read at; Long.MAX_VALUE for none. */
+  /** Where replicas and standbys register their snapshots. */
+  public PurgeHorizon purgeHorizon() {
+    return purge.horizon();
+  }
+
+  @Override
+  public Optional<PurgeStatus> purgeStatus() {
+    return Optional.of(purge.status());
+  }
+
+  /** An LSN that purge never passes, whatever its wait limit; Long.MAX_VALUE for none. */
   public void purgeBound(LongSupplier bound) {
     purge.remoteBound(bound);
   }

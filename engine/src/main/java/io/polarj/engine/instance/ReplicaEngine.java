@@ -3,6 +3,8 @@ package io.polarj.engine.instance;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.MetadataLockInfo;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.ReadOnlyEngine;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
@@ -14,7 +16,8 @@ import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.ReplicaKernel;
-import io.polarj.engine.lock.MetadataLocks;
+import io.polarj.engine.lock.DdlLock;
+import io.polarj.engine.lock.ReplicaMetadataLocks;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.table.AutoIncrement;
 import io.polarj.engine.table.TableRegistry;
@@ -54,11 +57,15 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   private final CatalogCache catalog;
   private final TableRegistry tables;
   private final EngineConfig config;
+  private final ReplicaMetadataLocks locks;
   private volatile boolean stateKnown;
   private volatile boolean ready;
 
   /** What was applied before the first change that the catalog lacks; else Long.MAX_VALUE. */
   private volatile long catalogLsn = Long.MAX_VALUE;
+
+  /** The primary's DDL locks if the current step of redo changed them; otherwise null. */
+  private List<DdlLock> changedDdlLocks;
 
   private int applies;
   private volatile boolean closed;
@@ -76,6 +83,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     stateKnown = kernel.startCheckpoint().payload().length == 0;
     UndoLog undo = new UndoLog(Tablespaces.UNDO, kernel);
     transactions = new Transactions(table, undo, this::snapshotLsn);
+    locks = new ReplicaMetadataLocks(transactions.metadataLocks());
     transactions.lockWaitMillis(config.lockWaitSeconds() * 1000L);
     dictionary =
         new Dictionary(
@@ -119,6 +127,10 @@ public final class ReplicaEngine implements ReadOnlyEngine {
       transactions.purgeFloor(in.getLong());
     } else if (type == LogicalType.DICTIONARY.code()) {
       catalogLsn = Math.min(catalogLsn, kernel.appliedLsn());
+    } else if (type == LogicalType.DDL_LOCKS.code()) {
+      changedDdlLocks = DdlLock.decode(payload);
+    } else if (type == LogicalType.TIMELINE.code()) {
+      changedDdlLocks = List.of();
     }
   }
 
@@ -152,6 +164,10 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     if (ready && catalogLsn != Long.MAX_VALUE) {
       loadCatalog();
     }
+    if (changedDdlLocks != null) {
+      locks.install(changedDdlLocks);
+      changedDdlLocks = null;
+    }
     return applied;
   }
 
@@ -179,6 +195,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
    */
   public void suspend() {
     ready = false;
+    locks.revokeAll("the replica stopped serving reads");
   }
 
   public boolean ready() {
@@ -223,9 +240,19 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     return kernel;
   }
 
-  /** Metadata locks of the readers, for whoever brings a DDL's barrier here. */
-  public MetadataLocks metadataLocks() {
-    return transactions.metadataLocks();
+  /** The applied DDL locks that still wait for readers here. */
+  public List<ReplicaMetadataLocks.Blocked> blockedDdlLocks() {
+    return locks.blocked();
+  }
+
+  /** A connection whose snapshot is at the LSN, or 0 if there is none. */
+  public long readerAt(long snapshotLsn) {
+    return transactions.snapshots().connectionAt(snapshotLsn);
+  }
+
+  @Override
+  public List<MetadataLockInfo> metadataLocks() {
+    return locks.list();
   }
 
   @Override
@@ -242,14 +269,21 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   }
 
   @Override
+  public Transaction begin(IsolationLevel isolation, boolean readOnly, Transaction holder) {
+    EngineTransaction transaction = (EngineTransaction) begin(isolation, readOnly);
+    transaction.lockOwner().under(((EngineTransaction) holder).lockOwner());
+    return transaction;
+  }
+
+  @Override
   public Table openTable(Transaction transaction, String schema, String name) {
     EngineTransaction own = (EngineTransaction) transaction;
     own.requireActive();
-    transactions
-        .metadataLocks()
-        .acquireShared(own.lockOwner(), new MetadataLocks.Name(schema, name));
-    // Before the catalog is asked, so the definition is never older than what is read through it.
-    own.openSnapshot();
+    locks.acquireShared(own.lockOwner(), new ObjectName(schema, name));
+    own.requireActive();
+    // A standby's locks do not delay DDL. Opening the snapshot first ensures that the definition
+    // is never older than the rows read through it.
+    own.openProvisionalSnapshot();
     StoredTable stored = catalog.view().table(schema, name);
     if (stored == null) {
       throw new EngineException.NoSuchTable(schema, name);

@@ -16,12 +16,7 @@ public final class LockOwner {
   private static final AtomicLong NEXT_REPORTED_ID = new AtomicLong(1L << 48);
 
   final ArrayList<RowLocks.Held> held = new ArrayList<>();
-  final ArrayList<MetadataLocks.Held> heldTables = new ArrayList<>(2);
-  final ArrayList<MetadataLocks.Held> writtenTables = new ArrayList<>(2);
-  // Of a session's LOCK TABLES.
-  final ArrayList<MetadataLocks.Held> readLocks = new ArrayList<>(0);
-  final ArrayList<MetadataLocks.Held> writeLocks = new ArrayList<>(0);
-  private LockOwner tableLocks;
+  private final MetadataTickets metadata = new MetadataTickets();
   volatile RowLocks.Request waitingFor;
   volatile Wait currentWait;
   private volatile Client client;
@@ -39,21 +34,12 @@ public final class LockOwner {
 
   /** This transaction's session has locked tables (LOCK TABLES); the holder outlives it. */
   public void under(LockOwner holderOfTableLocks) {
-    tableLocks = holderOfTableLocks;
+    metadata.parent = holderOfTableLocks;
+    holderOfTableLocks.metadata.child = this;
   }
 
-  boolean hasTableLock(MetadataLocks.Name name) {
-    return tableLocks != null
-        && (has(tableLocks.readLocks, name) || has(tableLocks.writeLocks, name));
-  }
-
-  private static boolean has(ArrayList<MetadataLocks.Held> locks, MetadataLocks.Name name) {
-    for (MetadataLocks.Held lock : locks) {
-      if (lock.name.equals(name)) {
-        return true;
-      }
-    }
-    return false;
+  public MetadataTickets metadata() {
+    return metadata;
   }
 
   /** How much work a rollback of this owner would throw away: its undo records. */
@@ -119,6 +105,12 @@ public final class LockOwner {
 
   public void client(Client session) {
     client = session;
+  }
+
+  /** The session's connection id, or 0 without a session. Thread-safe. */
+  public long connectionId() {
+    Client session = client;
+    return session == null ? 0 : session.connectionId();
   }
 
   synchronized void transactionId(long id) {

@@ -21,7 +21,9 @@ public enum LogicalType {
   /** u64 tablespace id: its file is removed. Durable before the removal. */
   FILE_DROP(8),
   /** u64 timeline id: a primary started, and its timeline forks at this group's start LSN. */
-  TIMELINE(9);
+  TIMELINE(9),
+  /** All exclusive metadata locks that the primary holds for DDL; see {@code DdlLock}. */
+  DDL_LOCKS(10);
 
   private static final LogicalType[] ALL = values();
 

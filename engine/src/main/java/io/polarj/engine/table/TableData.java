@@ -126,6 +126,17 @@ public final class TableData {
     counters.life.readLock().unlock();
   }
 
+  /** Runs work that needs the table's file, unless the table has been dropped. */
+  public void unlessDropped(Runnable work) {
+    if (enter()) {
+      try {
+        work.run();
+      } finally {
+        exit();
+      }
+    }
+  }
+
   /** Waits for background work and lets no more begin: the file is about to go. */
   public void discard() {
     counters.life.writeLock().lock();

@@ -3,10 +3,12 @@ package io.polarj.engine.trx;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.LockWait;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.lock.LockOwner;
+import io.polarj.engine.lock.MetadataMode;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -21,6 +23,7 @@ public final class EngineTransaction implements Transaction {
   private final AtomicBoolean open = new AtomicBoolean(true);
   private int slot = -1;
   private long snapshot;
+  private boolean snapshotProvisional;
   private long id;
   private UndoLease lease;
   private boolean victim;
@@ -34,7 +37,8 @@ public final class EngineTransaction implements Transaction {
     this.readOnly = readOnly || !shared.writable();
   }
 
-  private record Point(EngineTransaction of, long position) implements Savepoint {}
+  private record Point(EngineTransaction of, long position, int metadataLocks)
+      implements Savepoint {}
 
   @Override
   public long id() {
@@ -56,7 +60,7 @@ public final class EngineTransaction implements Transaction {
     requireActive();
     owner.clearInterrupt();
     statements++;
-    if (isolation == IsolationLevel.READ_COMMITTED && snapshot != 0) {
+    if ((snapshotProvisional || isolation == IsolationLevel.READ_COMMITTED) && snapshot != 0) {
       // Cursors of earlier statements keep their snapshot's number, but no longer its versions.
       snapshot = 0;
       shared.snapshots().close(slot);
@@ -71,17 +75,26 @@ public final class EngineTransaction implements Transaction {
   @Override
   public void openSnapshot() {
     requireActive();
+    snapshotProvisional = false;
     if (snapshot == 0) {
       if (slot < 0) {
-        slot = shared.snapshots().acquireSlot();
+        slot = shared.snapshots().acquireSlot(owner);
       }
       snapshot = shared.snapshots().open(slot);
     }
   }
 
+  /** Opens a snapshot that the next {@link #beginStatement} discards unless a read has used it. */
+  public void openProvisionalSnapshot() {
+    if (snapshot == 0) {
+      openSnapshot();
+      snapshotProvisional = true;
+    }
+  }
+
   /** The LSN that plain reads of this statement see, opened when there is none yet. */
   public long snapshot() {
-    if (snapshot == 0) {
+    if (snapshot == 0 || snapshotProvisional) {
       openSnapshot();
     }
     return snapshot;
@@ -103,7 +116,7 @@ public final class EngineTransaction implements Transaction {
   @Override
   public Savepoint savepoint() {
     requireActive();
-    return new Point(this, lease == null ? 0 : lease.segment().end());
+    return new Point(this, lease == null ? 0 : lease.segment().end(), owner.metadata().count());
   }
 
   @Override
@@ -113,6 +126,10 @@ public final class EngineTransaction implements Transaction {
       throw new IllegalArgumentException("a savepoint of another transaction");
     }
     if (lease == null) {
+      // mysqldump relies on this to let DDL run on the tables that it has finished.
+      if (!readNewest) {
+        shared.metadataLocks().releaseSince(owner, point.metadataLocks);
+      }
       return;
     }
     long limit = point.position == 0 ? lease.start() : point.position;
@@ -132,7 +149,7 @@ public final class EngineTransaction implements Transaction {
 
   @Override
   public void commit() {
-    requireActive();
+    requireOpen();
     long newest = shared.table().newestEnd();
     try {
       if (lease != null) {
@@ -154,7 +171,7 @@ public final class EngineTransaction implements Transaction {
     if (victim && !open.get()) {
       return;
     }
-    requireActive();
+    requireOpen();
     rollBackWhole();
   }
 
@@ -204,6 +221,11 @@ public final class EngineTransaction implements Transaction {
   }
 
   @Override
+  public void metadataLockWaitTimeout(int seconds) {
+    owner.metadata().timeoutMillis(seconds * 1000L);
+  }
+
+  @Override
   public void interrupt() {
     owner.interrupt();
   }
@@ -217,7 +239,28 @@ public final class EngineTransaction implements Transaction {
     return owner;
   }
 
+  /** Acquires a metadata lock. A deadlock's victim is rolled back before this throws. */
+  public void lockMetadata(ObjectName name, MetadataMode mode) {
+    requireActive();
+    try {
+      shared.metadataLocks().acquire(owner, name, mode);
+    } catch (EngineException.Deadlock e) {
+      rollBackAsVictim();
+      throw e;
+    }
+  }
+
+  /** Throws unless the transaction may continue. Rolls it back if a replica revoked its locks. */
   public void requireActive() {
+    requireOpen();
+    String revocation = owner.metadata().revocation();
+    if (revocation != null) {
+      rollBackAsVictim();
+      throw new EngineException.Preempted(revocation);
+    }
+  }
+
+  private void requireOpen() {
     if (!open.get()) {
       throw victim
           ? new EngineException.Deadlock()

@@ -1,5 +1,6 @@
 package io.polarj.engine.trx;
 
+import io.polarj.engine.api.PurgeStatus;
 import io.polarj.engine.error.EngineException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -23,6 +24,7 @@ public final class Purge implements AutoCloseable {
   private final Transactions transactions;
   private final RowChanges changes;
   private final Thread thread;
+  private final PurgeHorizon horizon = new PurgeHorizon();
   private volatile LongSupplier remoteBound = () -> Long.MAX_VALUE;
   private volatile Runnable afterRound = () -> {};
   private volatile boolean idle;
@@ -41,7 +43,15 @@ public final class Purge implements AutoCloseable {
     thread.start();
   }
 
-  /** The oldest snapshot that a replica may still read at. */
+  public PurgeHorizon horizon() {
+    return horizon;
+  }
+
+  public PurgeStatus status() {
+    return horizon.status(transactions.segments().historyLength(), System.nanoTime());
+  }
+
+  /** A bound that applies whatever the horizon's wait limit: the replicas' applied LSN. */
   public void remoteBound(LongSupplier supplier) {
     remoteBound = supplier;
   }
@@ -99,7 +109,7 @@ public final class Purge implements AutoCloseable {
 
   /** Purges what can be; returns how many transactions' undo that was. */
   public synchronized int runOnce() {
-    long limit = Math.min(transactions.snapshots().oldest(), remoteBound.getAsLong());
+    long limit = Math.min(advanceHorizon(), remoteBound.getAsLong());
     bound = Math.max(bound, limit);
     int purged = 0;
     for (UndoSegment segment : transactions.segments().all()) {
@@ -118,6 +128,13 @@ public final class Purge implements AutoCloseable {
     transactions.table().prune(limit);
     afterRound.run();
     return purged;
+  }
+
+  private long advanceHorizon() {
+    Snapshots snapshots = transactions.snapshots();
+    long oldest = snapshots.oldest();
+    PurgeHold local = new PurgeHold("the primary", snapshots.connectionAt(oldest), oldest);
+    return horizon.advance(local, snapshots.current(), System.nanoTime());
   }
 
   private void purge(UndoSegment segment, UndoSegment.Group group, long limit) {

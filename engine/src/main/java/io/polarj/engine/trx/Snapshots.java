@@ -1,5 +1,6 @@
 package io.polarj.engine.trx;
 
+import io.polarj.engine.lock.LockOwner;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongSupplier;
@@ -19,6 +20,8 @@ public final class Snapshots {
   private volatile AtomicLongArray[] blocks = {newBlock()};
   private int[] free = new int[64];
   private int freeCount;
+  private LockOwner[] readers = new LockOwner[64];
+  private volatile long expiredBelow;
 
   /** {@code current}: the LSN of a snapshot taken now. */
   public Snapshots(LongSupplier current) {
@@ -37,23 +40,27 @@ public final class Snapshots {
   }
 
   /** Takes a slot, without a snapshot in it yet. */
-  public synchronized int acquireSlot() {
+  public synchronized int acquireSlot(LockOwner reader) {
     if (freeCount == 0) {
       AtomicLongArray[] grown = Arrays.copyOf(blocks, blocks.length + 1);
       grown[blocks.length] = newBlock();
       free = new int[grown.length * 64];
+      readers = Arrays.copyOf(readers, free.length);
       for (int i = 63; i >= 0; i--) {
         free[freeCount++] = blocks.length * 64 + i;
       }
       blocks = grown;
     }
-    return free[--freeCount];
+    int slot = free[--freeCount];
+    readers[slot] = reader;
+    return slot;
   }
 
   public void releaseSlot(int slot) {
     close(slot);
     synchronized (this) {
       free[freeCount++] = slot;
+      readers[slot] = null;
     }
   }
 
@@ -71,7 +78,21 @@ public final class Snapshots {
     blocks[slot >>> 6].set((slot & 63) * SPREAD, FREE);
   }
 
-  /** No snapshot that is open or will be opened is older than this. */
+  /** On a replica: snapshots below the LSN can no longer read. Called by the applier. */
+  void expireBelow(long lsn) {
+    expiredBelow = Math.max(expiredBelow, lsn);
+  }
+
+  boolean expired(long snapshot) {
+    return snapshot < expiredBelow;
+  }
+
+  /** The LSN of a snapshot opened now. */
+  public long current() {
+    return current.getAsLong();
+  }
+
+  /** No unexpired snapshot, open now or opened later, is older than this. */
   public long oldest() {
     long oldest = current.getAsLong();
     for (AtomicLongArray block : blocks) {
@@ -81,9 +102,21 @@ public final class Snapshots {
           Thread.onSpinWait();
           lsn = block.get(i * SPREAD);
         }
-        oldest = Math.min(oldest, lsn);
+        if (lsn < oldest && !expired(lsn)) {
+          oldest = lsn;
+        }
       }
     }
     return oldest;
+  }
+
+  /** A connection whose snapshot is at the LSN, or 0 if there is none. */
+  public synchronized long connectionAt(long lsn) {
+    for (int slot = 0; slot < readers.length; slot++) {
+      if (readers[slot] != null && blocks[slot >>> 6].get((slot & 63) * SPREAD) == lsn) {
+        return readers[slot].connectionId();
+      }
+    }
+    return 0;
   }
 }

@@ -36,7 +36,7 @@ public final class Transactions {
   private final Snapshots snapshots;
   private final WaitForGraph waitForGraph = new WaitForGraph();
   private final RowLocks rowLocks = new RowLocks();
-  private final MetadataLocks metadataLocks = new MetadataLocks();
+  private final MetadataLocks metadataLocks = new MetadataLocks(waitForGraph);
   private final UndoLog undoLog;
   private final UndoSegments segments;
   private final CommitLog log;
@@ -47,7 +47,6 @@ public final class Transactions {
   private volatile RowChanges rowChanges;
   private volatile Runnable ended = () -> {};
   private volatile long lockWaitMillis = 50_000;
-  private volatile long purgeFloor;
 
   /** Transactions of a primary. */
   public Transactions(
@@ -91,7 +90,7 @@ public final class Transactions {
 
   /** Of a replica: the primary purges up to that LSN; told before the first change that does. */
   public void purgeFloor(long lsn) {
-    purgeFloor = Math.max(purgeFloor, lsn);
+    snapshots.expireBelow(lsn);
   }
 
   /**
@@ -99,13 +98,9 @@ public final class Transactions {
    * after reading and before what was read is believed. On a primary purge waits for snapshots.
    */
   public void requireReadable(long snapshot) {
-    if (snapshot < purgeFloor) {
+    if (snapshots.expired(snapshot)) {
       throw new EngineException.SnapshotTooOld(
-          "the primary has purged up to LSN "
-              + purgeFloor
-              + ", the snapshot is at "
-              + snapshot
-              + "; start the transaction again");
+          "the primary has purged row versions that the snapshot at LSN " + snapshot + " needs");
     }
   }
 
