@@ -30,6 +30,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <calcite.version>1.42.0</calcite.version>
     <picocli.version>4.7.7</picocli.version>
+    <jline.version>4.6.0</jline.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
     <micrometer.version>1.17.2</micrometer.version>
@@ -91,6 +92,8 @@
           <exclusion><groupId>org.locationtech.jts.io</groupId><artifactId>jts-io-common</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId><version>${jline.version}</version></dependency>
+      <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>

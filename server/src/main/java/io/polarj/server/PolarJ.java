@@ -13,6 +13,7 @@ import io.polarj.server.config.StartException;
 import io.polarj.server.config.SupportedPlatform;
 import io.polarj.server.ctl.CtlCommand;
 import io.polarj.server.pfs.PfsCommand;
+import io.polarj.server.sql.SqlCommand;
 import io.polarj.server.trial.FailoverCommand;
 import io.polarj.server.trial.FaultsCommand;
 import io.polarj.server.trial.HopCommand;
@@ -37,6 +38,7 @@ import picocli.CommandLine.Command;
       UpCommand.class,
       DownCommand.class,
       StatusCommand.class,
+      SqlCommand.class,
       CtlCommand.class,
       CheckCommand.class,
       PfsCommand.class,

@@ -1,5 +1,6 @@
 package io.polarj.server.cluster;
 
+import io.polarj.platform.net.Address;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Keys;
@@ -53,6 +54,7 @@ public record ClusterStart(Path data, int readers, int port, boolean processes) 
         checkSpace(settings.newClusterBytes());
         create(directory, identity);
       }
+      directory.writeSqlAddress(new Address(ports.host(), port));
       Cluster cluster =
           processes
               ? ProcessCluster.start(data, identity, settings, ports, progress)

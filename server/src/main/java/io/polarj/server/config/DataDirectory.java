@@ -1,6 +1,7 @@
 package io.polarj.server.config;
 
 import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.platform.net.Address;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  */
 public final class DataDirectory implements AutoCloseable {
   public static final String PID_FILE = "polarj.pid";
+  private static final String ADDRESS_FILE = "polarj.address";
   private final Path path;
   private final FileChannel channel;
   private final FileLock lock;
@@ -126,6 +128,24 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
+  /** Records where the running cluster accepts writes, for tools that get only the directory. */
+  public void writeSqlAddress(Address address) {
+    try {
+      PrivateFiles.write(path.resolve(ADDRESS_FILE), address + "\n");
+    } catch (IOException e) {
+      throw new StartException("cannot write to " + path + ": " + e, e);
+    }
+  }
+
+  public static Address readSqlAddress(Path path) {
+    try {
+      return Address.parse(Files.readString(path.resolve(ADDRESS_FILE)).strip());
+    } catch (IOException e) {
+      throw new StartException(
+          "the cluster in " + path + " does not serve SQL yet; wait until it is ready", e);
+    }
+  }
+
   public Path path() {
     return path;
   }
@@ -133,6 +153,7 @@ public final class DataDirectory implements AutoCloseable {
   @Override
   public void close() {
     try {
+      Files.deleteIfExists(path.resolve(ADDRESS_FILE));
       Files.deleteIfExists(path.resolve(PID_FILE));
       lock.release();
       channel.close();

@@ -44,6 +44,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     console.setEncoder(encoder);
     console.start();
     logging.getLogger("org.apache.calcite").setLevel(Level.ERROR);
+    logging.getLogger("org.mariadb.jdbc").setLevel(Level.ERROR); // warns of every SQL error
     logging.getLogger("io.netty").setLevel(Level.WARN);
     Logger root = logging.getLogger(Logger.ROOT_LOGGER_NAME);
     root.setLevel(Level.toLevel(level, Level.WARN));

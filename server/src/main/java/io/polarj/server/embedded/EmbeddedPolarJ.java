@@ -1,0 +1,127 @@
+package io.polarj.server.embedded;
+
+import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.server.cluster.Cluster;
+import io.polarj.server.cluster.ClusterStart;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
+
+/**
+ * A whole cluster inside the caller's JVM, on free loopback ports. It is meant for tests:
+ *
+ * <pre>{@code
+ * try (var cluster = EmbeddedPolarJ.start(directory);
+ *     var connection = DriverManager.getConnection(cluster.jdbcUrl("shop"))) {
+ *   ...
+ * }
+ * }</pre>
+ *
+ * <p>A new directory without a {@code polarj.conf} gets one with small sizes.
+ */
+public final class EmbeddedPolarJ implements AutoCloseable {
+  private static final String SMALL_SETTINGS =
+      """
+      volume.size = 512M
+      chunk.size = 64M
+      disk.size = 2G
+      disk.wal.size = 16M
+      buffer.pool.size = 32M
+      replica.buffer.pool.size = 16M
+      redo.file.size = 4M
+      redo.age.max = 32M
+      """;
+
+  // Blocks of ports below the range from which the kernel numbers outgoing connections.
+  private static final int FIRST_PORT = 21_000;
+  private static final int BLOCK_PORTS = 300;
+  private static final int BLOCKS = 36;
+
+  private final Cluster cluster;
+  private final String host;
+  private final int port;
+  private final int replicas;
+
+  private EmbeddedPolarJ(Path directory, int port, int replicas) {
+    this.cluster = new ClusterStart(directory, replicas, port, false).run(_ -> {});
+    this.host = DataDirectory.readSqlAddress(directory).host();
+    this.port = port;
+    this.replicas = replicas;
+  }
+
+  /** Starts a primary without read replicas. */
+  public static EmbeddedPolarJ start(Path directory) throws IOException {
+    return start(directory, 0);
+  }
+
+  /** Creates or reopens the cluster in {@code directory}, and returns when it serves. */
+  public static synchronized EmbeddedPolarJ start(Path directory, int replicas) throws IOException {
+    if (!Object.class
+        .getModule()
+        .isExported("jdk.internal.misc", EmbeddedPolarJ.class.getModule())) {
+      throw new StartException(
+          "PolarJ needs the JVM option --add-exports java.base/jdk.internal.misc=ALL-UNNAMED");
+    }
+    Path data = PrivateFiles.createDirectories(directory.toAbsolutePath());
+    if (ClusterIdentity.read(data) == null && Files.notExists(data.resolve(Settings.FILE))) {
+      PrivateFiles.write(data.resolve(Settings.FILE), SMALL_SETTINGS);
+    }
+    return new EmbeddedPolarJ(data, freePortBlock(), replicas);
+  }
+
+  /** The primary's SQL port. Replica {@code n} listens on this port plus {@code n}. */
+  public int port() {
+    return port;
+  }
+
+  /** A URL for user root on the primary. The first connection creates the database. */
+  public String jdbcUrl(String database) {
+    return url(port, database) + "&createDatabaseIfNotExist=true";
+  }
+
+  /** A URL for user root on a read replica, numbered from 1. */
+  public String replicaJdbcUrl(int replica, String database) {
+    Objects.checkIndex(replica - 1, replicas);
+    return url(port + replica, database);
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+  }
+
+  private String url(int nodePort, String database) {
+    if (!database.matches("(?U)[\\w$-]+")) {
+      throw new IllegalArgumentException(
+          "a database name in a URL may have only letters, digits, _, $ and -: " + database);
+    }
+    return "jdbc:mariadb://%s:%d/%s?user=root".formatted(host, nodePort, database);
+  }
+
+  /** Begins at a random block, so that JVMs that start together rarely choose the same one. */
+  private static int freePortBlock() {
+    int first = ThreadLocalRandom.current().nextInt(BLOCKS);
+    return IntStream.range(first, first + BLOCKS)
+        .map(block -> FIRST_PORT + (block % BLOCKS) * BLOCK_PORTS)
+        .filter(base -> IntStream.range(base, base + BLOCK_PORTS).allMatch(EmbeddedPolarJ::isFree))
+        .findFirst()
+        .orElseThrow(() -> new StartException("no block of free ports; stop other clusters"));
+  }
+
+  private static boolean isFree(int port) {
+    try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package io.polarj.server.sql;
+
+import io.polarj.platform.net.Address;
+import io.polarj.server.command.DataOption;
+import io.polarj.server.command.RemoteCtrl;
+import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
+import java.sql.SQLException;
+import java.util.Objects;
+import org.mariadb.jdbc.Configuration;
+import org.mariadb.jdbc.Connection;
+import org.mariadb.jdbc.Driver;
+import org.mariadb.jdbc.HostAddress;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options that choose the server and the account. */
+final class SqlTarget {
+  private static final int DEFAULT_PORT = 3406;
+
+  @Mixin private DataOption data;
+
+  @Option(names = "--host", description = "Connect to this host instead of the cluster in --data.")
+  private String host;
+
+  @Option(
+      names = {"-P", "--port"},
+      description = "Connect to this port, for example a replica's (default: the primary's).")
+  private Integer port;
+
+  @Option(
+      names = {"-u", "--user"},
+      defaultValue = "root",
+      description = "User name (default: root).")
+  private String user;
+
+  @Option(
+      names = {"-p", "--password"},
+      arity = "0..1",
+      interactive = true,
+      defaultValue = "${env:MYSQL_PWD}",
+      description =
+          "Password; prompts if no value follows (default: MYSQL_PWD, or the cluster's settings).")
+  private String password;
+
+  @Option(
+      names = {"-D", "--database"},
+      description = "Default database.")
+  private String database;
+
+  @Option(
+      names = "--ssl-ca",
+      paramLabel = "FILE",
+      description = "Use TLS, and verify the server against this PEM certificate.")
+  private String certificate;
+
+  Connection connect() {
+    boolean local = host == null && (port == null || DataDirectory.inUse(data.path()));
+    Address server =
+        local
+            ? localAddress()
+            : new Address(Objects.requireNonNullElse(host, "127.0.0.1"), DEFAULT_PORT);
+    int serverPort = Objects.requireNonNullElse(port, server.port());
+    try {
+      return Driver.connect(
+          Configuration.parse("jdbc:mariadb://").toBuilder()
+              .addresses(HostAddress.from(server.host(), serverPort))
+              .user(user)
+              .password(
+                  password == null && local
+                      ? Settings.read(data.path()).users().get(user)
+                      : password)
+              .database(database)
+              .sslMode(certificate == null ? "disable" : "verify-full")
+              .serverSslCert(certificate)
+              .allowMultiQueries(true)
+              .useAffectedRows(true)
+              .tinyInt1isBit(false)
+              .yearIsDateType(false)
+              .build());
+    } catch (SQLException e) {
+      throw new StartException(
+          "cannot connect to %s:%d: %s"
+              .formatted(server.host(), serverPort, SqlClient.serverMessage(e)),
+          e);
+    }
+  }
+
+  private Address localAddress() {
+    RemoteCtrl.running(data.path());
+    return DataDirectory.readSqlAddress(data.path());
+  }
+}
