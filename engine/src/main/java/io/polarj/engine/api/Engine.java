@@ -138,6 +138,10 @@ public interface Engine extends AutoCloseable {
   /** Figures for SHOW STATUS, {@code polarj status} and metrics. */
   EngineStatus status();
 
+  default LockMonitor lockMonitor() {
+    return LockMonitor.NONE;
+  }
+
   @Override
   void close();
 }

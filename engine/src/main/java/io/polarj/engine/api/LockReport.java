@@ -28,10 +28,10 @@ public record LockReport(List<Waiter> waiters, Deadlock latestDeadlock) {
     }
   }
 
-  /** An owner that blocks a request. {@code lock} is null if the lock table does not report it. */
-  public record Blocker(Owner owner, Lock lock) {}
+  /** A lock and its owner. {@code lock} is null for the holder of a metadata lock. */
+  public record OwnedLock(Owner owner, Lock lock) {}
 
-  public record Waiter(Owner owner, Lock lock, Instant since, List<Blocker> blockers) {}
+  public record Waiter(Owner owner, Lock lock, Instant since, List<OwnedLock> blockers) {}
 
   /** Each member of {@code cycle} waited for the next, and the last one for the first. */
   public record Deadlock(Instant time, List<Waiter> cycle, int victimIndex) {}

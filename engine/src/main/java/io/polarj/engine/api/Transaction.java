@@ -30,14 +30,32 @@ public interface Transaction {
   /** The transaction has ended, however this ends. */
   void rollback();
 
-  /** How many rows it has locked, for {@link #passOver}. */
+  /** The number of index records that the transaction has locked explicitly without waiting. */
   int rowLocks();
 
   /**
-   * What was locked since it held that many is not what the statement looks for: under READ
-   * COMMITTED others may have it.
+   * Calls {@link #releaseUnmatchedRowLocks} for all locks since {@link #rowLocks} had that value.
    */
   void passOver(int rowLocks);
+
+  /**
+   * Releases the locks on a row that did not match the statement's condition, given the values of
+   * {@link #rowLocks} before and after the row was read. Applies only below REPEATABLE READ, and
+   * only to the latest 512 locks.
+   */
+  default void releaseUnmatchedRowLocks(int countBefore, int countAfter) {
+    if (rowLocks() == countAfter) {
+      passOver(countBefore);
+    }
+  }
+
+  /** Names the session that runs this transaction in lock reports. */
+  default void client(Client client) {}
+
+  /** The figures for INNODB_TRX, or null if the engine keeps none. Thread-safe. */
+  default TransactionStatus status() {
+    return null;
+  }
 
   boolean active();
 

@@ -10,6 +10,7 @@ import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.page.PageId;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.function.LongPredicate;
 
 /**
  * A B+tree over byte keys, compared unsigned, and byte values. The root keeps its page number. Keys
@@ -26,7 +27,18 @@ public final class BTree {
   private final TreeSearch search;
 
   public BTree(MtrSource mtrs, TreeLatches latches, int spaceId, int rootPageNo, long indexId) {
-    this.tree = new TreeContext(mtrs, latches.of(indexId), spaceId, rootPageNo, indexId);
+    this(mtrs, latches, spaceId, rootPageNo, indexId, LeafListener.NONE);
+  }
+
+  /** {@code listener} is notified of the changes made through this object, except bulk appends. */
+  public BTree(
+      MtrSource mtrs,
+      TreeLatches latches,
+      int spaceId,
+      int rootPageNo,
+      long indexId,
+      LeafListener listener) {
+    this.tree = new TreeContext(mtrs, latches.of(indexId), spaceId, rootPageNo, indexId, listener);
     this.search = new TreeSearch(tree);
   }
 
@@ -69,6 +81,35 @@ public final class BTree {
     } finally {
       mtr.commit();
     }
+  }
+
+  /** Latches the leaf for a point lookup of the key. Its fence keys are not read. */
+  public LatchedLeaf latchLeaf(byte[] key) {
+    return LatchedLeaf.open(
+        tree, mtr -> new TreeSearch.Leaf(search.leaf(mtr, key, Latch.SHARED), null, null));
+  }
+
+  /** Latches the leaf where an ascending scan from the key begins; null means the first leaf. */
+  public LatchedLeaf latchLeafFrom(byte[] key) {
+    return LatchedLeaf.open(tree, mtr -> search.leafFrom(mtr, key));
+  }
+
+  /** Latches the leaf where a descending scan below the key begins; null means the last leaf. */
+  public LatchedLeaf latchLeafBelow(byte[] key) {
+    return LatchedLeaf.open(tree, mtr -> search.leafBelow(mtr, key));
+  }
+
+  /**
+   * Latches a leaf by page id, without its fence keys. Returns null unless {@code stillLeaf}, which
+   * is tested while no split or merge can run, confirms that the page is a leaf of this tree.
+   */
+  public LatchedLeaf latchPage(long pageId, LongPredicate stillLeaf) {
+    return LatchedLeaf.open(
+        tree,
+        mtr ->
+            stillLeaf.test(pageId)
+                ? new TreeSearch.Leaf(mtr.fix(pageId, Latch.SHARED), null, null)
+                : null);
   }
 
   /** The lowest key that is at least {@code from}; null when there is none. */

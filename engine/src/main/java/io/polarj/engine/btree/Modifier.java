@@ -16,6 +16,9 @@ public interface Modifier {
    */
   byte[] apply(byte[] current);
 
+  /** Called before each {@link #apply} with the slot that the key has or would be inserted at. */
+  default void positioned(long pageId, int slot) {}
+
   /** Called once when the change has been made, in its mtr: for logical records. Must not throw. */
   default void also(Mtr mtr) {}
 }

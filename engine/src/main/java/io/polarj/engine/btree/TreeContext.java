@@ -6,7 +6,13 @@ import io.polarj.engine.page.PageId;
 import java.util.concurrent.locks.StampedLock;
 
 /** Which tree it is and what it stands on. */
-record TreeContext(MtrSource mtrs, StampedLock latch, int spaceId, int rootPageNo, long indexId) {
+record TreeContext(
+    MtrSource mtrs,
+    StampedLock latch,
+    int spaceId,
+    int rootPageNo,
+    long indexId,
+    LeafListener listener) {
   long page(int pageNo) {
     return PageId.of(spaceId, pageNo);
   }

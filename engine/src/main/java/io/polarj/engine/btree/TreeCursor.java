@@ -54,20 +54,6 @@ public final class TreeCursor {
     return remaining > 0;
   }
 
-  /**
-   * Goes on behind that key, or from the beginning when it is null, with what stands there by now:
-   * records that came after their leaf was copied are found then.
-   */
-  public void goOnBehind(byte[] key) {
-    if (key == null) {
-      position = reverse ? high : low;
-    } else {
-      position = reverse ? key : Arrays.copyOf(key, key.length + 1); // the next possible one
-    }
-    ended = false;
-    remaining = 0;
-  }
-
   /** The current record's key, a copy. */
   public byte[] key() {
     int record = record();

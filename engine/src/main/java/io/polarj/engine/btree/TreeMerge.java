@@ -95,6 +95,9 @@ final class TreeMerge {
     PageRef next =
         nextNo == PageLayout.NO_PAGE ? null : mtr.fix(tree.page(nextNo), Latch.EXCLUSIVE);
     mtr.structureChange(tree.indexId());
+    if (NodeLayout.level(left) == 0) {
+      tree.listener().merged(right.pageId(), left.pageId(), NodeLayout.count(left));
+    }
     if (NodeLayout.count(right) > 0) {
       NodeImage image = new NodeImage();
       image.append(left, 0, NodeLayout.count(left));
@@ -119,6 +122,7 @@ final class TreeMerge {
       image.writeTo(mtr, root, level);
       if (level == 0) {
         mtr.setType(root, PageType.BTREE_LEAF);
+        tree.listener().merged(child.pageId(), root.pageId(), 0);
       }
       mtr.free(child);
     }

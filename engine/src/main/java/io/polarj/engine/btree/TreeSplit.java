@@ -39,8 +39,17 @@ final class TreeSplit {
     this.tree = tree;
   }
 
-  /** Inserts a record, whose key is not in the tree, into the last page of the path. */
-  void insert(Mtr mtr, List<Step> path, byte[] key, byte[] value, boolean overflow) {
+  /** Inserts a record, whose key is not in the tree, at that slot of the path's leaf. */
+  void insert(Mtr mtr, List<Step> path, int slot, byte[] key, byte[] value, boolean overflow) {
+    long leaf = path.getLast().page().pageId();
+    store(mtr, path, key, value, overflow, () -> tree.listener().inserted(leaf, slot));
+  }
+
+  /**
+   * Adds a record to the last page of the path. {@code beforeChange} runs once nothing can fail.
+   */
+  private void store(
+      Mtr mtr, List<Step> path, byte[] key, byte[] value, boolean overflow, Runnable beforeChange) {
     List<Plan> plans = new ArrayList<>();
     byte[] nextKey = key;
     byte[] nextValue = value;
@@ -58,6 +67,7 @@ final class TreeSplit {
       nextOverflow = false;
     }
     if (plans.isEmpty()) {
+      beforeChange.run();
       PageRef leaf = path.get(depth).page();
       NodeEdit.insert(mtr, leaf, NodeSearch.lowerBound(leaf, key), key, value, overflow);
       return;
@@ -65,6 +75,7 @@ final class TreeSplit {
     boolean rootSplits = depth < 0;
     PageRef right = rightNeighbour(mtr, path.get(path.size() - 1).page());
     Deque<PageRef> pages = allocate(mtr, plans.size() + (rootSplits ? 1 : 0));
+    beforeChange.run();
     mtr.structureChange(tree.indexId());
     nextKey = key;
     nextValue = value;
@@ -78,6 +89,9 @@ final class TreeSplit {
       link(mtr, node, added, right);
       right = null;
       split(mtr, plan, node, added, nextValue);
+      if (NodeLayout.level(node) == 0) {
+        tree.listener().split(node.pageId(), plan.at(), added.pageId());
+      }
       nextKey = plan.separator();
       nextValue = NodeLayout.childBytes(PageId.pageNo(added.pageId()));
       nextOverflow = false;
@@ -101,7 +115,7 @@ final class TreeSplit {
     boolean oldOverflow = NodeLayout.overflow(leaf, NodeLayout.record(leaf, slot));
     NodeEdit.remove(mtr, leaf, slot);
     try {
-      insert(mtr, path, key, value, overflow);
+      store(mtr, path, key, value, overflow, () -> {});
     } catch (EngineException.NoSpace e) {
       NodeEdit.insert(mtr, leaf, slot, key, old, oldOverflow);
       throw e;
@@ -209,6 +223,7 @@ final class TreeSplit {
     moved.writeTo(mtr, child, level);
     if (level == 0) {
       mtr.setType(root, PageType.BTREE_INNER);
+      tree.listener().merged(root.pageId(), child.pageId(), 0);
     }
     NodeImage top = new NodeImage();
     int childNo = PageId.pageNo(child.pageId());
@@ -279,7 +294,7 @@ final class TreeSplit {
     byte[] child = NodeLayout.childBytes(PageId.pageNo(added.pageId()));
     List<Step> parents = path.subList(0, path.size() - 1);
     try {
-      insert(mtr, parents, separator, child, false);
+      store(mtr, parents, separator, child, false, () -> {});
     } catch (EngineException.NoSpace e) {
       mtr.free(added);
       throw e;

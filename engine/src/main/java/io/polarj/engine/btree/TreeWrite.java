@@ -129,6 +129,7 @@ final class TreeWrite {
     byte[] stored = slot >= 0 ? NodeLayout.storedValue(leaf, slot) : null;
     boolean wasLong = slot >= 0 && NodeLayout.overflow(leaf, NodeLayout.record(leaf, slot));
     byte[] current = wasLong ? chains.read(mtr, stored, pageNo -> {}) : stored;
+    modifier.positioned(leaf.pageId(), slot >= 0 ? slot : -slot - 1);
     byte[] wanted = modifier.apply(current);
     if (wanted == current) {
       return Result.DONE;
@@ -137,6 +138,7 @@ final class TreeWrite {
       int before = NodeLayout.used(leaf);
       changed = true;
       NodeEdit.remove(mtr, leaf, slot);
+      tree.listener().removed(leaf.pageId(), slot);
       replacedChain = wasLong ? stored : null;
       merge = leaf.pageId() != tree.root() && TreeMerge.crossed(before, NodeLayout.used(leaf));
       return Result.DONE;
@@ -169,6 +171,7 @@ final class TreeWrite {
     } else if (NodeEdit.fits(leaf, key.length, value.length)) {
       changed = true;
       NodeEdit.insert(mtr, leaf, -slot - 1, key, value, isLong);
+      tree.listener().inserted(leaf.pageId(), -slot - 1);
       return Result.DONE;
     }
     if (path == null) {
@@ -180,7 +183,7 @@ final class TreeWrite {
       if (slot >= 0) {
         split.replace(mtr, path, slot, key, value, isLong);
       } else {
-        split.insert(mtr, path, key, value, isLong);
+        split.insert(mtr, path, -slot - 1, key, value, isLong);
       }
     } catch (EngineException.NoSpace e) {
       // The tree is as it was; pages that were allocated are free again.

@@ -7,6 +7,8 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.StringJoiner;
 
 /**
  * Encodes the keys of one index so that their unsigned lexicographic order is the SQL order. A key
@@ -41,6 +43,35 @@ public final class KeyCodec {
       parts[i] = new KeyPart(table.columns().get(part.column()), part);
     }
     return parts;
+  }
+
+  public TableDef table() {
+    return table;
+  }
+
+  /**
+   * A key as text for diagnostics. Sort keys, binary values and row ids are shown in hexadecimal.
+   */
+  public String describe(byte[] key) {
+    StringJoiner text = new StringJoiner(", ");
+    int at = 0;
+    for (int i = 0; i < own.length + primary.length; i++) {
+      KeyPart part = part(i);
+      int end = part.skip(key, at);
+      Object value =
+          part.isNull(key, at)
+              ? "NULL"
+              : part.decodable() ? part.read(key, at) : Arrays.copyOfRange(key, at, end);
+      text.add(
+          value instanceof byte[] bytes
+              ? "0x" + HexFormat.of().formatHex(bytes)
+              : value.toString());
+      at = end;
+    }
+    if (hiddenPrimary) {
+      text.add("0x" + HexFormat.of().formatHex(key, at, key.length));
+    }
+    return text.toString();
   }
 
   public IndexDef index() {

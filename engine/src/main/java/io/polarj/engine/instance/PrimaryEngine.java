@@ -5,6 +5,7 @@ import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.LockMonitor;
 import io.polarj.engine.api.MetadataLockInfo;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.PurgeStatus;
@@ -409,6 +410,11 @@ public final class PrimaryEngine implements Engine {
   }
 
   @Override
+  public LockMonitor lockMonitor() {
+    return transactions.rowLocks().monitor();
+  }
+
+  @Override
   public EngineStatus status() {
     Map<String, Long> counters = new LinkedHashMap<>();
     EngineTable.RowCounts rows = tables.counts();
@@ -416,8 +422,7 @@ public final class PrimaryEngine implements Engine {
     counters.put("Innodb_rows_inserted", rows.inserted().sum());
     counters.put("Innodb_rows_updated", rows.updated().sum());
     counters.put("Innodb_rows_deleted", rows.deleted().sum());
-    counters.put("Innodb_row_lock_waits", transactions.rowLocks().waitCount());
-    counters.put("Innodb_deadlocks", transactions.rowLocks().deadlockCount());
+    counters.putAll(transactions.rowLocks().counters());
     counters.put("Innodb_history_list_length", (long) transactions.segments().historyLength());
     counters.put("Innodb_buffer_pool_pages_flushed", kernel.pagesWritten());
     counters.put("Innodb_log_writes", kernel.logWrites());

@@ -2,7 +2,6 @@ package io.polarj.engine.lock;
 
 import io.polarj.engine.api.Client;
 import io.polarj.engine.api.LockReport;
-import java.util.ArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
@@ -15,22 +14,14 @@ public final class LockOwner {
   /** As in InnoDB, owners without a transaction id are reported with ids above 2^48. */
   private static final AtomicLong NEXT_REPORTED_ID = new AtomicLong(1L << 48);
 
-  final ArrayList<RowLocks.Held> held = new ArrayList<>();
   private final MetadataTickets metadata = new MetadataTickets();
-  volatile RowLocks.Request waitingFor;
   volatile Wait currentWait;
   private volatile Client client;
   private long reportedId;
   private volatile int weight;
   private volatile boolean interrupted;
   private volatile Thread waiter;
-  private int waits;
   private long timeoutNanos = 50_000_000_000L;
-
-  /** How many row locks it holds. */
-  public int rowLocks() {
-    return held.size();
-  }
 
   /** This transaction's session has locked tables (LOCK TABLES); the holder outlives it. */
   public void under(LockOwner holderOfTableLocks) {
@@ -42,9 +33,9 @@ public final class LockOwner {
     return metadata;
   }
 
-  /** How much work a rollback of this owner would throw away: its undo records. */
-  public void weight(int undoRecords) {
-    weight = undoRecords;
+  /** How much work a rollback of this owner would throw away: the rows it has modified. */
+  public void weight(int modifiedRows) {
+    weight = modifiedRows;
   }
 
   int weight() {
@@ -57,10 +48,6 @@ public final class LockOwner {
 
   public long timeoutNanos() {
     return timeoutNanos;
-  }
-
-  int rowLockCount() {
-    return held.size();
   }
 
   /** Ends the current wait, or the next one when there is none now, with {@code Interrupted}. */
@@ -77,14 +64,8 @@ public final class LockOwner {
     interrupted = false;
   }
 
-  /** How often it has waited for others: what it read before may be old by now. */
-  public int waits() {
-    return waits;
-  }
-
   /** This thread waits for the owner from now on: {@link #interrupt} unparks it. */
   public void beginWait() {
-    waits++;
     waiter = Thread.currentThread();
   }
 

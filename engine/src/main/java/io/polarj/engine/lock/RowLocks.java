@@ -1,412 +1,272 @@
 package io.polarj.engine.lock;
 
-import io.polarj.engine.api.LockMode;
-import io.polarj.engine.api.LockWait;
+import io.polarj.engine.api.LockMonitor;
+import io.polarj.engine.btree.LeafListener;
 import io.polarj.engine.error.EngineException;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 
 /**
- * The row lock table: locks named by (index id, key bytes), shared or exclusive, held to the
- * transaction's end. It sits above the page latches: nobody may hold a latch while waiting here.
+ * The row lock table. Explicit locks are bits on the slots of a leaf, and follow their records
+ * through inserts, purge, splits and merges. A record that carries the id of an active transaction
+ * is also locked <i>implicitly</i>, in exclusive mode and at no cost in memory. The first other
+ * transaction to request such a record makes that lock explicit and queues behind it.
  *
- * <p>Invariants: holders of a lock are pairwise compatible; requests wait in the order they came
- * (an upgrade goes before those that hold nothing); a compatible request passes nobody who waits.
- * Threads: any; every lock belongs to one of a fixed number of stripes and is changed under its
- * monitor. Detection takes the detector's monitor first, then one stripe at a time.
+ * <p>Locks are requested under the leaf's latch, which makes reading a record and locking it
+ * atomic. A blocked caller releases the latch, calls {@link #await}, searches for the record again
+ * and repeats the request.
  *
- * <p>A wait begins with a search of the wait-for graph, whose edges are computed from the queues as
- * they are. A cycle is broken by the member with the fewest undo records.
+ * <p>Thread-safe. Lock order: page latch, {@link PageLocks}, {@link RowLockHolder}. Only splits and
+ * merges take the monitors of two pages, and the exclusive tree latch serializes them.
  */
-public final class RowLocks {
-  private static final int STRIPES = 256;
+public final class RowLocks implements LeafListener {
+  /** The result of a request. */
+  public enum Outcome {
+    /** Granted, and the request added an explicit record lock. */
+    ACQUIRED,
+    /** Granted without a new record lock. */
+    GRANTED,
+    BLOCKED
+  }
 
-  private final Stripe[] stripes = new Stripe[STRIPES];
-  private final Object detector = new Object();
+  private enum Intent {
+    TRY,
+    WAIT,
+    WRITE
+  }
+
+  private final Map<Long, PageLocks> pages = new ConcurrentHashMap<>(1024);
+  private final Map<Long, RowLockHolder> writers = new ConcurrentHashMap<>();
+  private final WaitForGraph graph;
+  private final LongPredicate active;
   private final LongAdder waits = new LongAdder();
-  private final LongAdder deadlocks = new LongAdder();
+  private final LongAdder waitNanos = new LongAdder();
+  private final LongAccumulator maxWaitNanos = new LongAccumulator(Math::max, 0);
 
-  public RowLocks() {
-    for (int i = 0; i < STRIPES; i++) {
-      stripes[i] = new Stripe();
-    }
+  /** {@code active} tests whether the transaction with that id has yet to commit or roll back. */
+  public RowLocks(WaitForGraph graph, LongPredicate active) {
+    this.graph = graph;
+    this.active = active;
   }
 
-  private static final class Stripe {
-    final HashMap<Key, Lock> locks = new HashMap<>();
+  /** Gives the holder the implicit locks on all records that carry this transaction id. */
+  public void register(RowLockHolder holder, long transactionId) {
+    holder.transactionId = transactionId;
+    holder.owner.transactionId(transactionId);
+    writers.put(transactionId, holder);
   }
 
-  private static final class Key {
-    final long index;
-    final byte[] bytes;
-    final int hash;
-
-    Key(long index, byte[] bytes) {
-      this.index = index;
-      this.bytes = bytes;
-      int h = Arrays.hashCode(bytes) * 31 + Long.hashCode(index);
-      this.hash = h ^ (h >>> 15);
-    }
-
-    @Override
-    public int hashCode() {
-      return hash;
-    }
-
-    @Override
-    public boolean equals(Object other) {
-      return other instanceof Key key && key.index == index && Arrays.equals(key.bytes, bytes);
-    }
+  /** The holder that is registered for a transaction id, or null. */
+  public RowLockHolder writer(long transactionId) {
+    return writers.get(transactionId);
   }
 
-  /** A lock: who holds it and who waits. Guarded by its stripe. */
-  private static final class Lock {
-    final Key key;
-    final ArrayList<Held> holders = new ArrayList<>(1);
-    ArrayDeque<Request> queue;
-
-    Lock(Key key) {
-      this.key = key;
-    }
-
-    Held heldBy(LockOwner owner) {
-      for (int i = 0; i < holders.size(); i++) {
-        if (holders.get(i).owner == owner) {
-          return holders.get(i);
-        }
-      }
-      return null;
-    }
-
-    boolean admits(LockOwner owner, boolean exclusive) {
-      for (int i = 0; i < holders.size(); i++) {
-        Held holder = holders.get(i);
-        if (holder.owner != owner && (exclusive || holder.exclusive)) {
-          return false;
-        }
-      }
-      return true;
-    }
-
-    boolean hasQueue() {
-      return queue != null && !queue.isEmpty();
-    }
-  }
-
-  static final class Held {
-    final Lock lock;
-    final LockOwner owner;
-    boolean exclusive;
-
-    Held(Lock lock, LockOwner owner, boolean exclusive) {
-      this.lock = lock;
-      this.owner = owner;
-      this.exclusive = exclusive;
-    }
-  }
-
-  static final class Request {
-    final Lock lock;
-    final LockOwner owner;
-    final boolean exclusive;
-    final boolean upgrade;
-    final Thread thread = Thread.currentThread();
-    volatile boolean granted;
-    volatile boolean victim;
-
-    Request(Lock lock, LockOwner owner, boolean exclusive, boolean upgrade) {
-      this.lock = lock;
-      this.owner = owner;
-      this.exclusive = exclusive;
-      this.upgrade = upgrade;
-    }
+  /** Requests an explicit lock. With {@code queue}, a blocked request must be awaited. */
+  public Outcome lock(RowLockHolder holder, LockTarget target, RowLockMode mode, boolean queue) {
+    return request(holder, target, mode, queue ? Intent.WAIT : Intent.TRY);
   }
 
   /**
-   * Takes the lock, waiting if need be. Returns false only with {@code SKIP_LOCKED}, when another
-   * transaction is in the way. Throws {@code LockNotAvailable}, {@code LockWaitTimeout}, {@code
-   * Interrupted}, or {@code Deadlock} when the caller is the victim and has to roll back whole.
-   * {@code key} must not be changed afterwards.
+   * Checks a write under the exclusive leaf latch. No lock is stored, because the written record is
+   * locked implicitly. Returns false if the request was queued and must be awaited.
    */
-  public boolean acquire(
-      LockOwner owner, long indexId, byte[] key, LockMode mode, LockWait onConflict) {
-    if (mode == LockMode.NONE) {
-      return true;
+  public boolean mayWrite(RowLockHolder holder, LockTarget target, RowLockMode mode) {
+    return request(holder, target, mode, Intent.WRITE) != Outcome.BLOCKED;
+  }
+
+  private Outcome request(
+      RowLockHolder holder, LockTarget target, RowLockMode mode, Intent intent) {
+    boolean implicit =
+        (mode.bits & LockBits.RECORD) != 0 && target.writer() != 0 && active.test(target.writer());
+    boolean own = implicit && target.writer() == holder.transactionId;
+    if (own && (mode.bits & LockBits.GAP) == 0) {
+      return Outcome.GRANTED;
     }
-    boolean exclusive = mode == LockMode.EXCLUSIVE;
-    Key name = new Key(indexId, key);
-    Stripe stripe = stripes[name.hash & (STRIPES - 1)];
-    Request request;
-    synchronized (stripe) {
-      Lock lock = stripe.locks.get(name);
-      if (lock == null) {
-        lock = new Lock(name);
-        stripe.locks.put(name, lock);
-        grant(lock, owner, exclusive);
-        return true;
-      }
-      Held mine = lock.heldBy(owner);
-      if (mine != null && (mine.exclusive || !exclusive)) {
-        return true;
-      }
-      if (lock.admits(owner, exclusive) && (mine != null || !lock.hasQueue())) {
-        if (mine != null) {
-          mine.exclusive = true;
-        } else {
-          grant(lock, owner, exclusive);
+    if (intent == Intent.WRITE && !implicit && !pages.containsKey(target.pageId())) {
+      return Outcome.GRANTED;
+    }
+    while (true) {
+      PageLocks page = page(target.pageId(), target.index());
+      synchronized (page) {
+        if (page.retired()) {
+          continue;
         }
-        return true;
+        try {
+          if (implicit) {
+            makeExplicit(page, target);
+          }
+          return decide(page, holder, target, mode, intent);
+        } finally {
+          page.retireIfUnused();
+        }
       }
-      if (onConflict == LockWait.SKIP_LOCKED) {
-        return false;
-      }
-      if (onConflict == LockWait.NOWAIT) {
-        throw new EngineException.LockNotAvailable("row of index " + indexId);
-      }
-      request = new Request(lock, owner, exclusive, mine != null);
-      enqueue(lock, request);
     }
+  }
+
+  private void makeExplicit(PageLocks page, LockTarget target) {
+    RowLockHolder writer = writers.get(target.writer());
+    boolean locked = writer != null && page.grant(writer, target.slot(), LockBits.EXCLUSIVE);
+    if (!locked && active.test(target.writer())) {
+      throw new EngineException.StorageFailure(
+          "Transaction "
+              + target.writer()
+              + " failed to commit or roll back. Restart the server to recover its rows.",
+          null);
+    }
+  }
+
+  private static Outcome decide(
+      PageLocks page, RowLockHolder holder, LockTarget target, RowLockMode mode, Intent intent) {
+    int missing = mode.bits & ~page.held(holder, target.slot());
+    boolean needsRecord = (missing & LockBits.RECORD) != 0;
+    if ((needsRecord || mode == RowLockMode.INSERT_INTENTION)
+        && page.blocks(holder, target.slot(), mode)) {
+      if (intent != Intent.TRY) {
+        holder.queued = new RowWait(holder, mode, page, target);
+        page.enqueue(holder.queued);
+      }
+      return Outcome.BLOCKED;
+    }
+    if (intent == Intent.WRITE) {
+      return Outcome.GRANTED;
+    }
+    page.grant(holder, target.slot(), missing);
+    return needsRecord ? Outcome.ACQUIRED : Outcome.GRANTED;
+  }
+
+  private PageLocks page(long pageId, LockedIndex index) {
+    PageLocks page = pages.get(pageId);
+    if (page != null) {
+      return page;
+    }
+    PageLocks created = new PageLocks(pages, pageId, index);
+    return Objects.requireNonNullElse(pages.putIfAbsent(pageId, created), created);
+  }
+
+  /**
+   * Waits for the holder's queued request; the caller must hold no latch. The wait also ends,
+   * without a lock, if the record is purged. Throws {@code Deadlock}, {@code LockWaitTimeout} or
+   * {@code Interrupted}.
+   */
+  public void await(RowLockHolder holder) {
+    RowWait wait = holder.queued;
+    holder.queued = null;
     waits.increment();
-    await(stripe, request);
-    return true;
-  }
-
-  /** Whether the owner holds that lock exclusively. */
-  public boolean holdsExclusive(LockOwner owner, long indexId, byte[] key) {
-    Key name = new Key(indexId, key);
-    Stripe stripe = stripes[name.hash & (STRIPES - 1)];
-    synchronized (stripe) {
-      Lock lock = stripe.locks.get(name);
-      Held mine = lock == null ? null : lock.heldBy(owner);
-      return mine != null && mine.exclusive;
-    }
-  }
-
-  private static void grant(Lock lock, LockOwner owner, boolean exclusive) {
-    Held held = new Held(lock, owner, exclusive);
-    lock.holders.add(held);
-    owner.held.add(held);
-  }
-
-  private static void enqueue(Lock lock, Request request) {
-    if (lock.queue == null) {
-      lock.queue = new ArrayDeque<>(2);
-    }
-    if (!request.upgrade) {
-      lock.queue.addLast(request);
-      return;
-    }
-    ArrayDeque<Request> reordered = new ArrayDeque<>(lock.queue.size() + 1);
-    boolean placed = false;
-    for (Request waiting : lock.queue) {
-      if (!placed && !waiting.upgrade) {
-        reordered.addLast(request);
-        placed = true;
-      }
-      reordered.addLast(waiting);
-    }
-    if (!placed) {
-      reordered.addLast(request);
-    }
-    lock.queue = reordered;
-  }
-
-  private void await(Stripe stripe, Request request) {
-    LockOwner owner = request.owner;
-    long deadline = System.nanoTime() + owner.timeoutNanos();
-    owner.waitingFor = request;
-    owner.beginWait();
+    long start = System.nanoTime();
     try {
-      breakCycles(request);
-      while (!request.granted) {
-        if (request.victim) {
-          if (withdraw(stripe, request)) {
-            throw new EngineException.Deadlock();
-          }
-          break;
-        }
-        if (owner.takeInterrupt()) {
-          if (withdraw(stripe, request)) {
-            throw new EngineException.Interrupted();
-          }
-          owner.interrupt();
-          break;
-        }
-        long left = deadline - System.nanoTime();
-        if (left <= 0) {
-          if (withdraw(stripe, request)) {
-            throw new EngineException.LockWaitTimeout("row of index " + request.lock.key.index);
-          }
-          break;
-        }
-        LockSupport.parkNanos(this, left);
-      }
+      graph.await(wait, holder.owner.timeoutNanos());
     } finally {
-      owner.endWait();
-      owner.waitingFor = null;
+      long elapsed = System.nanoTime() - start;
+      waitNanos.add(elapsed);
+      maxWaitNanos.accumulate(elapsed);
     }
-    synchronized (stripe) {
-      // The grantor put the lock into the holders; the owner's list is the owner's to change.
-      Held mine = request.lock.heldBy(owner);
-      if (!request.upgrade) {
-        owner.held.add(mine);
+  }
+
+  /** Releases one lock, unless the holder has written the record. The leaf is latched. */
+  public void unlock(RowLockHolder holder, LockTarget target, RowLockMode mode) {
+    if (holder.transactionId == 0 || target.writer() != holder.transactionId) {
+      ifLocked(target.pageId(), page -> page.release(holder, target.slot(), mode.bits));
+    }
+  }
+
+  /** Releases all locks of a transaction, after its commit or rollback has been published. */
+  public void releaseAll(RowLockHolder holder) {
+    if (holder.queued != null) {
+      holder.queued.withdraw();
+      holder.queued = null;
+    }
+    for (LockBits locks : holder.end()) {
+      synchronized (locks.page) {
+        locks.page.release(locks);
+      }
+    }
+    if (holder.transactionId != 0) {
+      writers.remove(holder.transactionId);
+    }
+  }
+
+  @Override
+  public void inserted(long pageId, int slot) {
+    ifLocked(pageId, page -> page.recordInserted(slot));
+  }
+
+  @Override
+  public void removed(long pageId, int slot) {
+    ifLocked(pageId, page -> page.recordRemoved(slot));
+  }
+
+  @Override
+  public void split(long pageId, int slot, long rightPageId) {
+    transfer(pageId, rightPageId, (page, right) -> page.split(slot, right));
+  }
+
+  @Override
+  public void merged(long pageId, long targetPageId, int targetCount) {
+    transfer(pageId, targetPageId, (page, target) -> page.mergeInto(target, targetCount));
+  }
+
+  private void ifLocked(long pageId, Consumer<PageLocks> action) {
+    PageLocks page = pages.get(pageId);
+    if (page != null) {
+      synchronized (page) {
+        action.accept(page);
       }
     }
   }
 
-  /** Takes the request out of the queue; false when it was granted meanwhile. */
-  private boolean withdraw(Stripe stripe, Request request) {
-    synchronized (stripe) {
-      if (request.granted) {
-        return false;
-      }
-      request.lock.queue.remove(request);
-      grantWaiters(stripe, request.lock);
-      return true;
-    }
-  }
-
-  private void grantWaiters(Stripe stripe, Lock lock) {
-    while (lock.hasQueue()) {
-      Request first = lock.queue.peekFirst();
-      if (!lock.admits(first.owner, first.exclusive)) {
-        return;
-      }
-      lock.queue.pollFirst();
-      Held mine = lock.heldBy(first.owner);
-      if (mine == null) {
-        lock.holders.add(new Held(lock, first.owner, first.exclusive));
-      } else {
-        mine.exclusive |= first.exclusive;
-      }
-      first.granted = true;
-      LockSupport.unpark(first.thread);
-    }
-    if (lock.holders.isEmpty()) {
-      stripe.locks.remove(lock.key);
-    }
-  }
-
-  /** Lets go of all row locks of the owner; its transaction has ended. */
-  public void releaseAll(LockOwner owner) {
-    releaseSince(owner, 0);
-  }
-
-  /** Lets go of those that the owner took since it held that many. */
-  public void releaseSince(LockOwner owner, int count) {
-    for (int i = owner.held.size() - 1; i >= count; i--) {
-      Held held = owner.held.remove(i);
-      Stripe stripe = stripes[held.lock.key.hash & (STRIPES - 1)];
-      synchronized (stripe) {
-        held.lock.holders.remove(held);
-        grantWaiters(stripe, held.lock);
-      }
-    }
-  }
-
-  /** Breaks every cycle that this wait closed. */
-  private void breakCycles(Request request) {
-    synchronized (detector) {
-      while (!request.granted && !request.victim) {
-        List<Request> cycle = new ArrayList<>();
-        if (!reaches(request, request.owner, cycle, new HashSet<>())) {
-          return;
-        }
-        deadlocks.increment();
-        Request victim = request;
-        for (Request member : cycle) {
-          if (member.owner.weight() < victim.owner.weight()) {
-            victim = member;
+  private void transfer(long pageId, long targetPageId, BiConsumer<PageLocks, PageLocks> action) {
+    ifLocked(
+        pageId,
+        page -> {
+          while (true) {
+            PageLocks target = page(targetPageId, page.index);
+            synchronized (target) {
+              if (!target.retired()) {
+                action.accept(page, target);
+                return;
+              }
+            }
           }
-        }
-        victim.victim = true;
-        LockSupport.unpark(victim.thread);
-      }
-    }
+        });
   }
 
-  /** Depth first from a waiting request to the target; {@code path} gets the requests between. */
-  private boolean reaches(
-      Request from, LockOwner target, List<Request> path, Set<LockOwner> visited) {
-    path.add(from);
-    for (LockOwner blocker : blockers(from)) {
-      if (blocker == target) {
-        return true;
-      }
-      if (visited.add(blocker)) {
-        Request next = blocker.waitingFor;
-        // A victim is as good as gone.
-        if (next != null && !next.granted && !next.victim && reaches(next, target, path, visited)) {
-          return true;
-        }
-      }
-    }
-    path.remove(path.size() - 1);
-    return false;
+  public LockMonitor monitor() {
+    return new RowLockMonitor(graph, pages, writers.values());
   }
 
-  private List<LockOwner> blockers(Request request) {
-    List<LockOwner> owners = new ArrayList<>();
-    synchronized (stripes[request.lock.key.hash & (STRIPES - 1)]) {
-      if (request.granted) {
-        return owners;
-      }
-      for (Held holder : request.lock.holders) {
-        if (holder.owner != request.owner && (request.exclusive || holder.exclusive)) {
-          owners.add(holder.owner);
-        }
-      }
-      // An earlier waiter that is blocked by the same holders closes no cycle of its own; only a
-      // reader is held up by a writer that waits before it while it goes together with the holders.
-      for (Request earlier : request.lock.queue) {
-        if (earlier == request || request.exclusive) {
-          break;
-        }
-        if (earlier.exclusive && earlier.owner != request.owner) {
-          owners.add(earlier.owner);
-        }
-      }
-    }
-    return owners;
-  }
-
-  /** Locks that exist now; for tests and status. */
+  /** The number of leaves with explicit locks. */
   public int size() {
-    int size = 0;
-    for (Stripe stripe : stripes) {
-      synchronized (stripe) {
-        size += stripe.locks.size();
-      }
-    }
-    return size;
+    return pages.size();
   }
 
-  /** How many requests had to wait so far. */
-  public long waitCount() {
-    return waits.sum();
+  /** The number of requests that are waiting now. */
+  public long waiting() {
+    return graph.blocked().filter(RowWait.class::isInstance).count();
   }
 
-  public long deadlockCount() {
-    return deadlocks.sum();
-  }
-
-  /** How many owners wait now; lets tests await that somebody waits. */
-  public int waiting() {
-    int waiting = 0;
-    for (Stripe stripe : stripes) {
-      synchronized (stripe) {
-        for (Lock lock : stripe.locks.values()) {
-          waiting += lock.queue == null ? 0 : lock.queue.size();
-        }
-      }
-    }
-    return waiting;
+  /** Wait statistics under MySQL's status variable names. Times are in milliseconds. */
+  public Map<String, Long> counters() {
+    long count = waits.sum();
+    long millis = TimeUnit.NANOSECONDS.toMillis(waitNanos.sum());
+    return Map.of(
+        "Innodb_row_lock_waits",
+        count,
+        "Innodb_row_lock_current_waits",
+        waiting(),
+        "Innodb_row_lock_time",
+        millis,
+        "Innodb_row_lock_time_avg",
+        millis / Math.max(1, count),
+        "Innodb_row_lock_time_max",
+        TimeUnit.NANOSECONDS.toMillis(maxWaitNanos.get()),
+        "Innodb_deadlocks",
+        graph.deadlockCount());
   }
 }

@@ -58,14 +58,14 @@ public abstract class Wait {
   }
 
   final boolean pending() {
-    return !granted && !victim && owner.currentWait == this;
+    return !granted && !victim && equals(owner.currentWait);
   }
 
   final LockReport.Waiter report() {
-    List<LockReport.Blocker> blockers =
+    List<LockReport.OwnedLock> blockers =
         blockers().stream()
             .distinct()
-            .map(blocker -> new LockReport.Blocker(blocker.describe(), describeBlocking(blocker)))
+            .map(blocker -> new LockReport.OwnedLock(blocker.describe(), describeBlocking(blocker)))
             .toList();
     return new LockReport.Waiter(owner.describe(), describe(), since, blockers);
   }

@@ -104,7 +104,7 @@ public final class WaitForGraph {
     for (Wait wait = start; wait != null; wait = frontier.poll()) {
       for (LockOwner blocker : wait.blockers()) {
         Wait next = blocker.currentWait;
-        if (next == start) {
+        if (start.equals(next)) {
           return Stream.iterate(wait, Objects::nonNull, reachedFrom::get).toList().reversed();
         }
         if (next != null && next.pending() && reachedFrom.putIfAbsent(next, wait) == null) {

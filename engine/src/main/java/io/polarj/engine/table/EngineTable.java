@@ -1,6 +1,5 @@
 package io.polarj.engine.table;
 
-import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
@@ -112,14 +111,8 @@ public final class EngineTable implements Table {
         throw reader.explained(e, table.clustered(), snapshot);
       }
       reader.requireReadable(snapshot);
-    } else if (own.isolation() == IsolationLevel.READ_COMMITTED
-        && table.clustered().tree().get(key) == null) {
-      return null; // at this level nobody is kept from inserting it
     } else {
       version = reader.locked(own, key, mode);
-      if (version == VersionReader.SKIPPED) {
-        return null;
-      }
     }
     return version == null ? null : new VersionedRow(table, key, version);
   }
@@ -140,10 +133,12 @@ public final class EngineTable implements Table {
     if (bounds.empty()) {
       return new EmptyCursor();
     }
+    if (mode.lock() != LockMode.NONE) {
+      ScanLocks rules = new ScanLocks(tree, range, bounds, reverse, mode.lock(), own.isolation());
+      return new LockingCursor(table, tree, reader, own, rules, mode, indexOnly, counts.read);
+    }
     TreeCursor cursor = tree.tree().scan(bounds, reverse);
-    return mode.lock() != LockMode.NONE
-        ? new LockingCursor(table, tree, reader, own, cursor, mode, counts.read)
-        : new SnapshotCursor(table, tree, reader, own, cursor, snapshot, indexOnly, counts.read);
+    return new SnapshotCursor(table, tree, reader, own, cursor, snapshot, indexOnly, counts.read);
   }
 
   private static final class EmptyCursor implements RowCursor {
@@ -160,7 +155,12 @@ public final class EngineTable implements Table {
 
   @Override
   public void insert(Transaction transaction, Object[] row) {
-    writer.insert(writing(transaction), row);
+    insert(transaction, row, LockMode.EXCLUSIVE);
+  }
+
+  @Override
+  public void insert(Transaction transaction, Object[] row, LockMode onDuplicate) {
+    writer.insert(writing(transaction), row, onDuplicate);
     counts.inserted.increment();
   }
 

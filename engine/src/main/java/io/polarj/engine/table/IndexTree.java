@@ -3,8 +3,11 @@ package io.polarj.engine.table;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.btree.BTree;
 import io.polarj.engine.codec.KeyCodec;
+import io.polarj.engine.lock.LockTarget;
+import io.polarj.engine.lock.LockedIndex;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.TableDef;
 import java.util.Arrays;
 import java.util.Objects;
 
@@ -12,7 +15,8 @@ import java.util.Objects;
  * An index of a table and the tree that holds it. {@code builtLsn}: snapshots below it can not be
  * read through it. Immutable; any thread.
  */
-public record IndexTree(IndexDef def, KeyCodec codec, BTree tree, long builtLsn) {
+public record IndexTree(IndexDef def, KeyCodec codec, BTree tree, long builtLsn)
+    implements LockedIndex {
   long id() {
     return def.id();
   }
@@ -31,5 +35,25 @@ public record IndexTree(IndexDef def, KeyCodec codec, BTree tree, long builtLsn)
       }
     }
     return false;
+  }
+
+  /** Whether a stored value of this index is delete-marked. */
+  boolean deleted(byte[] value) {
+    return def.primary() ? Version.deleted(Version.checked(value)) : Version.entryDeleted(value);
+  }
+
+  @Override
+  public TableDef table() {
+    return codec.table();
+  }
+
+  @Override
+  public String describeKey(byte[] key) {
+    return codec.describe(key);
+  }
+
+  @Override
+  public LockTarget target(long pageId, int slot, byte[] key, byte[] value) {
+    return new LockTarget(this, pageId, slot, key, Version.trx(value));
   }
 }

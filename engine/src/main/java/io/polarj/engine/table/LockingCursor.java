@@ -1,131 +1,190 @@
 package io.polarj.engine.table;
 
+import io.polarj.engine.api.LockMode;
+import io.polarj.engine.api.LockWait;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
-import io.polarj.engine.btree.TreeCursor;
+import io.polarj.engine.btree.LatchedLeaf;
+import io.polarj.engine.lock.RowLockMode;
 import io.polarj.engine.trx.EngineTransaction;
 import java.util.Arrays;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 
 /**
- * A locking scan: each row is locked by its clustered key, then its newest version is read. No
- * latch is held while waiting. A row that another transaction has moved ahead since the scan copied
- * its leaf is found where it stands now, and after a wait the scan goes on with a new copy: it sees
- * all or nothing of what the transaction did that it waited for. One thread.
+ * A locking scan, which returns the latest version of each row. It locks index records as {@link
+ * ScanLocks} prescribes. Through a secondary index it also locks each row's clustered record,
+ * unless the scan is shared and the index covers it.
+ *
+ * <p>Each step descends to the position after the last record that the scan has passed, and reads
+ * and locks the next record under the leaf's latch. A record that is inserted while the scan waits
+ * is therefore found. No latch is held between steps. Not thread-safe.
  */
 final class LockingCursor implements RowCursor {
+  private enum Step {
+    LOCKED,
+    BLOCKED,
+    NO_RECORD
+  }
+
   private final TableData table;
   private final IndexTree index;
   private final VersionReader reader;
   private final EngineTransaction transaction;
-  private final TreeCursor cursor;
+  private final ScanLocks rules;
   private final ReadMode mode;
+  private final boolean covering;
   private final LongAdder reads;
 
-  /** The last entry that the scan is through with. */
-  private byte[] passed;
+  /** The condition of a semi-consistent scan, or null. */
+  private Predicate<Row> condition;
 
-  /** What ended up to here is in every leaf that the cursor copied. */
-  private long newestEnd;
+  /** The scan continues at this key, or below it in reverse. Null is the edge of the index. */
+  private byte[] position;
 
-  /** The current entry's row was deleted or moved since the copy, and may stand ahead now. */
-  private boolean gone;
-
-  /** The last entry for which that was so: a damaged index must not keep the scan there. */
-  private byte[] lookedFor;
-
-  private boolean closed;
+  private byte[] key;
+  private byte[] value;
+  private boolean ended;
 
   LockingCursor(
       TableData table,
       IndexTree index,
       VersionReader reader,
       EngineTransaction transaction,
-      TreeCursor cursor,
+      ScanLocks rules,
       ReadMode mode,
+      boolean indexOnly,
       LongAdder reads) {
-    this.newestEnd = transaction.newestEnd();
     this.table = table;
     this.index = index;
     this.reader = reader;
     this.transaction = transaction;
-    this.cursor = cursor;
+    this.rules = rules;
     this.mode = mode;
+    this.covering = indexOnly && mode.lock() == LockMode.SHARED;
     this.reads = reads;
+    this.position = rules.reverse() ? rules.bounds().high() : rules.bounds().low();
+  }
+
+  @Override
+  public void readSemiConsistently(Predicate<Row> matches) {
+    if (!transaction.isolation().locksGaps() && index.def().primary() && !rules.unique()) {
+      condition = matches;
+    }
   }
 
   @Override
   public Row next() {
-    if (closed) {
-      return null;
+    while (!ended) {
+      transaction.requireActive();
+      int locksBefore = transaction.rowLocks();
+      if (lockNextRecord()) {
+        Row row = currentRow();
+        if (row != null) {
+          reads.increment();
+          return row;
+        }
+      }
+      transaction.passOver(locksBefore);
     }
-    transaction.requireActive();
-    while (cursor.next()) {
-      byte[] entryKey = cursor.key();
-      gone = false;
-      int waits = transaction.lockOwner().waits();
-      Row row = lockedRow(entryKey);
-      if (gone && !Arrays.equals(entryKey, lookedFor)) {
-        lookedFor = entryKey;
-        copyAnew();
-        continue;
-      }
-      passed = entryKey;
-      if (waits != transaction.lockOwner().waits()) {
-        copyAnew();
-      }
-      if (row != null) {
-        reads.increment();
-        return row;
-      }
-    }
-    closed = true;
     return null;
   }
 
-  private void copyAnew() {
-    newestEnd = transaction.newestEnd();
-    cursor.goOnBehind(passed);
+  /** Makes one attempt. Returns true if it has locked a live record of the range. */
+  private boolean lockNextRecord() {
+    Step step = step(condition == null ? mode.onConflict() : LockWait.SKIP_LOCKED);
+    if (step == Step.BLOCKED && condition != null) {
+      byte[] committed = reader.lastCommitted(transaction, key);
+      if (committed == null || !condition.test(new VersionedRow(table, key, committed))) {
+        passRecord();
+        return false;
+      }
+      step = step(mode.onConflict());
+    }
+    if (step == Step.BLOCKED && !transaction.locks().resolveConflict(index, mode.onConflict())) {
+      passRecord();
+    }
+    return step == Step.LOCKED;
   }
 
-  private Row lockedRow(byte[] entryKey) {
-    boolean secondary = index != table.clustered();
-    if (passedOver(entryKey, secondary)) {
-      gone = transaction.endedElsewhereSince(Version.trx(cursor.value()), newestEnd);
-      return null;
-    }
-    byte[] key = secondary ? index.codec().clusteredKey(entryKey) : entryKey;
-    byte[] version = reader.locked(transaction, key, mode);
-    if (version == VersionReader.SKIPPED) {
-      return null;
-    }
-    VersionedRow row = version == null ? null : new VersionedRow(table, key, version);
-    gone =
-        row == null
-            || secondary && !Arrays.equals(index.codec().encode(row, table.rowId(key)), entryKey);
-    return gone ? null : row;
+  private Step step(LockWait onConflict) {
+    return rules.reverse() ? stepDown(onConflict) : stepUp(onConflict);
   }
 
-  /**
-   * What is marked by a transaction that has ended needs no lock. The cursor's copy may be older
-   * than that end, which may have been a rollback: the mark counts if it is still there.
-   */
-  private boolean passedOver(byte[] entryKey, boolean secondary) {
-    byte[] copied = cursor.value();
-    if (!deleted(copied, secondary) || transaction.runsElsewhere(Version.trx(copied))) {
-      return false;
+  private Step stepUp(LockWait onConflict) {
+    try (LatchedLeaf leaf = index.tree().latchLeafFrom(position)) {
+      for (int slot = position == null ? 0 : leaf.lowerBound(position);
+          slot < leaf.count();
+          slot++) {
+        Step step = visit(leaf, slot, onConflict);
+        if (step != Step.NO_RECORD || ended) {
+          return step;
+        }
+      }
+      transaction.locks().lockGap(index, leaf, leaf.count(), mode.lock());
+      return continueAt(leaf.highFence());
     }
-    byte[] now = index.tree().get(entryKey);
-    return now == null || deleted(now, secondary) && Version.trx(now) == Version.trx(copied);
   }
 
-  private static boolean deleted(byte[] value, boolean secondary) {
-    return secondary ? Version.entryDeleted(value) : Version.deleted(value);
+  private Step stepDown(LockWait onConflict) {
+    try (LatchedLeaf leaf = index.tree().latchLeafBelow(position)) {
+      int above = position == null ? leaf.count() : leaf.lowerBound(position);
+      transaction.locks().lockGap(index, leaf, above, mode.lock());
+      for (int slot = above - 1; slot >= 0; slot--) {
+        Step step = visit(leaf, slot, onConflict);
+        if (step != Step.NO_RECORD || ended) {
+          return step;
+        }
+      }
+      return continueAt(leaf.lowFence());
+    }
+  }
+
+  private Step continueAt(byte[] fence) {
+    position = fence;
+    ended = fence == null;
+    return Step.NO_RECORD;
+  }
+
+  private Step visit(LatchedLeaf leaf, int slot, LockWait onConflict) {
+    key = leaf.key(slot);
+    value = leaf.value(slot);
+    boolean deleted = index.deleted(value);
+    boolean inRange = rules.bounds().contains(key);
+    RowLockMode lock = inRange ? rules.inRange(key, deleted) : rules.pastRange();
+    if (lock != null
+        && VersionReader.needsLock(transaction, value, deleted)
+        && !transaction
+            .locks()
+            .lock(index.target(leaf.pageId(), slot, key, value), lock, onConflict)) {
+      return Step.BLOCKED;
+    }
+    passRecord();
+    return inRange && !deleted ? Step.LOCKED : Step.NO_RECORD;
+  }
+
+  private void passRecord() {
+    ended = !rules.bounds().contains(key) || rules.isLast(key, index.deleted(value));
+    position = rules.reverse() ? key : Arrays.copyOf(key, key.length + 1);
+  }
+
+  /** The row of the locked record, or null if SKIP LOCKED skips its clustered record. */
+  private Row currentRow() {
+    if (index.def().primary()) {
+      return new VersionedRow(table, key, value);
+    }
+    if (covering) {
+      return index.codec().row(key);
+    }
+    // The lock on the entry keeps any change of its key from committing, so the row matches it.
+    byte[] rowKey = index.codec().clusteredKey(key);
+    byte[] version = reader.locked(transaction, rowKey, mode);
+    return version == null ? null : new VersionedRow(table, rowKey, version);
   }
 
   @Override
   public void close() {
-    closed = true;
+    ended = true;
   }
 }

@@ -79,14 +79,32 @@ public final class RowHistory implements RowChanges {
       byte[] now = index.codec().encode(undone, rowId);
       byte[] then = index.codec().encode(before, rowId);
       if (!wasThere) {
-        RowWriter.markEntry(index, now, id);
+        markEntry(index, now, id);
       } else if (record.kind() == UndoRecord.Kind.DELETE) {
-        RowWriter.setEntry(index, now, id, 0);
+        unmarkEntry(index, now, id);
       } else if (!Arrays.equals(now, then)) {
-        RowWriter.markEntry(index, now, id);
-        RowWriter.setEntry(index, then, id, 0);
+        markEntry(index, now, id);
+        unmarkEntry(index, then, id);
       }
     }
+  }
+
+  /**
+   * A row change can fail before it reaches an entry. Rollback leaves such an entry alone: another
+   * transaction may have locked it, and the transaction id would be a conflicting implicit lock.
+   */
+  private static void markEntry(IndexTree index, byte[] key, long trxId) {
+    byte[] marked = Version.entry(trxId, Version.DELETED);
+    index.tree().modify(key, entry -> isLive(entry) ? marked : entry);
+  }
+
+  private static void unmarkEntry(IndexTree index, byte[] key, long trxId) {
+    byte[] live = Version.entry(trxId, 0);
+    index.tree().modify(key, entry -> isLive(entry) ? entry : live);
+  }
+
+  private static boolean isLive(byte[] entry) {
+    return entry != null && !Version.entryDeleted(entry);
   }
 
   private static void undoRow(TableData table, UndoRecord record, byte[] version) {

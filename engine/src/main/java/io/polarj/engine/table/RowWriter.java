@@ -1,7 +1,6 @@
 package io.polarj.engine.table;
 
 import io.polarj.engine.api.LockMode;
-import io.polarj.engine.api.LockWait;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.trx.EngineTransaction;
@@ -12,9 +11,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Inserts, updates and deletes rows. For each change: row lock, undo record, clustered tree,
- * secondary trees, each in an mtr of its own; rollback copes with whatever part of it happened. The
- * clustered tree's change is conditional on the version that the undo record tells of. Any thread.
+ * Inserts, updates and deletes rows. For each change: undo record, clustered tree, secondary trees,
+ * each in an mtr of its own; rollback copes with whatever part of it happened. The clustered tree's
+ * change is conditional on the version that the undo record describes. Written records are locked
+ * implicitly; see {@link RecordWrite}. Thread-safe.
  */
 final class RowWriter {
   private final TableData table;
@@ -25,7 +25,7 @@ final class RowWriter {
     this.unique = new UniqueCheck(table);
   }
 
-  void insert(EngineTransaction transaction, Object[] row) {
+  void insert(EngineTransaction transaction, Object[] row, LockMode onDuplicate) {
     transaction.writeId();
     long rowId = table.hiddenKey() ? table.nextRowId() : 0;
     byte[] key = table.clustered().codec().encode(row, rowId);
@@ -35,15 +35,14 @@ final class RowWriter {
     for (int i = 0; i < entryKeys.length; i++) {
       entryKeys[i] = table.secondaries().get(i).codec().encode(row, rowId);
     }
-    transaction.lockRow(table.clustered().id(), key, LockMode.EXCLUSIVE, LockWait.WAIT);
     Savepoint before = transaction.savepoint();
     try {
-      insertClustered(transaction, row, rowId, key, version);
+      insertClustered(transaction, row, rowId, key, version, onDuplicate);
+      transaction.countModifiedRow();
       table.counters().rows.increment();
       for (int i = 0; i < entryKeys.length; i++) {
         IndexTree index = table.secondaries().get(i);
-        unique.require(transaction, index, row, entryKeys[i]);
-        setEntry(index, entryKeys[i], transaction.id(), 0);
+        unique.addEntry(transaction, index, row, entryKeys[i], onDuplicate);
       }
     } catch (EngineException e) {
       undoRow(transaction, before, e);
@@ -63,43 +62,30 @@ final class RowWriter {
   }
 
   private void insertClustered(
-      EngineTransaction transaction, Object[] row, long rowId, byte[] key, byte[] version) {
+      EngineTransaction transaction,
+      Object[] row,
+      long rowId,
+      byte[] key,
+      byte[] version,
+      LockMode onDuplicate) {
     long id = transaction.id();
     long pointer = transaction.writeUndo(UndoRecord.insert(id, table.id(), key));
     Version.stamp(version, id, pointer, 0);
     byte[] marked = null;
     while (true) {
-      int losersUndone = transaction.losersUndone();
       byte[] expected = marked;
-      byte[][] met = new byte[1][];
-      table
-          .clustered()
-          .tree()
-          .modify(
+      RecordWrite write =
+          new RecordWrite(
+              transaction,
+              table.clustered(),
               key,
-              current -> {
-                met[0] = current;
-                boolean same =
-                    current == null
-                        || expected != null
-                            && Version.pointer(current) == Version.pointer(expected)
-                            && Version.trx(current) == Version.trx(expected);
-                return same ? version : current;
-              });
-      byte[] found = Version.checked(met[0]);
-      if (found == null
-          || expected != null
-              && Version.pointer(found) == Version.pointer(expected)
-              && Version.trx(found) == Version.trx(expected)) {
+              version,
+              stored -> stored == null || sameVersion(stored, expected),
+              onDuplicate);
+      if (write.run()) {
         return;
       }
-      if (transaction.runsElsewhere(Version.trx(found))) {
-        transaction.awaitEnd(Version.trx(found), LockWait.WAIT);
-        continue;
-      }
-      if (losersUndone != transaction.losersUndone()) {
-        continue;
-      }
+      byte[] found = Version.checked(write.found());
       if (!Version.deleted(found)) {
         throw unique.duplicate(table.clustered(), row);
       }
@@ -138,11 +124,10 @@ final class RowWriter {
         byte[] moved = table.clustered().codec().encode(row, rowId);
         if (!Arrays.equals(moved, key)) {
           delete(transaction, current);
-          insert(transaction, row);
+          insert(transaction, row, LockMode.SHARED);
           return;
         }
       }
-      transaction.lockRow(table.clustered().id(), key, LockMode.EXCLUSIVE, LockWait.WAIT);
       updateInPlace(transaction, current, row, rowId);
     } catch (EngineException e) {
       undoRow(transaction, before, e);
@@ -159,18 +144,18 @@ final class RowWriter {
     byte[] version = table.rows().encode(row, Version.HEADER);
     VersionedRow base = current;
     while (true) {
-      List<KeyChange> changes = keyChanges(transaction, base, row, rowId);
+      List<KeyChange> changes = keyChanges(base, row, rowId);
       List<IndexEntry> added = new ArrayList<>(changes.size());
       for (KeyChange change : changes) {
         added.add(new IndexEntry(change.index.id(), change.after));
       }
       UndoRecord undo = undoOf(id, base.key(), base.version(), !changes.isEmpty(), added);
       Version.stamp(version, id, transaction.writeUndo(undo), 0);
-      byte[] met = replace(base, version);
+      byte[] met = replace(transaction, base, version);
       if (met == null) {
         for (KeyChange change : changes) {
-          markEntry(change.index, change.before, id);
-          setEntry(change.index, change.after, id, 0);
+          RecordWrite.entry(transaction, change.index, change.before, Version.DELETED).run();
+          unique.addEntry(transaction, change.index, row, change.after, LockMode.SHARED);
         }
         return;
       }
@@ -179,8 +164,7 @@ final class RowWriter {
     }
   }
 
-  private List<KeyChange> keyChanges(
-      EngineTransaction transaction, VersionedRow base, Object[] row, long rowId) {
+  private List<KeyChange> keyChanges(VersionedRow base, Object[] row, long rowId) {
     List<KeyChange> changes = List.of();
     for (IndexTree index : table.secondaries()) {
       if (!index.changes(base, row)) {
@@ -189,7 +173,6 @@ final class RowWriter {
       byte[] after = index.codec().encode(row, rowId);
       byte[] before = index.codec().encode(base, rowId);
       if (!Arrays.equals(before, after)) {
-        unique.require(transaction, index, row, after);
         changes = changes.isEmpty() ? new ArrayList<>(2) : changes;
         changes.add(new KeyChange(index, before, after));
       }
@@ -198,33 +181,48 @@ final class RowWriter {
   }
 
   /** Puts the version in the place of the base's; returns null, or what is there instead. */
-  private byte[] replace(VersionedRow base, byte[] version) {
-    byte[][] met = new byte[1][];
-    table
-        .clustered()
-        .tree()
-        .modify(
+  private byte[] replace(EngineTransaction transaction, VersionedRow base, byte[] version) {
+    RecordWrite write =
+        new RecordWrite(
+            transaction,
+            table.clustered(),
             base.key(),
-            current -> {
-              met[0] = current;
-              return current != null && sameVersion(current, base.version()) ? version : current;
-            });
-    byte[] found = Version.checked(met[0]);
+            version,
+            stored -> sameVersion(stored, base.version()),
+            LockMode.EXCLUSIVE);
+    if (write.run()) {
+      transaction.countModifiedRow();
+      return null;
+    }
+    byte[] found = Version.checked(write.found());
     if (found == null || Version.deleted(found)) {
       throw new IllegalStateException("the row was deleted after it was read for a change");
     }
-    return sameVersion(found, base.version()) ? null : found;
+    return found;
   }
 
   private static boolean sameVersion(byte[] a, byte[] b) {
-    return Version.pointer(a) == Version.pointer(b) && Version.trx(a) == Version.trx(b);
+    return a != null
+        && b != null
+        && Version.pointer(a) == Version.pointer(b)
+        && Version.trx(a) == Version.trx(b);
   }
 
   void delete(EngineTransaction transaction, VersionedRow current) {
-    long id = transaction.writeId();
+    transaction.writeId();
+    Savepoint before = transaction.savepoint();
+    try {
+      deleteMark(transaction, current);
+    } catch (EngineException e) {
+      undoRow(transaction, before, e);
+      throw e;
+    }
+  }
+
+  private void deleteMark(EngineTransaction transaction, VersionedRow current) {
+    long id = transaction.id();
     byte[] key = current.key();
     long rowId = table.rowId(key);
-    transaction.lockRow(table.clustered().id(), key, LockMode.EXCLUSIVE, LockWait.WAIT);
     VersionedRow base = current;
     while (true) {
       byte[] old = base.version();
@@ -232,24 +230,17 @@ final class RowWriter {
           transaction.writeUndo(
               UndoRecord.delete(
                   id, table.id(), key, Version.trx(old), Version.pointer(old), Version.flags(old)));
-      byte[] met = replace(base, Version.withHeader(old, id, pointer, Version.DELETED));
+      byte[] met =
+          replace(transaction, base, Version.withHeader(old, id, pointer, Version.DELETED));
       if (met == null) {
         break;
       }
       base = new VersionedRow(table, key, met);
     }
-    for (IndexTree index : table.secondaries()) {
-      markEntry(index, index.codec().encode(base, rowId), id);
-    }
     table.counters().rows.decrement();
-  }
-
-  static void setEntry(IndexTree index, byte[] key, long trxId, int flags) {
-    index.tree().put(key, Version.entry(trxId, flags));
-  }
-
-  static void markEntry(IndexTree index, byte[] key, long trxId) {
-    byte[] marked = Version.entry(trxId, Version.DELETED);
-    index.tree().modify(key, current -> current == null ? null : marked);
+    for (IndexTree index : table.secondaries()) {
+      RecordWrite.entry(transaction, index, index.codec().encode(base, rowId), Version.DELETED)
+          .run();
+    }
   }
 }

@@ -1,6 +1,5 @@
 package io.polarj.engine.table;
 
-import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.btree.TreeCursor;
@@ -52,8 +51,7 @@ final class SnapshotCursor implements RowCursor {
       return null;
     }
     transaction.requireActive();
-    if (transaction.isolation() == IsolationLevel.READ_COMMITTED
-        && transaction.statements() != statement) {
+    if (transaction.isolation().snapshotPerStatement() && transaction.statements() != statement) {
       throw new IllegalStateException("the cursor's statement is over, and its snapshot with it");
     }
     try {

@@ -83,7 +83,14 @@ public final class TableRegistry {
 
   private IndexTree indexTree(
       StoredTable stored, TableDef def, IndexDef index, StoredTable.StoredIndex where) {
-    BTree tree = new BTree(mtrs, latches, stored.spaceId(), where.rootPageNo(), where.indexId());
+    BTree tree =
+        new BTree(
+            mtrs,
+            latches,
+            stored.spaceId(),
+            where.rootPageNo(),
+            where.indexId(),
+            transactions.rowLocks());
     return new IndexTree(index, new KeyCodec(def, index), tree, where.builtLsn());
   }
 

@@ -2,69 +2,87 @@ package io.polarj.engine.table;
 
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.LockWait;
-import io.polarj.engine.btree.TreeCursor;
+import io.polarj.engine.btree.LatchedLeaf;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.lock.LockTarget;
+import io.polarj.engine.lock.RowLockMode;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.trx.EngineTransaction;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /**
- * Whether a unique secondary index has a key already. The key's columns are locked first, so that
- * of two who add the same one the second waits for the first. An entry that an unfinished
- * transaction wrote is waited for by way of its row's lock. Any thread.
+ * Adds secondary index entries and enforces unique keys.
+ *
+ * <p>Entries with the same unique key differ in their clustered key and can lie on different
+ * leaves. A mutex chosen by the unique key therefore makes the check and the insert atomic. It is
+ * taken before any latch and released before a lock wait. Unlike in InnoDB, committed delete-marked
+ * entries need no lock. Thread-safe.
  */
 final class UniqueCheck {
+  private static final int MUTEXES = 64;
+
   private final TableData table;
+  private final Object[] mutexes = Stream.generate(Object::new).limit(MUTEXES).toArray();
 
   UniqueCheck(TableData table) {
     this.table = table;
   }
 
-  /** Throws {@code DuplicateKey} when another row has the key of these values. */
-  void require(EngineTransaction transaction, IndexTree index, Object[] row, byte[] entryKey) {
+  /**
+   * Throws {@code DuplicateKey}, leaving the other row's entry locked in mode {@code onDuplicate}.
+   */
+  void addEntry(
+      EngineTransaction transaction,
+      IndexTree index,
+      Object[] row,
+      byte[] entryKey,
+      LockMode onDuplicate) {
+    RecordWrite write = RecordWrite.entry(transaction, index, entryKey, 0);
     if (!index.def().unique() || index.codec().hasNull(row)) {
+      write.run();
       return;
     }
-    byte[] prefix = index.codec().ownPrefix(row);
-    transaction.lockRow(index.id(), prefix, LockMode.EXCLUSIVE, LockWait.WAIT);
-    while (!decided(transaction, index, prefix, row, entryKey)) {
-      // An entry changed while its writer was waited for: look again.
-      transaction.requireActive();
+    KeyBounds sameKey = KeyBounds.prefix(index.codec().ownPrefix(row));
+    while (true) {
+      synchronized (mutexes[Math.floorMod(Arrays.hashCode(sameKey.low()), MUTEXES)]) {
+        if (check(transaction, index, sameKey, row, onDuplicate) && write.attempt()) {
+          return;
+        }
+      }
+      transaction.locks().await();
     }
   }
 
-  private boolean decided(
+  /** Returns true if the key is free, and false if a lock request was queued. */
+  private boolean check(
       EngineTransaction transaction,
       IndexTree index,
-      byte[] prefix,
+      KeyBounds sameKey,
       Object[] row,
-      byte[] entryKey) {
-    TreeCursor cursor = index.tree().scan(KeyBounds.prefix(prefix), false);
-    while (cursor.next()) {
-      byte[] key = cursor.key();
-      if (Arrays.equals(key, entryKey)) {
-        continue;
-      }
-      long writer = Version.trx(cursor.value());
-      if (transaction.runsElsewhere(writer)) {
-        byte[] rowKey = index.codec().clusteredKey(key);
-        transaction.lockRow(table.clustered().id(), rowKey, LockMode.SHARED, LockWait.WAIT);
-        transaction.awaitEnd(writer, LockWait.WAIT);
-        return false;
-      }
-      // The copy may be older than the writer's end, which may have been a rollback.
-      byte[] left = index.tree().get(key);
-      if (left == null) {
-        continue;
-      }
-      if (Version.trx(left) != writer) {
-        return false;
-      }
-      if (!Version.entryDeleted(left)) {
-        throw duplicate(index, row);
+      LockMode mode) {
+    byte[] position = sameKey.low();
+    while (position != null && sameKey.contains(position)) {
+      try (LatchedLeaf leaf = index.tree().latchLeafFrom(position)) {
+        int end = sameKey.high() == null ? leaf.count() : leaf.lowerBound(sameKey.high());
+        for (int slot = leaf.lowerBound(position); slot < end; slot++) {
+          byte[] entry = leaf.value(slot);
+          boolean deleted = Version.entryDeleted(entry);
+          if (deleted && !transaction.runsElsewhere(Version.trx(entry))) {
+            continue;
+          }
+          LockTarget target = index.target(leaf.pageId(), slot, leaf.key(slot), entry);
+          if (!transaction.locks().lock(target, RowLockMode.nextKey(mode), LockWait.WAIT)) {
+            return false;
+          }
+          if (!deleted) {
+            throw duplicate(index, row);
+          }
+        }
+        position = leaf.highFence();
       }
     }
     return true;

@@ -1,9 +1,12 @@
 package io.polarj.engine.table;
 
-import io.polarj.engine.api.LockWait;
 import io.polarj.engine.api.ReadMode;
+import io.polarj.engine.btree.LatchedLeaf;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.lock.LockTarget;
+import io.polarj.engine.lock.RowLockMode;
 import io.polarj.engine.trx.EngineTransaction;
+import io.polarj.engine.trx.TransactionLocks;
 import io.polarj.engine.trx.Transactions;
 import io.polarj.engine.trx.UndoRecord;
 import java.util.Arrays;
@@ -100,37 +103,47 @@ final class VersionReader {
     return visible(transaction, snapshot, key, table.clustered().tree().get(key));
   }
 
-  /** What {@link #locked} returns for a row that SKIP LOCKED passes over. */
-  static final byte[] SKIPPED = new byte[0];
-
-  /**
-   * Locks the row and returns its newest version, null when there is no row, {@link #SKIPPED} when
-   * it is locked and to be skipped.
-   */
-  byte[] locked(EngineTransaction transaction, byte[] key, ReadMode mode) {
-    if (!transaction.lockRow(table.clustered().id(), key, mode.lock(), mode.onConflict())) {
-      return SKIPPED;
+  /** The last committed version of a row, or null: a semi-consistent read. */
+  byte[] lastCommitted(EngineTransaction transaction, byte[] key) {
+    transaction.openSnapshot(); // Keeps purge away from the undo records read below.
+    long lsn = transaction.newestEnd();
+    byte[] version = Version.checked(table.clustered().tree().get(key));
+    while (version != null && !transaction.ownOrEndedBy(Version.trx(version), lsn)) {
+      version = before(key, version, Version.trx(version), lsn);
     }
-    return current(transaction, key, mode.onConflict());
+    return version == null || Version.deleted(version) ? null : version;
   }
 
-  /** The newest version of a row that is locked, once no unfinished transaction has a say in it. */
-  byte[] current(EngineTransaction transaction, byte[] key, LockWait onConflict) {
-    while (true) {
-      int losersUndone = transaction.losersUndone();
-      byte[] version = Version.checked(table.clustered().tree().get(key));
-      if (version == null) {
-        return null;
-      }
-      if (transaction.runsElsewhere(Version.trx(version))) {
-        if (!transaction.awaitEnd(Version.trx(version), onConflict)) {
-          return SKIPPED;
+  /**
+   * Locks a clustered record, or the gap where it would be, and returns its latest version. Returns
+   * null if there is no row or SKIP LOCKED skips it.
+   */
+  byte[] locked(EngineTransaction transaction, byte[] key, ReadMode mode) {
+    IndexTree index = table.clustered();
+    TransactionLocks locks = transaction.locks();
+    do {
+      try (LatchedLeaf leaf = index.tree().latchLeaf(key)) {
+        int slot = leaf.find(key);
+        if (slot < 0) {
+          locks.lockGap(index, leaf, -slot - 1, mode.lock());
+          return null;
         }
-        continue;
+        byte[] version = leaf.value(slot);
+        boolean deleted = index.deleted(version);
+        LockTarget target = index.target(leaf.pageId(), slot, key, version);
+        if (!needsLock(transaction, version, deleted)
+            || locks.lock(target, RowLockMode.record(mode.lock()), mode.onConflict())) {
+          return deleted ? null : version;
+        }
       }
-      if (losersUndone == transaction.losersUndone()) {
-        return Version.deleted(version) ? null : version;
-      }
-    }
+    } while (locks.resolveConflict(index, mode.onConflict()));
+    return null;
+  }
+
+  /** A record whose deletion has committed is locked only to keep its key from being inserted. */
+  static boolean needsLock(EngineTransaction transaction, byte[] value, boolean deleted) {
+    return !deleted
+        || transaction.isolation().locksGaps()
+        || transaction.runsElsewhere(Version.trx(value));
   }
 }

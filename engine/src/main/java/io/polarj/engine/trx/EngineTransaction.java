@@ -1,14 +1,15 @@
 package io.polarj.engine.trx;
 
+import io.polarj.engine.api.Client;
 import io.polarj.engine.api.IsolationLevel;
-import io.polarj.engine.api.LockMode;
-import io.polarj.engine.api.LockWait;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.api.TransactionStatus;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.lock.LockOwner;
 import io.polarj.engine.lock.MetadataMode;
+import io.polarj.engine.lock.RowLockHolder;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -21,6 +22,10 @@ public final class EngineTransaction implements Transaction {
   private final boolean readOnly;
   private final LockOwner owner = new LockOwner();
   private final AtomicBoolean open = new AtomicBoolean(true);
+  private final RowLockHolder lockHolder;
+  private final boolean readsUncommitted;
+  private TransactionLocks locks;
+  private int modifiedRows;
   private int slot = -1;
   private long snapshot;
   private boolean snapshotProvisional;
@@ -35,6 +40,8 @@ public final class EngineTransaction implements Transaction {
     this.shared = shared;
     this.isolation = isolation;
     this.readOnly = readOnly || !shared.writable();
+    this.readsUncommitted = isolation == IsolationLevel.READ_UNCOMMITTED && shared.writable();
+    this.lockHolder = new RowLockHolder(owner, isolation, this.readOnly);
   }
 
   private record Point(EngineTransaction of, long position, int metadataLocks)
@@ -60,7 +67,7 @@ public final class EngineTransaction implements Transaction {
     requireActive();
     owner.clearInterrupt();
     statements++;
-    if ((snapshotProvisional || isolation == IsolationLevel.READ_COMMITTED) && snapshot != 0) {
+    if ((snapshotProvisional || isolation.snapshotPerStatement()) && snapshot != 0) {
       // Cursors of earlier statements keep their snapshot's number, but no longer its versions.
       snapshot = 0;
       shared.snapshots().close(slot);
@@ -106,6 +113,11 @@ public final class EngineTransaction implements Transaction {
   }
 
   public boolean visible(long trxId, long snapshotLsn) {
+    return readsUncommitted || ownOrEndedBy(trxId, snapshotLsn);
+  }
+
+  /** Whether that transaction is this one, or had committed or rolled back at the LSN. */
+  public boolean ownOrEndedBy(long trxId, long snapshotLsn) {
     if (trxId == id && id != 0) {
       return true;
     }
@@ -201,7 +213,7 @@ public final class EngineTransaction implements Transaction {
       shared.snapshots().releaseSlot(slot);
       slot = -1;
     }
-    shared.rowLocks().releaseAll(owner);
+    shared.rowLocks().releaseAll(lockHolder);
     shared.metadataLocks().releaseAll(owner);
   }
 
@@ -268,49 +280,41 @@ public final class EngineTransaction implements Transaction {
     }
   }
 
-  /**
-   * Locks a row by key. False with SKIP LOCKED when another transaction is in the way. When this
-   * one is a deadlock's victim it is rolled back before {@code Deadlock} is thrown.
-   */
-  public boolean lockRow(long indexId, byte[] key, LockMode mode, LockWait onConflict) {
-    try {
-      return shared.rowLocks().acquire(owner, indexId, key, mode, onConflict);
-    } catch (EngineException.Deadlock e) {
-      rollBackAsVictim();
-      throw e;
+  public TransactionLocks locks() {
+    if (locks == null) {
+      locks = new TransactionLocks(this, shared.rowLocks(), lockHolder);
     }
-  }
-
-  /**
-   * Waits for the end of a transaction that wrote a row version and holds no lock on it, as those
-   * do that a crash left unfinished. False with SKIP LOCKED.
-   */
-  public boolean awaitEnd(long trxId, LockWait onConflict) {
-    if (trxId == id || !shared.table().running(trxId)) {
-      return true;
-    }
-    if (onConflict == LockWait.SKIP_LOCKED) {
-      return false;
-    }
-    if (onConflict == LockWait.NOWAIT) {
-      throw new EngineException.LockNotAvailable("row of transaction " + trxId);
-    }
-    if (!shared.table().awaitEnd(trxId, owner)) {
-      throw new EngineException.LockWaitTimeout("row of transaction " + trxId);
-    }
-    return true;
+    return locks;
   }
 
   @Override
   public int rowLocks() {
-    return owner.rowLocks();
+    return locks().count();
   }
 
   @Override
   public void passOver(int rowLocks) {
-    if (isolation == IsolationLevel.READ_COMMITTED) {
-      shared.rowLocks().releaseSince(owner, rowLocks);
-    }
+    releaseUnmatchedRowLocks(rowLocks, rowLocks());
+  }
+
+  @Override
+  public void releaseUnmatchedRowLocks(int countBefore, int countAfter) {
+    locks().release(countBefore, countAfter);
+  }
+
+  @Override
+  public void client(Client client) {
+    owner.client(client);
+  }
+
+  @Override
+  public TransactionStatus status() {
+    return lockHolder.status();
+  }
+
+  /** Adds to the transaction's weight in a deadlock. */
+  public void countModifiedRow() {
+    owner.weight(++modifiedRows);
   }
 
   /** Whether that transaction runs and is not this one. */
@@ -321,20 +325,6 @@ public final class EngineTransaction implements Transaction {
   /** The newest end of a transaction: what it changed is there for whoever reads from now on. */
   public long newestEnd() {
     return shared.table().newestEnd();
-  }
-
-  /** Whether that transaction, which is not this one, has ended after that. */
-  public boolean endedElsewhereSince(long trxId, long newestEnd) {
-    return trxId != id && shared.table().endLsn(trxId) > newestEnd;
-  }
-
-  /**
-   * Rises before a transaction ends that a crash left unfinished. Such a one holds no row locks, so
-   * it may undo its version after that was read from a locked row, and end before {@link
-   * #runsElsewhere} is asked: what was read holds only if this has not risen since before.
-   */
-  public int losersUndone() {
-    return shared.losersUndone();
   }
 
   /**
@@ -350,6 +340,7 @@ public final class EngineTransaction implements Transaction {
     if (lease == null) {
       UndoSegment segment = shared.leaseSegment();
       id = shared.table().begin();
+      shared.rowLocks().register(lockHolder, id);
       lease = new UndoLease(segment, segment.end(), 0);
     }
     return id;
@@ -359,7 +350,6 @@ public final class EngineTransaction implements Transaction {
   public long writeUndo(UndoRecord record) {
     long position = shared.undoLog().append(lease.segment(), record);
     lease.added();
-    owner.weight(lease.records());
     return position;
   }
 }

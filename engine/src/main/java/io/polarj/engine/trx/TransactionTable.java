@@ -1,15 +1,11 @@
 package io.polarj.engine.trx;
 
-import io.polarj.engine.error.EngineException;
-import io.polarj.engine.lock.LockOwner;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Which transaction ended at which LSN. The end of a transaction is the end LSN of its commit mtr;
@@ -36,7 +32,6 @@ public final class TransactionTable {
   private record Window(
       long low, long firstSegment, AtomicLongArray[] segments, Map<Long, Long> stragglers) {}
 
-  private final Set<Thread> endWaiters = ConcurrentHashMap.newKeySet();
   private volatile Window window;
   private volatile long newestEnd;
   private long nextId;
@@ -111,7 +106,7 @@ public final class TransactionTable {
     return endLsn(id) == ACTIVE;
   }
 
-  /** Records the end. Calls come in the order of their LSNs. Wakes those who await an end. */
+  /** Records the end. Calls come in the order of their LSNs. */
   public synchronized void end(long id, long lsn) {
     observe(id);
     Window w = window;
@@ -126,7 +121,6 @@ public final class TransactionTable {
     }
     active--;
     newestEnd = Math.max(newestEnd, lsn);
-    endWaiters.forEach(LockSupport::unpark);
   }
 
   /**
@@ -147,33 +141,6 @@ public final class TransactionTable {
   /** All that ended below the LSN has been recorded; snapshots may be taken there. */
   synchronized void advance(long lsn) {
     newestEnd = Math.max(newestEnd, lsn);
-  }
-
-  /**
-   * Waits until that transaction has ended; false when the owner's time was over before. Throws
-   * {@code Interrupted} when the owner is.
-   */
-  public boolean awaitEnd(long id, LockOwner owner) {
-    long deadline = System.nanoTime() + owner.timeoutNanos();
-    Thread self = Thread.currentThread();
-    owner.beginWait();
-    endWaiters.add(self);
-    try {
-      while (running(id)) {
-        if (owner.takeInterrupt()) {
-          throw new EngineException.Interrupted();
-        }
-        long left = deadline - System.nanoTime();
-        if (left <= 0) {
-          return false;
-        }
-        LockSupport.parkNanos(this, left);
-      }
-      return true;
-    } finally {
-      endWaiters.remove(self);
-      owner.endWait();
-    }
   }
 
   /** The newest end that was published: every end up to it can be found here. */

@@ -2,7 +2,9 @@ package io.polarj.engine.trx;
 
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.lock.LockOwner;
 import io.polarj.engine.lock.MetadataLocks;
+import io.polarj.engine.lock.RowLockHolder;
 import io.polarj.engine.lock.RowLocks;
 import io.polarj.engine.lock.WaitForGraph;
 import io.polarj.engine.mtr.LogicalPayload;
@@ -11,7 +13,6 @@ import io.polarj.engine.mtr.Mtr;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -35,7 +36,7 @@ public final class Transactions {
   private final TransactionTable table;
   private final Snapshots snapshots;
   private final WaitForGraph waitForGraph = new WaitForGraph();
-  private final RowLocks rowLocks = new RowLocks();
+  private final RowLocks rowLocks;
   private final MetadataLocks metadataLocks = new MetadataLocks(waitForGraph);
   private final UndoLog undoLog;
   private final UndoSegments segments;
@@ -43,7 +44,6 @@ public final class Transactions {
   private final Object endOrder = new Object();
   private final LongAdder commits = new LongAdder();
   private final LongAdder rollbacks = new LongAdder();
-  private final AtomicInteger losersUndone = new AtomicInteger();
   private volatile RowChanges rowChanges;
   private volatile Runnable ended = () -> {};
   private volatile long lockWaitMillis = 50_000;
@@ -52,16 +52,22 @@ public final class Transactions {
   public Transactions(
       TransactionTable table, UndoLog undoLog, UndoSegments segments, CommitLog log) {
     this.table = table;
+    this.rowLocks = new RowLocks(waitForGraph, table::running);
     this.undoLog = undoLog;
     this.segments = segments;
     this.log = log;
     this.snapshots = new Snapshots(() -> Math.min(table.newestEnd(), log.durableLsn()));
+    for (long loser : table.state().activeIds()) {
+      rowLocks.register(
+          new RowLockHolder(new LockOwner(), IsolationLevel.READ_COMMITTED, false), loser);
+    }
   }
 
   /** Transactions of a replica: they only read, from snapshots at its applied LSN. */
   public Transactions(
       TransactionTable table, UndoLog undoLog, java.util.function.LongSupplier appliedLsn) {
     this.table = table;
+    this.rowLocks = new RowLocks(waitForGraph, table::running);
     this.undoLog = undoLog;
     this.segments = null;
     this.log = null;
@@ -224,14 +230,9 @@ public final class Transactions {
   public void rollBackLoser(UndoSegments.Loser loser) {
     UndoLease lease = new UndoLease(loser.segment(), loser.start(), loser.records());
     undoTo(lease, loser.start());
-    losersUndone.incrementAndGet();
     end(loser.trxId(), lease, true);
+    rowLocks.releaseAll(rowLocks.writer(loser.trxId()));
     signalEnd();
-  }
-
-  /** How many transactions that a crash left unfinished have ended, or are about to. */
-  int losersUndone() {
-    return losersUndone.get();
   }
 
   /**

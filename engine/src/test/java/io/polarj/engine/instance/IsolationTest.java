@@ -171,7 +171,7 @@ class IsolationTest {
   /** What a locking scan by n finds that waits for the first row while all that is done. */
   private List<Long> scannedDuring(Consumer<Transaction> changes) throws Exception {
     Transaction writer = begin(engine);
-    locked(engine, writer, 1);
+    setN(engine, writer, 1, 11L); // Locks the index entry too, so that the scan waits there.
     List<Long> found = new CopyOnWriteArrayList<>();
     CompletableFuture<Void> scan =
         later(() -> run(engine, t -> found.addAll(lockedIds(engine, t, 1))));
@@ -239,7 +239,7 @@ class IsolationTest {
       locked(engine, reader, 1);
       locked(engine, reader, 2);
       reader.passOver(locks);
-      boolean given = level == IsolationLevel.READ_COMMITTED;
+      boolean given = !level.locksGaps();
       assertThat(reader.rowLocks()).as("%s", level).isEqualTo(given ? locks : locks + 1);
       if (given) {
         run(engine, t -> setN(engine, t, 2, 21L)); // would wait for the reader

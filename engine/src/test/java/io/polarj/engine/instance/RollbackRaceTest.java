@@ -20,7 +20,6 @@ import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.table.TableRegistry;
-import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.UndoSegments;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -132,11 +131,10 @@ class RollbackRaceTest {
     assertThat(row.getLong(1)).isEqualTo(10);
   }
 
-  /** Makes changes of a transaction as a crash leaves them: without locks; returns its rollback. */
+  /** Makes changes in a transaction and returns its rollback by crash recovery. */
   private Runnable leftByACrash(Consumer<Transaction> changes) {
     Transaction loser = begin(engine);
     changes.accept(loser);
-    engine.transactions().rowLocks().releaseAll(((EngineTransaction) loser).lockOwner());
     List<UndoSegments.Recovered> found = new ArrayList<>();
     UndoSegments.open(engine.transactions().undoLog(), PrimaryEngine.FIRST_PAGE, found);
     return () -> engine.transactions().rollBackLoser(found.get(0).losers().get(0));

@@ -3,14 +3,22 @@ package io.polarj.engine.lock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.LockMode;
-import io.polarj.engine.api.LockWait;
+import io.polarj.engine.btree.BTree;
+import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.mtr.TreeLatches;
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.table.IndexTree;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ThreadLocalRandom;
@@ -20,16 +28,40 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class RowLocksTest {
-  private static final byte[] A = {1};
-  private static final byte[] B = {2};
-  private final RowLocks locks = new RowLocks();
+  private static final int A = 1;
+  private static final int B = 2;
+  private static final LockedIndex INDEX = index();
+  private final WaitForGraph graph = new WaitForGraph();
+  private final RowLocks locks = new RowLocks(graph, id -> false);
+  private final Map<LockOwner, RowLockHolder> holders = new ConcurrentHashMap<>();
 
-  private boolean lock(LockOwner owner, byte[] key, LockMode mode) {
-    return locks.acquire(owner, 7, key.clone(), mode, LockWait.WAIT);
+  /** An index that only gives locks their names: no page of it is read. */
+  private static LockedIndex index() {
+    IndexDef key = new IndexDef(7, "PRIMARY", true, true, List.of());
+    TableDef table = new TableDef(1, 1, "s", "t", List.of(), List.of(key), Map.of());
+    return new IndexTree(
+        key, new KeyCodec(table, key), new BTree(null, new TreeLatches(), 1, 1, 7), 0);
   }
 
-  private CompletableFuture<Boolean> lockLater(LockOwner owner, byte[] key, LockMode mode) {
-    long before = locks.waitCount();
+  private RowLockHolder holder(LockOwner owner) {
+    return holders.computeIfAbsent(
+        owner, _ -> new RowLockHolder(owner, IsolationLevel.REPEATABLE_READ, false));
+  }
+
+  private boolean request(LockOwner owner, int slot, LockMode mode, boolean queue) {
+    LockTarget target = new LockTarget(INDEX, 1, slot, KeyCodec.rowIdKey(slot), 0);
+    return locks.lock(holder(owner), target, RowLockMode.record(mode), queue)
+        != RowLocks.Outcome.BLOCKED;
+  }
+
+  private boolean lock(LockOwner owner, int slot, LockMode mode) {
+    while (!request(owner, slot, mode, true)) {
+      locks.await(holder(owner));
+    }
+    return true;
+  }
+
+  private CompletableFuture<Boolean> lockLater(LockOwner owner, int key, LockMode mode) {
     CompletableFuture<Boolean> done = new CompletableFuture<>();
     Thread.ofVirtual()
         .start(() -> {
@@ -39,7 +71,8 @@ class RowLocksTest {
             done.completeExceptionally(e);
           }
         });
-    Awaitility.await().until(() -> done.isDone() || locks.waitCount() > before);
+    Awaitility.await()
+        .until(() -> done.isDone() || graph.blocked().anyMatch(wait -> wait.owner.equals(owner)));
     return done;
   }
 
@@ -51,12 +84,12 @@ class RowLocksTest {
     lock(one, A, LockMode.SHARED);
     lock(two, A, LockMode.SHARED);
     CompletableFuture<Boolean> waiting = lockLater(writer, A, LockMode.EXCLUSIVE);
-    locks.releaseAll(one);
+    locks.releaseAll(holder(one));
     assertThat(waiting).isNotDone();
-    locks.releaseAll(two);
+    locks.releaseAll(holder(two));
     assertThat(waiting.get(60, TimeUnit.SECONDS)).isTrue();
-    assertThat(locks.holdsExclusive(writer, 7, A)).isTrue();
-    locks.releaseAll(writer);
+    assertThat(request(new LockOwner(), A, LockMode.SHARED, false)).isFalse();
+    locks.releaseAll(holder(writer));
     assertThat(locks.size()).isZero();
   }
 
@@ -69,10 +102,10 @@ class RowLocksTest {
     CompletableFuture<Boolean> write = lockLater(writer, A, LockMode.EXCLUSIVE);
     CompletableFuture<Boolean> read = lockLater(late, A, LockMode.SHARED);
     assertThat(read).isNotDone();
-    locks.releaseAll(reader);
+    locks.releaseAll(holder(reader));
     assertThat(write.get(60, TimeUnit.SECONDS)).isTrue();
     assertThat(read).isNotDone();
-    locks.releaseAll(writer);
+    locks.releaseAll(holder(writer));
     assertThat(read.get(60, TimeUnit.SECONDS)).isTrue();
   }
 
@@ -84,7 +117,7 @@ class RowLocksTest {
     CompletableFuture<Boolean> waiting = lockLater(writer, A, LockMode.EXCLUSIVE);
     assertThat(lock(holder, A, LockMode.EXCLUSIVE)).isTrue();
     assertThat(waiting).isNotDone();
-    locks.releaseAll(holder);
+    locks.releaseAll(holder(holder));
     assertThat(waiting.orTimeout(60, TimeUnit.SECONDS).join()).isTrue();
   }
 
@@ -101,9 +134,9 @@ class RowLocksTest {
     assertThatThrownBy(victim::join)
         .isInstanceOf(CompletionException.class)
         .hasCauseInstanceOf(EngineException.Deadlock.class);
-    locks.releaseAll(light);
+    locks.releaseAll(holder(light));
     assertThat(winner.get(60, TimeUnit.SECONDS)).isTrue();
-    assertThat(locks.deadlockCount()).isEqualTo(1);
+    assertThat(graph.deadlockCount()).isEqualTo(1);
   }
 
   @Test
@@ -116,7 +149,7 @@ class RowLocksTest {
     CompletableFuture<Boolean> first = lockLater(one, A, LockMode.EXCLUSIVE);
     CompletableFuture<Boolean> second = lockLater(two, A, LockMode.EXCLUSIVE);
     assertThatThrownBy(first::join).hasCauseInstanceOf(EngineException.Deadlock.class);
-    locks.releaseAll(one);
+    locks.releaseAll(holder(one));
     assertThat(second.get(60, TimeUnit.SECONDS)).isTrue();
   }
 
@@ -125,10 +158,9 @@ class RowLocksTest {
     LockOwner holder = new LockOwner();
     LockOwner other = new LockOwner();
     lock(holder, A, LockMode.EXCLUSIVE);
-    assertThat(locks.acquire(other, 7, A, LockMode.SHARED, LockWait.SKIP_LOCKED)).isFalse();
-    assertThatThrownBy(() -> locks.acquire(other, 7, A, LockMode.SHARED, LockWait.NOWAIT))
-        .isInstanceOf(EngineException.LockNotAvailable.class);
-    assertThat(other.rowLockCount()).isZero();
+    assertThat(request(other, A, LockMode.SHARED, false)).isFalse();
+    locks.releaseAll(holder(holder));
+    assertThat(locks.size()).isZero();
   }
 
   @Test
@@ -140,7 +172,7 @@ class RowLocksTest {
     assertThatThrownBy(() -> lock(other, A, LockMode.SHARED))
         .isInstanceOf(EngineException.LockWaitTimeout.class);
     assertThat(locks.waiting()).isZero();
-    locks.releaseAll(holder);
+    locks.releaseAll(holder(holder));
     assertThat(locks.size()).isZero();
   }
 
@@ -167,9 +199,9 @@ class RowLocksTest {
     CompletableFuture<Boolean> held = lockLater(holder, B, LockMode.SHARED);
     CompletableFuture<Boolean> read = lockLater(reader, A, LockMode.SHARED);
     assertThatThrownBy(read::join).hasCauseInstanceOf(EngineException.Deadlock.class);
-    locks.releaseAll(reader);
+    locks.releaseAll(holder(reader));
     assertThat(held.get(60, TimeUnit.SECONDS)).isTrue();
-    locks.releaseAll(holder);
+    locks.releaseAll(holder(holder));
     assertThat(write.get(60, TimeUnit.SECONDS)).isTrue();
   }
 
@@ -211,7 +243,7 @@ class RowLocksTest {
     List<Integer> entered = new ArrayList<>();
     try {
       for (int key : new int[] {first, second}) {
-        lock(owner, new byte[] {(byte) key}, LockMode.EXCLUSIVE);
+        lock(owner, key, LockMode.EXCLUSIVE);
         entered.add(key);
         if (inside[key].incrementAndGet() != 1) {
           broken.incrementAndGet();
@@ -222,7 +254,7 @@ class RowLocksTest {
       assertThat(entered).hasSize(1);
     } finally {
       entered.forEach(key -> inside[key].decrementAndGet());
-      locks.releaseAll(owner);
+      locks.releaseAll(holder(owner));
     }
   }
 }

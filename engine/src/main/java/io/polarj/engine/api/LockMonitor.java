@@ -1,0 +1,23 @@
+package io.polarj.engine.api;
+
+import java.util.List;
+
+/** Shows which transactions hold and wait for the locks of an engine. Thread-safe. */
+public interface LockMonitor {
+  /** The monitor of an engine without locks. */
+  LockMonitor NONE = new LockMonitor() {};
+
+  default LockReport waits() {
+    return LockReport.EMPTY;
+  }
+
+  /** Granted row locks, at most {@code limit}. Reads the locked pages to report the keys. */
+  default List<LockReport.OwnedLock> grantedRowLocks(int limit) {
+    return List.of();
+  }
+
+  /** The active transactions that have written, including those without a session. */
+  default List<TransactionStatus> writers() {
+    return List.of();
+  }
+}

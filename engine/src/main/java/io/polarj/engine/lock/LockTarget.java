@@ -1,0 +1,27 @@
+package io.polarj.engine.lock;
+
+import io.polarj.engine.api.LockReport;
+import io.polarj.engine.page.PageId;
+
+/**
+ * A slot of a latched leaf, valid while the latch is held. The slot after the last record is the
+ * supremum: it has a null key and stands for the gap at the end of the page. {@code writer} is the
+ * transaction id stored in the record; 0 will do for a request that covers only the gap.
+ */
+@SuppressWarnings("ArrayRecordComponent")
+public record LockTarget(LockedIndex index, long pageId, int slot, byte[] key, long writer) {
+  /** The target for a lock on the gap before that slot. */
+  public static LockTarget gap(LockedIndex index, long pageId, int slot) {
+    return new LockTarget(index, pageId, slot, null, 0);
+  }
+
+  LockReport.Lock describe(RowLockMode mode) {
+    return new LockReport.Lock(
+        index.table().schema(),
+        index.table().name(),
+        index.def().name(),
+        key == null ? mode.label.replace(",GAP", "") : mode.label,
+        index.tree().spaceId() + ":" + PageId.pageNo(pageId) + ":" + slot,
+        key == null ? "supremum pseudo-record" : index.describeKey(key));
+  }
+}

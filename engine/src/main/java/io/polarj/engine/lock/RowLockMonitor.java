@@ -1,0 +1,68 @@
+package io.polarj.engine.lock;
+
+import io.polarj.engine.api.LockMonitor;
+import io.polarj.engine.api.LockReport;
+import io.polarj.engine.api.TransactionStatus;
+import io.polarj.engine.btree.LatchedLeaf;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/** Reports on a live row lock table, one page at a time. Thread-safe. */
+record RowLockMonitor(
+    WaitForGraph graph, Map<Long, PageLocks> pages, Collection<RowLockHolder> writingHolders)
+    implements LockMonitor {
+  @Override
+  public LockReport waits() {
+    return graph.report();
+  }
+
+  @Override
+  public List<TransactionStatus> writers() {
+    return writingHolders.stream().map(RowLockHolder::status).toList();
+  }
+
+  @Override
+  public List<LockReport.OwnedLock> grantedRowLocks(int limit) {
+    return pages.values().stream()
+        .flatMap(page -> granted(page).stream())
+        .flatMap(locks -> describe(locks).stream())
+        .limit(limit)
+        .toList();
+  }
+
+  private static List<LockBits> granted(PageLocks page) {
+    synchronized (page) {
+      return page.granted();
+    }
+  }
+
+  private List<LockReport.OwnedLock> describe(LockBits locks) {
+    PageLocks page = locks.page;
+    synchronized (locks.holder.lifetime) {
+      if (locks.holder.ended()) {
+        return List.of();
+      }
+      try (LatchedLeaf leaf =
+          page.index.tree().latchPage(page.pageId, id -> page.equals(pages.get(id)))) {
+        return leaf == null ? List.of() : describe(locks, leaf);
+      }
+    }
+  }
+
+  private static List<LockReport.OwnedLock> describe(LockBits locks, LatchedLeaf leaf) {
+    LockReport.Owner owner = locks.holder.owner.describe();
+    List<LockReport.OwnedLock> described = new ArrayList<>();
+    synchronized (locks.page) {
+      for (int slot = locks.first(); slot < locks.end(); slot++) {
+        for (RowLockMode mode : RowLockMode.of(locks.get(slot))) {
+          byte[] key = slot < leaf.count() ? leaf.key(slot) : null;
+          LockTarget target = new LockTarget(locks.page.index, leaf.pageId(), slot, key, 0);
+          described.add(new LockReport.OwnedLock(owner, target.describe(mode)));
+        }
+      }
+    }
+    return described;
+  }
+}
