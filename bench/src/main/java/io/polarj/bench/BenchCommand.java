@@ -1,9 +1,11 @@
 // The `polarj bench` group of commands: load generators and micro-benchmarks.
 package io.polarj.bench;
 
+import io.polarj.bench.compare.CompareCommand;
 import io.polarj.bench.files.FilesCommand;
 import io.polarj.bench.jmh.JmhCommand;
 import io.polarj.bench.sysbench.SysbenchCommand;
+import io.polarj.bench.tpcc.TpccCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -12,7 +14,13 @@ import picocli.CommandLine.Command;
     name = "bench",
     mixinStandardHelpOptions = true,
     description = "Load generators and micro-benchmarks.",
-    subcommands = {SysbenchCommand.class, JmhCommand.class, FilesCommand.class})
+    subcommands = {
+      SysbenchCommand.class,
+      TpccCommand.class,
+      CompareCommand.class,
+      JmhCommand.class,
+      FilesCommand.class
+    })
 public final class BenchCommand implements Runnable {
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
 

@@ -3,8 +3,10 @@
 // thread.
 package io.polarj.bench.sysbench;
 
+import io.polarj.bench.jdbc.Endpoint;
+import io.polarj.bench.jdbc.SqlErrors;
+import io.polarj.bench.jdbc.TimedRun;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -15,12 +17,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /** A client of the server under test. */
-final class Client implements AutoCloseable {
-  private static final int DEADLOCK = 1213;
-  private static final int LOCK_WAIT_TIMEOUT = 1205;
-  private static final int RECORD_CHANGED = 1020;
-
-  private final SysbenchSettings settings;
+final class Client implements TimedRun.Client {
+  private final SysbenchWorkload workload;
+  private final Tables tables;
   private final SplittableRandom random;
   private final Counts counts;
   private final Connection connection;
@@ -29,23 +28,25 @@ final class Client implements AutoCloseable {
   private final PreparedStatement commit;
   private final Map<SqlOf, PreparedStatement[]> statements = new EnumMap<>(SqlOf.class);
 
-  Client(SysbenchSettings settings, SplittableRandom random, Counts counts) throws SQLException {
-    this.settings = settings;
+  Client(SysbenchWorkload workload, Endpoint endpoint, SplittableRandom random, Counts counts)
+      throws SQLException {
+    this.workload = workload;
+    tables = workload.dataset();
     this.random = random;
     this.counts = counts;
-    connection = DriverManager.getConnection(settings.url(), settings.connection());
+    connection = endpoint.connect();
     text = connection.createStatement();
     begin = connection.prepareStatement("BEGIN");
     commit = connection.prepareStatement("COMMIT");
     for (SqlOf sql : SqlOf.values()) {
-      statements.put(sql, new PreparedStatement[settings.tables()]);
+      statements.put(sql, new PreparedStatement[tables.count()]);
     }
   }
 
-  /** Runs one transaction of the test to its end, beginning again after errors that say so. */
-  void run(OltpTest test) throws SQLException {
+  @Override
+  public void runTransaction() throws SQLException {
     long start = System.nanoTime();
-    while (!tried(test)) {
+    while (!tried(workload.test())) {
       counts.retried.increment();
     }
     counts.latencyMicros.recordValue(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - start));
@@ -57,7 +58,7 @@ final class Client implements AutoCloseable {
       test.transaction(this);
       return true;
     } catch (SQLException e) {
-      if (!transientError(e)) {
+      if (!SqlErrors.isRetryable(e)) {
         throw e;
       }
       text.execute("ROLLBACK");
@@ -65,19 +66,12 @@ final class Client implements AutoCloseable {
     }
   }
 
-  private static boolean transientError(SQLException e) {
-    return switch (e.getErrorCode()) {
-      case DEADLOCK, LOCK_WAIT_TIMEOUT, RECORD_CHANGED -> true;
-      default -> false;
-    };
-  }
-
   int anyTable() {
-    return random.nextInt(settings.tables());
+    return random.nextInt(tables.count());
   }
 
   int anyId() {
-    return settings.distribution().draw(random, settings.tableSize());
+    return tables.distribution().draw(random, tables.rows());
   }
 
   void begin() throws SQLException {
@@ -100,7 +94,7 @@ final class Client implements AutoCloseable {
     PreparedStatement statement = statement(sql, table);
     int from = anyId();
     statement.setInt(1, from);
-    statement.setInt(2, from + settings.rangeSize() - 1);
+    statement.setInt(2, from + workload.rangeSize() - 1);
     read(sql, statement);
   }
 

@@ -1,6 +1,8 @@
 // Sums the clients' counters into the lines that a run prints. Used by the reporting thread alone.
 package io.polarj.bench.sysbench;
 
+import io.polarj.bench.jdbc.TimedRun;
+import io.polarj.bench.jdbc.Workload;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
@@ -9,7 +11,7 @@ import java.util.function.Function;
 import org.HdrHistogram.Histogram;
 
 /** The figures of a run, in intervals and in total. */
-final class Report {
+final class Report implements TimedRun.Meter {
   private static final int DIGITS = 3;
   private static final double MICROS_PER_SECOND = 1e6;
 
@@ -57,13 +59,27 @@ final class Report {
     this.counts = counts;
   }
 
-  /** Forgets what was counted so far. */
-  void reset() {
+  @Override
+  public void reset() {
     origin = sums();
     latest = origin;
     for (Counts client : counts) {
       client.latencyMicros.reset();
     }
+  }
+
+  @Override
+  public String endInterval(long sinceStartMicros, int second) {
+    return sample(sinceStartMicros).line(second, counts.size());
+  }
+
+  Workload.Measurement measurement() {
+    return new Workload.Measurement(
+        transactionsPerSecond(),
+        latencyMicros.getValueAtPercentile(50) / 1e3,
+        latencyMicros.getValueAtPercentile(95) / 1e3,
+        latencyMicros.getValueAtPercentile(99) / 1e3,
+        latest.minus(origin).retried);
   }
 
   /** The interval since the last call, which also goes into the total. */

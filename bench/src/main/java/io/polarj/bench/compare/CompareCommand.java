@@ -1,0 +1,210 @@
+package io.polarj.bench.compare;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.polarj.bench.jdbc.Arguments;
+import io.polarj.bench.jdbc.ClientOptions;
+import io.polarj.bench.jdbc.Dataset;
+import io.polarj.bench.jdbc.SqlErrors;
+import io.polarj.bench.jdbc.Workload;
+import io.polarj.bench.sysbench.SysbenchOptions;
+import io.polarj.bench.tpcc.TpccOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code polarj bench compare NAME=URL...}. */
+@Command(
+    name = "compare",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+      "Compare servers on sysbench and TPC-C and write an HTML report.",
+      "Loads the same data into each server, warms them up, measures them in alternating rounds,"
+          + " checks the data and drops it."
+    })
+public final class CompareCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "NAME=URL",
+      description =
+          "A server, for example polarj=jdbc:mariadb://127.0.0.1:3406/bench. Ratios are relative"
+              + " to the first one.")
+  private List<String> namedUrls;
+
+  @Option(
+      names = "--workloads",
+      paramLabel = "NAME",
+      split = ",",
+      defaultValue = "oltp_point_select,oltp_read_only,oltp_read_write,oltp_write_only,tpcc",
+      description = "tpcc and any sysbench tests (default: ${DEFAULT-VALUE}).")
+  private List<String> workloadNames;
+
+  @Option(
+      names = "--threads",
+      paramLabel = "N",
+      split = ",",
+      defaultValue = "8",
+      description = "Thread counts to measure (default: 8).")
+  private List<Integer> threadCounts;
+
+  @Option(
+      names = "--rounds",
+      paramLabel = "N",
+      defaultValue = "3",
+      description = "Runs per server, workload and thread count (default: 3).")
+  private int rounds;
+
+  @Option(
+      names = "--time",
+      paramLabel = "SECONDS",
+      defaultValue = "10",
+      description = "Duration of each run (default: 10).")
+  private int seconds;
+
+  @Option(
+      names = "--warmup",
+      paramLabel = "SECONDS",
+      defaultValue = "20",
+      description = "Duration of the unmeasured run before the rounds (default: 20).")
+  private int warmupSeconds;
+
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      defaultValue = "comparison.html",
+      description = "The HTML report (default: ${DEFAULT-VALUE}).")
+  private Path report;
+
+  @Option(names = "--json", paramLabel = "FILE", description = "Also write all results as JSON.")
+  private Path json;
+
+  @Option(
+      names = "--reuse",
+      description = "Run on benchmark tables that already exist, and keep all tables afterwards.")
+  private boolean reuse;
+
+  @Mixin private SysbenchOptions sysbench;
+  @Mixin private TpccOptions tpcc;
+  @Mixin private ClientOptions client;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    Arguments arguments = new Arguments(spec.commandLine());
+    List<Target> targets = targets(arguments);
+    List<Workload> workloads = workloads(arguments);
+    Comparison.Method method = method(targets.getFirst(), arguments);
+    threadCounts.forEach(threads -> arguments.atLeast(1, threads, "--threads"));
+    arguments.checkWritable(report, "--report");
+    if (json != null) {
+      arguments.checkWritable(json, "--json");
+    }
+    Comparison comparison =
+        new Comparison(method, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    try {
+      measure(targets, workloads, comparison);
+    } catch (SQLException e) {
+      comparison.problems().add(SqlErrors.describe(e));
+    }
+    // Results that were complete before a failure are still reported.
+    if (!comparison.results().isEmpty()) {
+      write(comparison);
+    }
+    comparison
+        .problems()
+        .forEach(problem -> spec.commandLine().getErr().println("compare: " + problem));
+    return comparison.problems().isEmpty() ? 0 : 1;
+  }
+
+  private void measure(List<Target> targets, List<Workload> workloads, Comparison comparison)
+      throws SQLException, InterruptedException {
+    for (Target target : targets) {
+      comparison.servers().add(target.open());
+    }
+    List<Dataset> datasets = workloads.stream().map(Workload::dataset).distinct().toList();
+    TestData data = new TestData(targets, datasets, reuse, System.out);
+    data.load(client.seed());
+    Rounds schedule = new Rounds(targets, comparison.method(), System.out);
+    for (Workload workload : workloads) {
+      for (int threads : threadCounts) {
+        comparison.results().add(schedule.measure(workload, threads));
+      }
+    }
+    comparison.problems().addAll(data.violations());
+    if (!reuse && comparison.problems().isEmpty()) {
+      data.dropLoaded();
+    }
+  }
+
+  private void write(Comparison comparison) {
+    System.out.println("\n" + TextReport.of(comparison));
+    try {
+      Files.writeString(report, HtmlReport.of(comparison));
+      System.out.println("Report: " + report.toAbsolutePath());
+      if (json != null) {
+        new ObjectMapper().writerWithDefaultPrettyPrinter().writeValue(json.toFile(), comparison);
+      }
+    } catch (IOException e) {
+      comparison.problems().add("cannot write the results: " + e.getMessage());
+    }
+  }
+
+  private List<Target> targets(Arguments arguments) {
+    List<Target> targets = new ArrayList<>();
+    Set<String> names = new HashSet<>();
+    for (String namedUrl : namedUrls) {
+      int separator = namedUrl.indexOf("=jdbc:");
+      arguments.check(
+          separator > 0, "Specify each server as NAME=jdbc:mariadb://HOST:PORT/DATABASE");
+      String name = namedUrl.substring(0, separator);
+      arguments.check(names.add(name), "Two servers are named '" + name + "'");
+      targets.add(new Target(name, client.endpoint(namedUrl.substring(separator + 1), arguments)));
+    }
+    return targets;
+  }
+
+  private List<Workload> workloads(Arguments arguments) {
+    List<Workload> available = new ArrayList<>(sysbench.workloads(arguments));
+    available.add(tpcc.workload(arguments));
+    List<String> names = available.stream().map(Workload::name).toList();
+    for (String name : workloadNames) {
+      arguments.check(
+          names.contains(name),
+          "--workloads: '" + name + "' is not one of " + String.join(", ", names));
+    }
+    return workloadNames.stream().distinct().map(names::indexOf).map(available::get).toList();
+  }
+
+  private Comparison.Method method(Target baseline, Arguments arguments) {
+    String machine =
+        "%s %s with %d processors, Java %s"
+            .formatted(
+                System.getProperty("os.name"),
+                System.getProperty("os.arch"),
+                Runtime.getRuntime().availableProcessors(),
+                System.getProperty("java.version"));
+    return new Comparison.Method(
+        Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
+        machine,
+        arguments.atLeast(1, rounds, "--rounds"),
+        arguments.atLeast(0, warmupSeconds, "--warmup"),
+        arguments.atLeast(1, seconds, "--time"),
+        baseline.endpoint().prepared(),
+        client.seed());
+  }
+}

@@ -1,0 +1,54 @@
+package io.polarj.bench.compare;
+
+import io.polarj.bench.jdbc.Endpoint;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** A named server under test. */
+record Target(String name, Endpoint endpoint) {
+  /** The variables that show whether a comparison is fair: durability and cache size. */
+  private static final Set<String> REPORTED_VARIABLES =
+      Set.of(
+          "version",
+          "innodb_buffer_pool_size",
+          "innodb_doublewrite",
+          "innodb_flush_log_at_trx_commit",
+          "log_bin",
+          "sync_binlog");
+
+  /** An operation on a server. */
+  interface Operation<T> {
+    T apply(Endpoint endpoint) throws SQLException, InterruptedException;
+  }
+
+  /** Runs an operation, and adds the target's name to any error. */
+  <T> T call(Operation<T> operation) throws SQLException, InterruptedException {
+    try {
+      return operation.apply(endpoint);
+    } catch (SQLException e) {
+      throw new SQLException(name + ": " + e.getMessage(), e.getSQLState(), e.getErrorCode(), e);
+    }
+  }
+
+  /** Creates the target's database if necessary and reads the server's configuration. */
+  Comparison.Server open() throws SQLException, InterruptedException {
+    return call(server -> {
+      server.createDatabase();
+      Map<String, String> variables = new TreeMap<>();
+      try (Connection connection = server.connect();
+          Statement statement = connection.createStatement();
+          ResultSet rows = statement.executeQuery("SHOW VARIABLES")) {
+        while (rows.next()) {
+          variables.put(rows.getString(1), rows.getString(2));
+        }
+      }
+      variables.keySet().retainAll(REPORTED_VARIABLES);
+      return new Comparison.Server(name, server.toString(), variables);
+    });
+  }
+}

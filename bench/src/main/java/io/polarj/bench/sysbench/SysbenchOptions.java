@@ -1,0 +1,50 @@
+package io.polarj.bench.sysbench;
+
+import io.polarj.bench.jdbc.Arguments;
+import io.polarj.bench.jdbc.Workload;
+import java.util.Arrays;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The command-line options that define the sysbench workloads. */
+public final class SysbenchOptions {
+  @Option(
+      names = "--tables",
+      defaultValue = "1",
+      description = "Number of sysbench tables (default: 1).")
+  private int tables;
+
+  @Option(
+      names = "--table-size",
+      defaultValue = "10000",
+      description = "Rows per sysbench table (default: 10000).")
+  private int tableSize;
+
+  @Option(
+      names = "--range-size",
+      defaultValue = "100",
+      description = "Rows per sysbench range query (default: 100).")
+  private int rangeSize;
+
+  @Option(
+      names = "--rand-type",
+      defaultValue = "special",
+      description = "Key distribution: uniform or special (default: special).")
+  private String distribution;
+
+  /** One workload for each test. */
+  public List<Workload> workloads(Arguments arguments) {
+    return Arrays.stream(OltpTest.values())
+        .<Workload>map(test -> workload(test, arguments))
+        .toList();
+  }
+
+  SysbenchWorkload workload(OltpTest test, Arguments arguments) {
+    Tables dataset =
+        new Tables(
+            arguments.atLeast(1, tables, "--tables"),
+            arguments.between(1, 1_000_000_000, tableSize, "--table-size"),
+            arguments.choice(Distribution.class, distribution, "--rand-type"));
+    return new SysbenchWorkload(test, dataset, arguments.atLeast(1, rangeSize, "--range-size"));
+  }
+}

@@ -1,0 +1,63 @@
+package io.polarj.bench;
+
+import io.polarj.bench.jdbc.Endpoint;
+import io.polarj.engine.instance.EngineConfig;
+import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.pfs.local.LocalFileSystem;
+import io.polarj.platform.clock.SystemClock;
+import io.polarj.sql.exec.ServerInfo;
+import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.protocol.Listener;
+import io.polarj.sql.protocol.MySqlServer;
+import io.polarj.sql.protocol.ServerContext;
+import io.polarj.sql.protocol.auth.Accounts;
+import io.polarj.sql.protocol.auth.AuthPlugin;
+import io.polarj.sql.session.SessionRegistry;
+import io.polarj.sql.session.SessionServices;
+import io.polarj.sql.variable.GlobalVariables;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** A server on local files, with a read-write and a read-only port on loopback. */
+public final class TestServer implements AutoCloseable {
+  private final PrimaryEngine engine;
+  private final MySqlServer server;
+  private final int port;
+  private final int readOnlyPort;
+
+  public TestServer(Path directory) throws IOException {
+    engine =
+        PrimaryEngine.create(
+            new LocalFileSystem(directory, false),
+            new EngineConfig(32L << 20, 8L << 20, 16 << 20, 64L << 20, 75, 5));
+    SessionServices services =
+        new SessionServices(
+            engine, new GlobalVariables(), new SessionRegistry(), SystemClock.INSTANCE, 0);
+    server =
+        new MySqlServer(
+            new ServerContext(
+                services,
+                new SqlEngine(engine, ServerInfo.NONE),
+                Accounts.of(Map.of("root", "")),
+                AuthPlugin.NATIVE,
+                null));
+    port = server.listen(new Listener("127.0.0.1", 0, false));
+    readOnlyPort = server.listen(new Listener("127.0.0.1", 0, true));
+  }
+
+  public Endpoint endpoint(String database) {
+    return new Endpoint("jdbc:mariadb://127.0.0.1:" + port + "/" + database, "root", "", true);
+  }
+
+  public Endpoint readOnlyEndpoint(String database) {
+    return new Endpoint(
+        "jdbc:mysql://127.0.0.1:" + readOnlyPort + "/" + database, "root", "", false);
+  }
+
+  @Override
+  public void close() {
+    server.close();
+    engine.close();
+  }
+}
