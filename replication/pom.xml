@@ -6,6 +6,7 @@
   <name>PolarJ replication</name>
   <dependencies>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-platform</artifactId></dependency>
+    <dependency><groupId>io.polarj</groupId><artifactId>polarj-polarctrl</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-pfs</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-engine</artifactId></dependency>
   </dependencies>

@@ -116,6 +116,16 @@ public record ReplicationSettings(
     return (leaseMillis + leaseMarginMillis) * MILLI;
   }
 
+  /** How long a primary serves after the start of a round trip that found its epoch current. */
+  public long primaryLeaseNanos() {
+    return leaseNanos() * 2 / 5;
+  }
+
+  /** How long a successor waits after fencing: the primary's lease plus a margin for drift. */
+  public long takeoverNanos() {
+    return leaseNanos() / 2;
+  }
+
   public long heartbeatNanos() {
     return heartbeatMillis * MILLI;
   }

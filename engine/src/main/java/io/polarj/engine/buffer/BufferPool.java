@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 
 /**
  * Pages in memory. A hit takes no lock; a page that several ask for is read once, by the one whose
@@ -42,6 +44,7 @@ public final class BufferPool implements AutoCloseable {
   private final LongAdder reads = new LongAdder();
   private final LongAdder requests = new LongAdder();
   private volatile PageWriter writer;
+  private volatile InheritedPages inherited = InheritedPages.none();
 
   /**
    * {@code recoveryLsn}: on a primary, where the pending redo begins (its pages become dirty as of
@@ -66,6 +69,36 @@ public final class BufferPool implements AutoCloseable {
   /** Lets dirty pages be written; without one they stay. */
   public void writer(PageWriter pageWriter) {
     writer = pageWriter;
+  }
+
+  /** Uses a replica's pages, none older than the checkpoint. Call it before any page is fixed. */
+  public void inherit(InheritedPages pages) {
+    inherited = pages;
+  }
+
+  /** Loads the remaining inherited pages into free frames, then releases the replica's pool. */
+  public void loadInherited(BooleanSupplier cancelled) {
+    try (InheritedPages pages = inherited) {
+      for (long pageId : pages.remaining()) {
+        if (free.isEmpty() || cancelled.getAsBoolean()) {
+          return;
+        }
+        if (tablespaces.exists(PageId.space(pageId))) {
+          fix(pageId, true).unfix();
+        }
+      }
+    } finally {
+      inherited = InheritedPages.none();
+    }
+  }
+
+  void forEachCached(LongConsumer action) {
+    for (Frame frame : frames) {
+      long pageId = frame.pageId;
+      if (pageId != PageId.NONE) {
+        action.accept(pageId);
+      }
+    }
   }
 
   FlushList flushList() {
@@ -199,8 +232,9 @@ public final class BufferPool implements AutoCloseable {
       return fixCached(present, pageId);
     }
     try {
+      boolean inheritable = inherited.take(pageId);
       if (read) {
-        load(fresh, pageId);
+        load(fresh, pageId, inheritable);
       } else {
         PageOps.init(fresh.memory, pageId, PageType.FREE.code());
       }
@@ -218,7 +252,7 @@ public final class BufferPool implements AutoCloseable {
     }
   }
 
-  private void load(Frame frame, long pageId) {
+  private void load(Frame frame, long pageId, boolean inheritable) {
     List<PendingRedo.Change> changes = pending.of(pageId);
     int first = 0;
     boolean made = false;
@@ -230,10 +264,11 @@ public final class BufferPool implements AutoCloseable {
         }
       }
     }
-    if (!made) {
-      readVerified(frame, pageId);
-    } else {
+    boolean copied = !made && inheritable && inherited.copy(pageId, frame.memory);
+    if (made) {
       frame.memory.fill((byte) 0);
+    } else if (!copied) {
+      readVerified(frame, pageId);
     }
     if (changes == null) {
       return;
@@ -247,7 +282,8 @@ public final class BufferPool implements AutoCloseable {
       }
     }
     if (recoveryLsn != 0) {
-      if (applied) {
+      // An inherited page may already contain changes that storage lacks.
+      if (applied || copied) {
         flushList.dirtied(frame, recoveryLsn);
       }
       pending.remove(pageId);

@@ -21,6 +21,7 @@ import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.lock.MetadataLocks;
 import io.polarj.engine.lock.MetadataMode;
 import io.polarj.engine.mtr.Mtr;
@@ -126,7 +127,7 @@ public final class PrimaryEngine implements Engine {
 
   /** Opens the database of a volume, recovering what a crash left. */
   public static PrimaryEngine open(FileSystem fileSystem, EngineConfig config) {
-    return open(fileSystem, config, new Bounds());
+    return open(fileSystem, config, new Bounds(), WarmStart.cold());
   }
 
   /**
@@ -135,14 +136,20 @@ public final class PrimaryEngine implements Engine {
    * have been told.
    */
   public static PrimaryEngine openHeld(FileSystem fileSystem, EngineConfig config) {
+    return openHeld(fileSystem, config, WarmStart.cold());
+  }
+
+  /** The same on a promoted node. If this fails, the caller closes {@code warm.pages()}. */
+  public static PrimaryEngine openHeld(FileSystem fileSystem, EngineConfig config, WarmStart warm) {
     Bounds held = new Bounds();
     held.flush = () -> 0;
     held.retention = () -> 0;
     held.purge = () -> 0;
-    return open(fileSystem, config, held);
+    return open(fileSystem, config, held, warm);
   }
 
-  private static PrimaryEngine open(FileSystem fileSystem, EngineConfig config, Bounds bounds) {
+  private static PrimaryEngine open(
+      FileSystem fileSystem, EngineConfig config, Bounds bounds, WarmStart warm) {
     Participant participant = new Participant();
     RecoveredTransactions recovered = new RecoveredTransactions();
     Kernel kernel =
@@ -153,7 +160,8 @@ public final class PrimaryEngine implements Engine {
                 participant,
                 (start, end, type, payload) -> recovered.logical(type, payload),
                 () -> bounds.flush.lsn(),
-                () -> bounds.retention.lsn()));
+                () -> bounds.retention.lsn()),
+            warm);
     try {
       recovered.checkpoint(kernel.checkpoint().payload());
       return new PrimaryEngine(fileSystem, config, kernel, bounds, participant, recovered);
@@ -555,7 +563,27 @@ public final class PrimaryEngine implements Engine {
     }
   }
 
-  /** Stops at once, as a crash would; for tests. */
+  /**
+   * Stops writing so that another node can take over. Running statements fail; call {@link
+   * #abandon} once they have ended. No page is flushed.
+   *
+   * @param idle whether all sessions have ended, so that exact AUTO_INCREMENT values can be saved
+   */
+  public void halt(boolean idle) {
+    losers.stop();
+    purge.stop();
+    kernel.waitForRoomNoMore();
+    try {
+      if (idle && kernel.healthy()) {
+        tables.settle();
+        kernel.log().waitDurable(kernel.newestLsn());
+      }
+    } finally {
+      kernel.log().fail(new EngineException.NotServing("it is no longer the primary"));
+    }
+  }
+
+  /** Stops at once, as a crash would. */
   public void abandon() {
     if (closed) {
       return;

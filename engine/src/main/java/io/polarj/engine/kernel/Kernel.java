@@ -88,19 +88,31 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   /** Starts on a formatted volume, recovering what a crash left. */
   public static Kernel open(
       FileSystem fileSystem, KernelSettings settings, Environment environment) {
+    return open(fileSystem, settings, environment, WarmStart.cold());
+  }
+
+  /** Starts on a promoted node, reusing what its replica has in memory. */
+  public static Kernel open(
+      FileSystem fileSystem, KernelSettings settings, Environment environment, WarmStart warm) {
     Tablespaces tablespaces = new Tablespaces(fileSystem, false);
     PendingRedo pending = new PendingRedo();
     try {
       Checkpoint checkpoint = CheckpointFile.read(fileSystem);
       RedoScan.End end =
           new RedoScan(tablespaces, pending, environment.recoveryListener())
-              .run(fileSystem, checkpoint);
+              .run(fileSystem, checkpoint, warm.groups());
       // The new epoch is durable before anything is written in it: blocks that a torn write left
       // beyond the end can not be taken for the continuation.
       Checkpoint begun =
           CheckpointFile.beginEpoch(
               fileSystem, checkpoint.withTimelines(end.timelines()), end.epoch() + 1);
-      return new Kernel(fileSystem, settings, environment, tablespaces, pending, begun, end);
+      if (warm.appliedLsn() < checkpoint.lsn()) {
+        warm.pages().close(); // Recovery lacks the redo that these pages are missing.
+      }
+      Kernel kernel =
+          new Kernel(fileSystem, settings, environment, tablespaces, pending, begun, end);
+      kernel.pool.inherit(warm.pages());
+      return kernel;
     } catch (IOException e) {
       throw new EngineException.StorageFailure("the volume can not be read", e);
     }
@@ -183,6 +195,11 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   /** The checkpoint waits for every page, so one that can not be read now is tried again. */
   private void recoverPages() {
     touchPending();
+    try {
+      pool.loadInherited(this::closing);
+    } catch (EngineException e) {
+      LOG.warn("warming the buffer pool ended early: {}", e.toString());
+    }
     long pause = FIRST_RETRY_NANOS;
     while (!pending.isEmpty() && !closing()) {
       LockSupport.parkNanos(this, pause);

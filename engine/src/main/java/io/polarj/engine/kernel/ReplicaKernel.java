@@ -1,6 +1,7 @@
 package io.polarj.engine.kernel;
 
 import io.polarj.engine.buffer.BufferPool;
+import io.polarj.engine.buffer.InheritedPages;
 import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.error.EngineException;
@@ -20,6 +21,9 @@ import io.polarj.engine.redo.RedoReader;
 import io.polarj.engine.redo.Timelines;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -35,6 +39,10 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
   private final FileSystem fileSystem;
   private final Tablespaces tablespaces;
   private final PendingRedo pending = new PendingRedo();
+
+  /** The groups that {@code pending} refers to, kept for a promotion. */
+  private final Queue<RedoGroup> groups = new ConcurrentLinkedQueue<>();
+
   private final BufferPool pool;
   private final TreeLatches treeLatches = new TreeLatches();
   private final RedoReader reader;
@@ -118,6 +126,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
   public synchronized long applyTo(long durableLsn) {
     for (RedoGroup group; (group = next(durableLsn)) != null; ) {
       applier.apply(group);
+      groups.add(group);
       appliedLsn = group.endLsn();
     }
     return appliedLsn;
@@ -160,6 +169,14 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
    */
   public void release(long checkpointLsn) {
     pending.dropBelow(Math.min(checkpointLsn, appliedLsn));
+    while (!groups.isEmpty() && groups.peek().endLsn() <= checkpointLsn) {
+      groups.remove();
+    }
+  }
+
+  /** Lends pages and redo to a primary. This kernel must stay open until {@code release} runs. */
+  public WarmStart warmStart(Runnable release) {
+    return new WarmStart(appliedLsn, new ArrayList<>(groups), new InheritedPages(pool, release));
   }
 
   /** Pages with redo that is kept. */

@@ -11,6 +11,7 @@ import io.polarj.engine.redo.Timelines;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -44,10 +45,18 @@ public final class RedoScan {
     this.listener = listener;
   }
 
-  public End run(FileSystem fileSystem, Checkpoint checkpoint) throws IOException {
+  /** {@code cached}: groups of this log that are already in memory, in LSN order. */
+  public End run(FileSystem fileSystem, Checkpoint checkpoint, List<RedoGroup> cached)
+      throws IOException {
     timelines = checkpoint.timelines();
-    try (RedoReader reader =
-        new RedoReader(fileSystem, checkpoint.redoFileBytes(), checkpoint.lsn())) {
+    long lsn = checkpoint.lsn();
+    for (RedoGroup group : cached) {
+      if (group.startLsn() == lsn) {
+        add(group);
+        lsn = group.endLsn();
+      }
+    }
+    try (RedoReader reader = new RedoReader(fileSystem, checkpoint.redoFileBytes(), lsn)) {
       for (RedoGroup group; (group = reader.next(Long.MAX_VALUE)) != null; ) {
         add(group);
       }

@@ -60,7 +60,16 @@ final class CtrlSchema {
           List.of(
               "CREATE TABLE volume_order (volume BIGINT NOT NULL PRIMARY KEY,"
                   + " kind VARCHAR(32) NOT NULL)"),
-          List.of(ADD_COLUMN + "volume writer_request BIGINT DEFAULT 0 NOT NULL"));
+          List.of(ADD_COLUMN + "volume writer_request BIGINT DEFAULT 0 NOT NULL"),
+          List.of(
+              "CREATE TABLE db_primary (volume VARCHAR(255) NOT NULL PRIMARY KEY,"
+                  + " term BIGINT NOT NULL, node VARCHAR(255) NOT NULL,"
+                  + " incarnation BIGINT NOT NULL, after_epoch BIGINT NOT NULL)",
+              "CREATE TABLE db_node (volume VARCHAR(255) NOT NULL, name VARCHAR(255) NOT NULL,"
+                  + " phase VARCHAR(32) NOT NULL, incarnation BIGINT NOT NULL,"
+                  + " pid BIGINT NOT NULL, sql_host VARCHAR(255) NOT NULL, sql_port INT NOT NULL,"
+                  + " replication_host VARCHAR(255) NOT NULL, replication_port INT NOT NULL,"
+                  + " PRIMARY KEY (volume, name))"));
 
   private CtrlSchema() {}
 

@@ -16,6 +16,7 @@ import io.polarj.polarctrl.state.StoredPlan;
 import io.polarj.polarctrl.state.StoredSnapshot;
 import io.polarj.polarctrl.state.StoredState;
 import io.polarj.polarctrl.state.VolumeOrder;
+import io.polarj.polarctrl.topology.Topology;
 import io.polarj.storage.protocol.ChunkId;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -205,6 +206,23 @@ public final class JdbcCtrlStore implements CtrlStore {
             removeLeftover(leftover);
           }
         });
+  }
+
+  @Override
+  public List<Topology> loadTopologies() {
+    try {
+      reconnect();
+      List<Topology> topologies = TopologyRows.load(connection);
+      connection.commit();
+      return topologies;
+    } catch (SQLException e) {
+      throw new StoreException("cannot load the database topology: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public void saveTopology(Topology topology) {
+    transaction("the database topology", () -> TopologyRows.replace(connection, topology));
   }
 
   @Override

@@ -10,6 +10,8 @@ import io.polarj.storage.protocol.DiskState;
 import io.polarj.storage.protocol.GroupMember;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -291,6 +293,13 @@ public final class CtrlCodec implements MessageCodec {
     out.putInt(service.replicationPort()).putLong(service.volume());
     out.putLong(service.durableLsn()).putLong(service.appliedLsn()).putLong(service.epoch());
     putText(out, service.state());
+    out.putInt(service.details().size());
+    service
+        .details()
+        .forEach((name, value) -> {
+          putText(out, name);
+          putText(out, value);
+        });
   }
 
   private static ServiceInfo service(MessageReader in) {
@@ -304,7 +313,16 @@ public final class CtrlCodec implements MessageCodec {
         in.getLong(),
         in.getLong(),
         in.getLong(),
-        text(in));
+        text(in),
+        details(in));
+  }
+
+  private static Map<String, String> details(MessageReader in) {
+    Map<String, String> details = new TreeMap<>();
+    for (int left = in.getCount(2 * Integer.BYTES); left > 0; left--) {
+      details.put(text(in), text(in));
+    }
+    return details;
   }
 
   private static void putAddress(MessageWriter out, Address address) {

@@ -1,7 +1,10 @@
 package io.polarj.polarctrl.protocol;
 
 import io.polarj.platform.net.Address;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /**
  * A database node or PolarSwitch as it sees itself. Numbers that do not apply are 0.
@@ -14,6 +17,7 @@ import java.util.Objects;
  * @param appliedLsn end of the redo it has applied
  * @param epoch the writer epoch it works under
  * @param state one word for people, such as {@code running} or {@code recovering}
+ * @param details further figures for {@code polarj status}, by snake_case name
  */
 public record ServiceInfo(
     String name,
@@ -25,11 +29,39 @@ public record ServiceInfo(
     long durableLsn,
     long appliedLsn,
     long epoch,
-    String state) {
+    String state,
+    Map<String, String> details) {
   public ServiceInfo {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(kind, "kind");
     Objects.requireNonNull(address, "address");
     Objects.requireNonNull(state, "state");
+    details = Collections.unmodifiableMap(new TreeMap<>(details));
+  }
+
+  /** A service without details. */
+  public ServiceInfo(
+      String name,
+      ServiceKind kind,
+      long incarnation,
+      Address address,
+      int replicationPort,
+      long volume,
+      long durableLsn,
+      long appliedLsn,
+      long epoch,
+      String state) {
+    this(
+        name,
+        kind,
+        incarnation,
+        address,
+        replicationPort,
+        volume,
+        durableLsn,
+        appliedLsn,
+        epoch,
+        state,
+        Map.of());
   }
 }

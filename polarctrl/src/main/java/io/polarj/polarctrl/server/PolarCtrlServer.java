@@ -12,6 +12,7 @@ import io.polarj.polarctrl.state.CtrlSettings;
 import io.polarj.polarctrl.state.CtrlStore;
 import io.polarj.polarctrl.state.Operator;
 import io.polarj.polarctrl.state.StoreException;
+import io.polarj.polarctrl.topology.TopologyMessage;
 import io.polarj.storage.protocol.ControlReply;
 import io.polarj.storage.protocol.NodeHeartbeat;
 import io.polarj.storage.protocol.StorageMessage;
@@ -105,6 +106,7 @@ public final class PolarCtrlServer implements AutoCloseable {
   private void dispatch(Link from, Message message) {
     switch (message) {
       case CtrlRequest request -> plane.request(request, from::send);
+      case TopologyMessage topology -> plane.coordinator().onMessage(from, topology);
       case NodeHeartbeat beat -> plane.heartbeat(beat, from::send);
       case ControlReply reply -> plane.controlReply(reply);
       default -> LOG.warn("{} sent {}, which is not for PolarCtrl", from.remote(), message);

@@ -20,6 +20,7 @@ import io.polarj.polarctrl.protocol.ServiceHeartbeatReply;
 import io.polarj.polarctrl.protocol.StatusReply;
 import io.polarj.polarctrl.protocol.StatusRequest;
 import io.polarj.polarctrl.protocol.WatchRoutes;
+import io.polarj.polarctrl.topology.Coordinator;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.ControlReply;
 import io.polarj.storage.protocol.DiskState;
@@ -64,6 +65,7 @@ public final class ControlPlane {
   private final ChunkLoss losses;
   private final UnbornChunks unborn;
   private final Operator operator;
+  private final Coordinator coordinator;
 
   /** {@code toNode} sends to the ChunkServer at that address. */
   public ControlPlane(
@@ -111,6 +113,7 @@ public final class ControlPlane {
     losses = new ChunkLoss(parts, plans, leftovers, toNode);
     unborn = new UnbornChunks(parts, losses);
     operator = new Operator(parts, plans, mover, planner, views, snapshots, orders, end, losses);
+    coordinator = new Coordinator(new ElectionStorage(volumes, store, clock));
   }
 
   /** Takes up what the store holds; once, before anything else. */
@@ -125,6 +128,7 @@ public final class ControlPlane {
     leftovers.restore(state.leftovers());
     orders.restore(state.orders());
     snapshots.restore(state.snapshots(), now);
+    store.loadTopologies().forEach(coordinator::restore);
   }
 
   /** To be called some ten times a second. */
@@ -144,6 +148,12 @@ public final class ControlPlane {
     orders.tick(now);
     names.tick(now);
     watchers.tick(volumes, now);
+    coordinator.tick();
+  }
+
+  /** Elects the primaries of databases; on the control plane's loop. */
+  public Coordinator coordinator() {
+    return coordinator;
   }
 
   /** What operators see and ask for; on the control plane's loop. */

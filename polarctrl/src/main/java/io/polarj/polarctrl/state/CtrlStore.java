@@ -1,6 +1,7 @@
 package io.polarj.polarctrl.state;
 
 import io.polarj.polarctrl.protocol.VolumeInfo;
+import io.polarj.polarctrl.topology.Topology;
 import java.util.List;
 
 /**
@@ -30,6 +31,12 @@ public interface CtrlStore extends AutoCloseable {
 
   /** All of it or nothing. */
   void save(StoreChange change);
+
+  /** The database nodes of every volume that has had any. */
+  List<Topology> loadTopologies();
+
+  /** Inserts or replaces. */
+  void saveTopology(Topology topology);
 
   /**
    * Who has taken the store over, or null while nobody has. From then on nothing can be saved, and

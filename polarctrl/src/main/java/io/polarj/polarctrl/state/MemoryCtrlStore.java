@@ -1,6 +1,7 @@
 package io.polarj.polarctrl.state;
 
 import io.polarj.polarctrl.protocol.VolumeInfo;
+import io.polarj.polarctrl.topology.Topology;
 import io.polarj.storage.protocol.ChunkId;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ public final class MemoryCtrlStore implements CtrlStore {
   private final TreeMap<String, StoredSnapshot> snapshots = new TreeMap<>();
   private final TreeMap<Long, VolumeOrder> orders = new TreeMap<>();
   private final TreeMap<Long, Long> writerRequests = new TreeMap<>();
+  private final TreeMap<String, Topology> topologies = new TreeMap<>();
 
   @Override
   public StoredState load() {
@@ -83,6 +85,16 @@ public final class MemoryCtrlStore implements CtrlStore {
         ofChunk.remove(leftover.node());
       }
     }
+  }
+
+  @Override
+  public List<Topology> loadTopologies() {
+    return List.copyOf(topologies.values());
+  }
+
+  @Override
+  public void saveTopology(Topology topology) {
+    topologies.put(topology.volume(), topology);
   }
 
   private static String key(StoredSnapshot snapshot) {

@@ -16,7 +16,9 @@ import io.polarj.replication.protocol.ReplicationMessage.Detach;
 import io.polarj.replication.protocol.ReplicationMessage.NotAttached;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +45,7 @@ public final class Announcer {
   private long lastReplicaId;
   private long graceEndNanos;
   private boolean grace;
+  private Set<String> leaseHolders;
   private boolean stopped;
   private Timer tick;
   private Timer deferred;
@@ -64,9 +67,30 @@ public final class Announcer {
   /** {@code replicasMayExist}: false on a volume that was made just now. On the loop. */
   public void start(boolean replicasMayExist) {
     grace = replicasMayExist;
-    graceEndNanos = now() + settings.actNanos();
+    // The predecessor may renew replica leases until its own lease ends.
+    graceEndNanos = now() + settings.takeoverNanos() + settings.actNanos();
     publishBounds();
     tick = loop.schedule(settings.heartbeatNanos(), this::tick);
+  }
+
+  /**
+   * Ends the grace period as soon as the named replicas follow this primary. The caller guarantees
+   * that the predecessor has stopped serving and granted no other leases. On the loop.
+   */
+  public void inheritLeases(Set<String> holders) {
+    leaseHolders = new TreeSet<>(holders);
+    endGraceIfAllFollow();
+    publishBounds();
+  }
+
+  /** An acknowledgement shows that the replica has replaced its old lease with this primary's. */
+  private void endGraceIfAllFollow() {
+    if (grace && leaseHolders != null) {
+      sessions.values().stream()
+          .filter(session -> session.ackSequence > 0)
+          .forEach(session -> leaseHolders.remove(session.name));
+      grace = !leaseHolders.isEmpty();
+    }
   }
 
   /** No more timers; the bounds stay as they are. On the loop. */
@@ -220,6 +244,7 @@ public final class Announcer {
     if (keepsUp(session, durable)) {
       renew(session, ack.sentNanos());
     }
+    endGraceIfAllFollow();
     publishBounds();
     if (durable > session.announcedDurableLsn) {
       announce(session);

@@ -8,6 +8,7 @@ import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
 import io.polarj.replication.ReplicationSettings;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -129,6 +130,11 @@ public final class PrimaryReplication implements AutoCloseable {
         lock.unlock();
       }
     }
+  }
+
+  /** See {@link Announcer#inheritLeases}. */
+  public void inheritLeases(Set<String> holders) {
+    loop.execute(() -> announcer.inheritLeases(holders));
   }
 
   public ReplicationBounds bounds() {

@@ -37,6 +37,9 @@ final class LeasedEngine implements ReadOnlyEngine {
     ReplicaInstance now = current.get();
     if (now == null) {
       gate.enter();
+      now = current.get();
+    }
+    if (now == null) {
       throw new EngineException.NotServing("the replica starts again from the checkpoint");
     }
     return now;
@@ -93,7 +96,7 @@ final class LeasedEngine implements ReadOnlyEngine {
 
   @Override
   public Transaction begin(IsolationLevel isolation, boolean readOnly) {
-    long generation = gate.enter();
+    long generation = gate.enterTransaction();
     ReplicaInstance now = instance();
     if (!now.acquire()) {
       throw new EngineException.NotServing("the replica starts again from the checkpoint");

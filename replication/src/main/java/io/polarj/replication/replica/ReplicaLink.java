@@ -125,6 +125,20 @@ public final class ReplicaLink {
     scheduleRetry();
   }
 
+  /** Attaches without delay after the primary has moved or become ready. */
+  void redirect() {
+    if (!stopped && !(attached && address.equals(primary.get()))) {
+      attached = false;
+      retryNanos = FIRST_RETRY_NANOS;
+      attach();
+    }
+  }
+
+  /** When the primary was last heard, or 0. */
+  long heardAtNanos() {
+    return heardAtNanos;
+  }
+
   private long now() {
     return loop.clock().nanoTime();
   }
@@ -137,8 +151,7 @@ public final class ReplicaLink {
     Address target = primary.get();
     if (target != null) {
       if (link == null || !target.equals(address)) {
-        address = target;
-        link = network.connect(target, this::onMessage);
+        connect(target);
       }
       link.send(
           new Attach(
@@ -156,6 +169,22 @@ public final class ReplicaLink {
               now()));
     }
     scheduleRetry();
+  }
+
+  /** Late messages of a previous primary must not revive its attachment. */
+  private void connect(Address target) {
+    if (link != null) {
+      link.close();
+    }
+    address = target;
+    link =
+        network.connect(
+            target,
+            (from, message) -> {
+              if (target.equals(address)) {
+                onMessage(from, message);
+              }
+            });
   }
 
   private void scheduleRetry() {

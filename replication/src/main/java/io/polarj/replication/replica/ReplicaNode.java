@@ -2,11 +2,13 @@ package io.polarj.replication.replica;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.instance.EngineConfig;
+import io.polarj.engine.kernel.WarmStart;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
 import io.polarj.replication.ReplicationSettings;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +28,7 @@ public final class ReplicaNode implements AutoCloseable {
   private static final long STATUS_SECONDS = 5;
 
   private final EventLoop loop;
+  private final long leaseMarginNanos;
   private final ServingGate gate;
   private final ReplicaApplier applier;
   private final ReplicaLink link;
@@ -42,6 +45,7 @@ public final class ReplicaNode implements AutoCloseable {
       EngineConfig config,
       ReplicationSettings settings) {
     this.loop = loop;
+    leaseMarginNanos = settings.leaseNanos() / 4;
     gate = new ServingGate(loop.clock());
     applier =
         new ReplicaApplier(
@@ -111,6 +115,30 @@ public final class ReplicaNode implements AutoCloseable {
   /** Waits until readers are answered; false when that took too long. */
   public boolean awaitServing(long timeoutNanos) throws InterruptedException {
     return gate.awaitOpen(timeoutNanos);
+  }
+
+  /** Sets how long a read waits for a lease, as during a failover. The default is not to wait. */
+  public void waitForLease(Duration limit) {
+    gate.waitForLease(limit.toNanos(), leaseMarginNanos);
+  }
+
+  /** Looks up the primary's address again and attaches without delay. */
+  public void redirect() {
+    loop.execute(link::redirect);
+  }
+
+  /** When the primary was last heard, or 0. On the loop. */
+  public long heardAtNanos() {
+    return link.heardAtNanos();
+  }
+
+  /** Lends the cached pages and redo to a primary that starts on this node, after fencing. */
+  public WarmStart warmStart() {
+    ReplicaInstance instance = applier.instance();
+    if (instance == null || !instance.engine().kernel().matchesVolume() || !instance.acquire()) {
+      return WarmStart.cold();
+    }
+    return instance.engine().kernel().warmStart(instance::release);
   }
 
   public long appliedLsn() {

@@ -3,6 +3,7 @@ package io.polarj.replication.replica;
 import io.polarj.engine.error.EngineException;
 import io.polarj.platform.clock.Clock;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Whether readers may be answered: the lease runs, and nothing has happened since their transaction
@@ -17,13 +18,28 @@ final class ServingGate {
   // One object, so that a reader never pairs an old generation with a new lease.
   private volatile State state = new State(0, 0, false, false);
 
+  private volatile long waitNanos;
+  private volatile long marginNanos;
+
   ServingGate(Clock clock) {
     this.clock = clock;
+  }
+
+  /**
+   * Makes readers wait up to {@code waitNanos} for a lease instead of failing. A new transaction
+   * also waits while less than {@code marginNanos} of the lease is left, since it would fail if the
+   * lease ended under it.
+   */
+  synchronized void waitForLease(long waitNanos, long marginNanos) {
+    this.waitNanos = waitNanos;
+    this.marginNanos = marginNanos;
+    notifyAll();
   }
 
   /** A new attachment; what was read under earlier ones is not to be believed any more. */
   synchronized long begin(long leaseEndNanos) {
     state = new State(state.generation + 1, leaseEndNanos, true, false);
+    notifyAll();
     return state.generation;
   }
 
@@ -62,6 +78,7 @@ final class ServingGate {
   synchronized void shut() {
     State now = state;
     state = new State(now.generation + 1, now.leaseEndNanos, false, false);
+    notifyAll();
   }
 
   boolean leaseHeld() {
@@ -83,35 +100,63 @@ final class ServingGate {
   }
 
   boolean open() {
+    return serves(state, 0);
+  }
+
+  /** The current generation, for a single read. Throws {@code NotServing}. */
+  long enter() {
+    return enter(0);
+  }
+
+  private long enter(long neededNanos) {
     State now = state;
-    return now.ready && now.attached && clock.nanoTime() - now.leaseEndNanos < 0;
+    if (!serves(now, neededNanos)) {
+      now = await(next -> serves(next, neededNanos));
+      require(now, now.generation);
+    }
+    return now.generation;
   }
 
   /** The generation that a transaction begins in. Throws {@code NotServing}. */
-  long enter() {
-    State now = state;
-    check(now, now.generation);
-    return now.generation;
+  long enterTransaction() {
+    return enter(marginNanos);
   }
 
   /** Throws {@code NotServing} unless a transaction of that generation may be answered. */
   void check(long generation) {
-    check(state, generation);
+    State now = state;
+    if (now.generation != generation || !serves(now, 0)) {
+      require(await(next -> next.generation != generation || serves(next, 0)), generation);
+    }
   }
 
-  private void check(State now, long generation) {
+  private boolean serves(State now, long neededNanos) {
+    return now.ready && now.attached && now.leaseEndNanos - clock.nanoTime() > neededNanos;
+  }
+
+  private synchronized State await(Predicate<State> done) {
+    long start = clock.nanoTime();
+    try {
+      for (long left = waitNanos;
+          left > 0 && !done.test(state);
+          left = waitNanos - (clock.nanoTime() - start)) {
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return state;
+  }
+
+  private void require(State now, long generation) {
     if (now.generation != generation) {
-      throw new EngineException.NotServing(
-          "the replica had lost its lease meanwhile; start the transaction again");
+      throw new EngineException.NotServing("the replica lost its lease during this transaction");
     }
     if (!now.attached || clock.nanoTime() - now.leaseEndNanos >= 0) {
-      throw new EngineException.NotServing(
-          "the replica has no lease because it does not reach the primary; try again, or another"
-              + " node");
+      throw new EngineException.NotServing("the replica cannot reach the primary and has no lease");
     }
     if (!now.ready) {
-      throw new EngineException.NotServing(
-          "the replica is still catching up with the primary; try again, or another node");
+      throw new EngineException.NotServing("the replica is still catching up with the primary");
     }
   }
 }

@@ -159,7 +159,7 @@ class LeaseProtocolTest {
     assertThat(replica.gate.generation()).isEqualTo(generation);
     assertThat(replica.gate.open()).isTrue();
     assertThat(replica.applied).isEqualTo(world.volume.durable);
-    world.run(1000 * MILLI);
+    world.run(SETTINGS.takeoverNanos() + 1000 * MILLI);
     assertThat(lost.gate.open()).isFalse();
     assertThat(world.volume.flushed).isEqualTo(world.volume.durable);
     world.fabric.unblockAll();

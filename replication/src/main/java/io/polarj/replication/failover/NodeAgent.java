@@ -1,0 +1,310 @@
+package io.polarj.replication.failover;
+
+import io.polarj.platform.loop.EventLoop;
+import io.polarj.platform.net.Address;
+import io.polarj.platform.net.Link;
+import io.polarj.platform.net.Message;
+import io.polarj.platform.net.Network;
+import io.polarj.polarctrl.topology.Appointment;
+import io.polarj.polarctrl.topology.Member;
+import io.polarj.polarctrl.topology.MemberState;
+import io.polarj.polarctrl.topology.Topology;
+import io.polarj.polarctrl.topology.TopologyMessage;
+import io.polarj.polarctrl.topology.TopologyMessage.MemberHeartbeat;
+import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
+import io.polarj.replication.ReplicationSettings;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides a database node's role. A sans-I/O state machine, confined to the node's loop.
+ *
+ * <p>Promotion fences the volume, recovers, and waits until the predecessor's lease has expired.
+ * The wait is skipped if the predecessor is known to have stopped.
+ *
+ * <p>The lease runs from the <em>start</em> of a round trip that found this node's epoch current: a
+ * heartbeat to PolarCtrl or a write to the volume. Either is enough, so an outage of PolarCtrl does
+ * not affect the primary. Both started before a successor finished fencing, which bounds the
+ * successor's wait.
+ */
+public final class NodeAgent {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
+
+  /** The interval of probes while PolarCtrl renews the lease; they detect a loss of storage. */
+  private static final int PROBE_TICKS = 20;
+
+  /** How long a node declines appointments after a failure, so that other nodes get a turn. */
+  private static final int BACKOFF_TICKS = 10;
+
+  /**
+   * A node's part in elections.
+   *
+   * @param timeoutMillis the silence after which this node may replace the primary; 0 for never
+   */
+  public record Candidacy(String volume, Member self, boolean promotable, long timeoutMillis) {}
+
+  /** One attempt to be the primary. */
+  private static final class Tenure {
+    final long term;
+    final PrimaryLease lease;
+    MemberState state = MemberState.PROMOTING;
+    long epoch;
+    boolean probing;
+    long probeTick;
+
+    Tenure(long term, PrimaryLease lease) {
+      this.term = term;
+      this.lease = lease;
+    }
+  }
+
+  private final EventLoop loop;
+  private final Link polarCtrl;
+  private final Candidacy candidacy;
+  private final ReplicationSettings settings;
+  private final NodeHost host;
+  private volatile Member self;
+  private TopologyView view;
+  private Tenure tenure;
+  private long term;
+  private long servedEpoch;
+  private long heardAtNanos;
+  private long tick;
+  private long promotableFromTick;
+  private boolean stopped;
+
+  public NodeAgent(
+      EventLoop loop,
+      Network network,
+      Address polarCtrl,
+      Candidacy candidacy,
+      ReplicationSettings settings,
+      NodeHost host) {
+    this.loop = loop;
+    this.candidacy = candidacy;
+    this.settings = settings;
+    this.host = host;
+    this.self = candidacy.self();
+    this.polarCtrl = network.connect(polarCtrl, (_, message) -> received(message));
+  }
+
+  public void start() {
+    tick();
+  }
+
+  public void stop() {
+    stopped = true;
+    if (tenure != null) {
+      tenure.lease.revoke();
+    }
+  }
+
+  /** This node with its current client address. Thread-safe. */
+  public Member self() {
+    return self;
+  }
+
+  /** Ends the term of the given lease, unless it has ended. PolarCtrl then holds an election. */
+  public void resign(PrimaryLease lease, boolean drain, String reason) {
+    if (tenure != null && tenure.lease == lease) {
+      stepDown(drain, reason);
+    }
+  }
+
+  private void tick() {
+    if (stopped) {
+      return;
+    }
+    tick++;
+    loop.schedule(TopologyMessage.TICK_NANOS, this::tick);
+    heartbeat();
+    if (tenure != null && tenure.state != MemberState.PROMOTING) {
+      probeIfDue(tenure);
+    }
+  }
+
+  private void heartbeat() {
+    NodeHost.Progress progress = host.progress();
+    boolean heard = progress.heardAtNanos() != 0 && progress.heardAtNanos() != heardAtNanos;
+    heardAtNanos = progress.heardAtNanos();
+    MemberState following = progress.serving() ? MemberState.REPLICA : MemberState.JOINING;
+    polarCtrl.send(
+        new MemberHeartbeat(
+            candidacy.volume(),
+            self,
+            now(),
+            tenure == null ? following : tenure.state,
+            term,
+            servedEpoch,
+            progress.appliedLsn(),
+            candidacy.promotable() && tick >= promotableFromTick,
+            (int) Math.ceilDiv(candidacy.timeoutMillis() * 1_000_000, TopologyMessage.TICK_NANOS),
+            heard,
+            tenure != null && tenure.probing && tick - tenure.probeTick > 1));
+  }
+
+  private void received(Message message) {
+    if (stopped || !(message instanceof TopologyView next) || !next.supersedes(view)) {
+      return;
+    }
+    TopologyView previous = view;
+    view = next;
+    if (tenure != null) {
+      checkTenure();
+    }
+    Topology topology = view.topology();
+    Appointment appointment = topology.appointment();
+    if (appointment.term() < term) {
+      return; // PolarCtrl has lost its database and is relearning the topology.
+    }
+    self =
+        topology
+            .member(self.name())
+            .filter(member -> member.incarnation() == self.incarnation())
+            .orElse(self);
+    if (!appointment.names(self)) {
+      term = appointment.term();
+    } else if (appointment.term() > term && tenure == null) {
+      term = appointment.term();
+      promote(view);
+    }
+    if (previous == null
+        || !appointment.equals(previous.topology().appointment())
+        || !view.servingPrimary().equals(previous.servingPrimary())) {
+      topology.primary().ifPresent(host::follow);
+    }
+  }
+
+  private void checkTenure() {
+    Appointment appointment = view.topology().appointment();
+    if (appointment.term() > tenure.term) {
+      stepDown(false, appointment.node() + " was appointed");
+    } else if (tenure.epoch != 0 && view.volumeEpoch() > tenure.epoch) {
+      stepDown(false, "another writer has taken the volume");
+    } else if (tenure.epoch != 0 && view.volumeEpoch() == tenure.epoch) {
+      tenure.lease.extendTo(view.echoNanos() + settings.primaryLeaseNanos());
+      if (view.handOver() && tenure.state == MemberState.PRIMARY) {
+        stepDown(true, "a switchover was requested");
+      }
+    }
+  }
+
+  private void promote(TopologyView appointed) {
+    LOG.info("{} is appointed primary in term {}", self.name(), term);
+    tenure = new Tenure(term, new PrimaryLease(loop.clock()));
+    continuePromotion(
+        host.fence(appointed.topology().appointment().afterEpoch()),
+        epoch -> fenced(epoch, appointed));
+  }
+
+  private void fenced(long epoch, TopologyView appointed) {
+    tenure.epoch = epoch;
+    heartbeat();
+    CompletableFuture<Void> predecessorGone = new CompletableFuture<>();
+    long waitNanos = view.stoppedEpoch() == epoch - 1 ? 0 : settings.takeoverNanos();
+    LOG.info("{} has fenced the volume with epoch {}", self.name(), epoch);
+    loop.schedule(waitNanos, () -> predecessorGone.complete(null));
+    continuePromotion(
+        host.recover(tenure.lease).thenCompose(_ -> predecessorGone),
+        _ -> serve(appointed.topology()));
+  }
+
+  /** A node learns of a primary only after it is stored as a member, so no holder is missed. */
+  private void serve(Topology appointed) {
+    tenure.state = MemberState.PRIMARY;
+    tenure.probeTick = tick;
+    servedEpoch = tenure.epoch;
+    host.serve(
+        appointed.members().stream()
+            .filter(Member::mayBeAlive)
+            .map(Member::name)
+            .collect(Collectors.toSet()));
+    LOG.info("{} serves as the primary", self.name());
+    heartbeat();
+  }
+
+  private <T> void continuePromotion(CompletableFuture<T> step, Consumer<T> next) {
+    whenDone(
+        step,
+        (result, error) -> {
+          if (error != null) {
+            LOG.warn("the promotion of {} failed: {}", self.name(), error.getMessage());
+            promotableFromTick = tick + BACKOFF_TICKS;
+            tenure.lease.revoke();
+          }
+          if (tenure.lease.revoked()) {
+            demote(false);
+          } else {
+            next.accept(result);
+          }
+        });
+  }
+
+  private void probeIfDue(Tenure probed) {
+    boolean expiring = probed.lease.remainingNanos() < settings.primaryLeaseNanos() * 2 / 3;
+    if (probed.probing
+        || probed.lease.revoked()
+        || !(expiring || tick - probed.probeTick >= PROBE_TICKS)) {
+      return;
+    }
+    probed.probing = true;
+    probed.probeTick = tick;
+    long startNanos = now();
+    whenDone(
+        host.probe(),
+        (current, error) -> {
+          probed.probing = false;
+          if (error != null) {
+            LOG.debug("the lease probe of {} failed", self.name(), error);
+          } else if (current) {
+            probed.lease.extendTo(startNanos + settings.primaryLeaseNanos());
+          } else {
+            resign(probed.lease, false, "storage has fenced its writes");
+          }
+        });
+  }
+
+  /** A promotion in progress notices the revoked lease when its current step ends. */
+  private void stepDown(boolean drain, String reason) {
+    if (!drain || tenure.state == MemberState.PROMOTING) {
+      tenure.lease.revoke();
+    }
+    if (tenure.state == MemberState.PRIMARY) {
+      LOG.info("{} steps down: {}", self.name(), reason);
+      demote(drain);
+    }
+  }
+
+  private void demote(boolean drain) {
+    tenure.state = MemberState.DEMOTING;
+    whenDone(
+        host.stepDown(drain),
+        (_, error) -> {
+          if (error != null) {
+            LOG.warn("{} did not step down cleanly", self.name(), error);
+          }
+          // The next heartbeat lets the successor skip its wait, so the lease must end first.
+          tenure.lease.revoke();
+          tenure = null;
+          heartbeat();
+        });
+  }
+
+  private <T> void whenDone(CompletableFuture<T> step, BiConsumer<T, Throwable> next) {
+    var _ =
+        step.whenComplete((result, error) ->
+            loop.execute(() -> {
+              if (!stopped) {
+                next.accept(result, error);
+              }
+            }));
+  }
+
+  private long now() {
+    return loop.clock().nanoTime();
+  }
+}
