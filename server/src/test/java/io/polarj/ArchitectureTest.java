@@ -73,6 +73,7 @@ class ArchitectureTest {
           "mtr",
           "space",
           "recovery",
+          "replay",
           "kernel",
           "codec",
           "btree",
@@ -91,7 +92,8 @@ class ArchitectureTest {
     "io.polarj.storage..",
     "io.polarj.polarctrl.state..",
     "io.polarj.polarctrl.protocol..",
-    "io.polarj.replication.protocol.."
+    "io.polarj.replication.protocol..",
+    "io.polarj.replication.shipping.."
   };
 
   /** Sans-I/O classes that live beside the threads that drive them. */

@@ -30,7 +30,7 @@ public final class Tablespace {
     return file.path();
   }
 
-  PolarFile file() {
+  public PolarFile file() {
     return file;
   }
 

@@ -25,6 +25,7 @@ import io.polarj.engine.recovery.RedoScan;
 import io.polarj.engine.redo.LogWriter;
 import io.polarj.engine.redo.RedoFiles;
 import io.polarj.engine.redo.Timelines;
+import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.engine.space.SpaceAllocator;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
@@ -97,6 +98,10 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     Tablespaces tablespaces = new Tablespaces(fileSystem, false);
     PendingRedo pending = new PendingRedo();
     try {
+      if (StandbyMarker.read(fileSystem).isPresent()) {
+        throw new EngineException.ReadOnly(
+            "the volume belongs to a standby; `polarj standby promote` makes it writable");
+      }
       Checkpoint checkpoint = CheckpointFile.read(fileSystem);
       RedoScan.End end =
           new RedoScan(tablespaces, pending, environment.recoveryListener())
@@ -176,6 +181,11 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   /** The history of the log, including the timeline that this start began. */
   public Timelines timelines() {
     return checkpointer.current().timelines();
+  }
+
+  /** Keeps the redo that a standby or a backup still needs (E4). */
+  public void holdRedo(RedoRetention hold) {
+    checkpointer.hold(hold);
   }
 
   /** The local log, for shipping redo to standbys. */

@@ -36,6 +36,7 @@ public final class Checkpointer implements AutoCloseable {
   private final CheckpointParticipant participant;
   private final RedoRetention retention;
   private final List<LongConsumer> listeners = new CopyOnWriteArrayList<>();
+  private final List<RedoRetention> holds = new CopyOnWriteArrayList<>();
   private volatile Checkpoint current;
 
   /**
@@ -76,6 +77,11 @@ public final class Checkpointer implements AutoCloseable {
   /** Called with the checkpoint LSN after each checkpoint. */
   public void addListener(LongConsumer listener) {
     listeners.add(listener);
+  }
+
+  /** Adds a further reason to keep redo. */
+  public void hold(RedoRetention hold) {
+    holds.add(hold);
   }
 
   public void start() {
@@ -152,8 +158,12 @@ public final class Checkpointer implements AutoCloseable {
   }
 
   private void removeRedo() {
+    long needed = Math.min(current.lsn(), retention.lsn());
+    for (RedoRetention hold : holds) {
+      needed = Math.min(needed, hold.lsn());
+    }
     try {
-      files.removeBelow(Math.min(current.lsn(), retention.lsn()));
+      files.removeBelow(needed);
     } catch (IOException e) {
       throw new EngineException.StorageFailure("old redo files can not be removed", e);
     }

@@ -3,6 +3,9 @@ package io.polarj.engine.redo;
 import io.polarj.engine.error.EngineException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
@@ -46,6 +49,32 @@ public record RedoGroup(long startLsn, long endLsn, byte[] bytes) {
         .order(ByteOrder.LITTLE_ENDIAN)
         .putInt(0, length)
         .putInt(4, crc(bytes, length));
+  }
+
+  /** Splits and verifies consecutive groups that begin at an LSN. Throws {@code Corruption}. */
+  public static List<RedoGroup> split(long startLsn, byte[] bytes) {
+    List<RedoGroup> groups = new ArrayList<>();
+    ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    long position = RedoFormat.position(startLsn);
+    for (int at = 0; at < bytes.length; ) {
+      long lsn = RedoFormat.lsn(position + at);
+      int left = bytes.length - at;
+      int length = left < RedoFormat.GROUP_HEADER ? 0 : in.getInt(at);
+      if (length <= RedoFormat.GROUP_HEADER
+          || length > Math.min(left, RedoFormat.MAX_GROUP_BYTES)
+          || length % 8 != 0) {
+        throw new EngineException.Corruption(
+            "the redo group at LSN " + lsn + " has an invalid length");
+      }
+      byte[] group = Arrays.copyOfRange(bytes, at, at + length);
+      if (crc(group, length) != in.getInt(at + 4)) {
+        throw new EngineException.Corruption(
+            "the redo group at LSN " + lsn + " has a wrong checksum");
+      }
+      at += length;
+      groups.add(new RedoGroup(lsn, RedoFormat.lsn(position + at), group));
+    }
+    return groups;
   }
 
   /** Walks the sections. Throws {@code Corruption} when the group is not well-formed. */

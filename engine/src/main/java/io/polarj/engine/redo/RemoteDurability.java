@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  * durable only when they have confirmed it. Commits, snapshots, announcements and page flushes all
  * use that LSN, so a commit is neither acknowledged nor visible earlier.
  *
- * <p>Any thread may read and wait. One thread requires, confirms and releases.
+ * <p>Any thread may read and wait. One thread requires and confirms.
  */
 public final class RemoteDurability {
   private static final long NOT_REQUIRED = Long.MAX_VALUE;
@@ -52,7 +52,10 @@ public final class RemoteDurability {
     return confirmedLsn;
   }
 
-  /** Records that every synchronous standby has stored the redo below the LSN. */
+  /**
+   * Records that every synchronous standby has stored the redo below the LSN. {@code
+   * Long.MAX_VALUE} returns to local durability.
+   */
   public void confirm(long lsn) {
     synchronized (this) {
       if (lsn <= confirmedLsn) {
@@ -63,11 +66,6 @@ public final class RemoteDurability {
     }
     long durable = durableLsn();
     listeners.forEach(listener -> listener.accept(durable));
-  }
-
-  /** Returns to local durability. */
-  public void release() {
-    confirm(NOT_REQUIRED);
   }
 
   /** The listener receives the durable LSN after each confirmation and must not block. */

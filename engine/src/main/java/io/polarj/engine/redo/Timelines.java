@@ -35,6 +35,11 @@ public record Timelines(List<Timeline> entries) {
     return new Timelines(next.subList(Math.max(0, next.size() - MAX_ENTRIES), next.size()));
   }
 
+  /** The history of the redo below the LSN. */
+  public Timelines upTo(long lsn) {
+    return new Timelines(entries.stream().filter(timeline -> timeline.forkLsn() < lsn).toList());
+  }
+
   public Timeline current() {
     return entries.getLast();
   }

@@ -1,0 +1,50 @@
+package io.polarj.engine.replay;
+
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.redo.RedoGroup;
+import io.polarj.engine.redo.RedoReader;
+import java.io.IOException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/** Reads durable redo on the mount of a running log writer. */
+public final class DurableRedo {
+  private static final int READ_ATTEMPTS = 20;
+
+  private DurableRedo() {}
+
+  /**
+   * Passes whole groups to the consumer until {@code maxBytes} is reached. Returns true if no group
+   * that ends at or below {@code durableLsn} is left. Throws {@code Corruption} if the redo is
+   * damaged or has been removed.
+   */
+  public static boolean read(
+      RedoReader reader, long durableLsn, long maxBytes, Consumer<RedoGroup> consumer)
+      throws IOException {
+    long start = reader.lsn();
+    while (reader.lsn() < durableLsn) {
+      if (reader.lsn() - start >= maxBytes) {
+        return false;
+      }
+      RedoGroup group = next(reader, durableLsn);
+      if (group == null) {
+        break;
+      }
+      consumer.accept(group);
+    }
+    return true;
+  }
+
+  private static RedoGroup next(RedoReader reader, long durableLsn) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return reader.nextBelowDurable(durableLsn);
+      } catch (EngineException.Corruption e) {
+        if (attempt == READ_ATTEMPTS) {
+          throw e;
+        }
+        LockSupport.parkNanos(1_000_000L); // The writer may be rewriting the last block.
+      }
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package io.polarj.engine.replay;
+
+import io.polarj.engine.buffer.Tablespace;
+import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.page.PageBytes;
+import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageLayout;
+import io.polarj.pfs.file.FileSystem;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Applies batches of redo to the tablespace files. The redo of a page depends on no other page, so
+ * workers take pages in any order and read and write each once per batch. Applying a batch again,
+ * after a crash or an error, gives the same result.
+ */
+public final class PageReplayer {
+  private final FileSystem fileSystem;
+  private final int workers;
+  private volatile boolean cancelled;
+
+  public PageReplayer(FileSystem fileSystem, int workers) {
+    this.fileSystem = fileSystem;
+    this.workers = workers;
+  }
+
+  /** The batch is durable in the files on return. One thread at a time. */
+  public void apply(RedoBatch batch) throws IOException {
+    for (int spaceId : batch.dropped) {
+      BaseCopy.removeIfPresent(fileSystem, Tablespaces.path(spaceId));
+    }
+    try (Tablespaces spaces = new Tablespaces(fileSystem, false)) {
+      for (int spaceId : batch.created) {
+        if (!batch.dropped.contains(spaceId) && !spaces.exists(spaceId)) {
+          spaces.create(spaceId);
+        }
+      }
+      // Every file comes from the base copy or a FILE_CREATE, so a missing one has been dropped.
+      Set<Integer> present =
+          batch.pages.keySet().stream()
+              .map(PageId::space)
+              .distinct()
+              .filter(spaces::exists)
+              .collect(Collectors.toSet());
+      Queue<Long> pageIds =
+          batch.pages.keySet().stream()
+              .filter(pageId -> present.contains(PageId.space(pageId)))
+              .sorted()
+              .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
+      runWorkers(() -> {
+        work(batch, spaces, pageIds);
+        return null;
+      });
+      for (int spaceId : present) {
+        spaces.of(spaceId).file().sync();
+      }
+    }
+  }
+
+  /** Makes the current and all later calls of {@link #apply} fail. Thread-safe. */
+  public void cancel() {
+    cancelled = true;
+  }
+
+  private void runWorkers(Callable<Void> worker) throws IOException {
+    List<Future<Void>> results;
+    try (ExecutorService threads =
+        Executors.newThreadPerTaskExecutor(
+            Thread.ofPlatform().daemon().name("page-replay-", 1).factory())) {
+      results = IntStream.range(0, workers).mapToObj(_ -> threads.submit(worker)).toList();
+    }
+    for (Future<Void> result : results) {
+      if (result.state() == Future.State.FAILED) {
+        throw new IOException(result.exceptionNow().getMessage(), result.exceptionNow());
+      }
+    }
+  }
+
+  private void work(RedoBatch batch, Tablespaces spaces, Queue<Long> pageIds) throws IOException {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment page = arena.allocate(PageLayout.PAGE_BYTES, 4096);
+      for (Long pageId; (pageId = pageIds.poll()) != null; ) {
+        if (cancelled) {
+          throw new InterruptedIOException("redo replay was cancelled");
+        }
+        replay(spaces.of(PageId.space(pageId)), pageId, batch.pages.get(pageId), page);
+      }
+    }
+  }
+
+  private static void replay(
+      Tablespace space, long pageId, RedoBatch.PageRedo redo, MemorySegment page)
+      throws IOException {
+    page.fill((byte) 0);
+    if (!redo.initializes()) {
+      space.file().read(BaseCopy.offset(pageId), page);
+      String defect = PageBytes.defect(page, pageId);
+      if (defect != null) {
+        throw BaseCopy.corrupt(pageId, defect);
+      }
+    }
+    if (redo.applyTo(page)) {
+      PageBytes.seal(page);
+      space.ensurePages(PageId.pageNo(pageId) + 1);
+      space.file().write(BaseCopy.offset(pageId), page);
+    }
+  }
+}

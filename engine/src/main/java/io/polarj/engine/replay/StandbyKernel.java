@@ -1,0 +1,228 @@
+package io.polarj.engine.replay;
+
+import io.polarj.engine.buffer.FlushBound;
+import io.polarj.engine.mtr.LogicalPayload;
+import io.polarj.engine.recovery.Checkpoint;
+import io.polarj.engine.recovery.CheckpointFile;
+import io.polarj.engine.recovery.RedoRetention;
+import io.polarj.engine.redo.RedoFormat;
+import io.polarj.engine.redo.RedoReader;
+import io.polarj.pfs.file.FileSystem;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Maintains a standby's volume: stores received redo, replays it to the tablespace files in batches
+ * and takes checkpoints. It generates no redo and serves no reads. The volume always looks like
+ * that of a running primary, so replicas read it as usual and promotion is crash recovery.
+ *
+ * <p>One thread appends. Replay has its own thread and starts when {@link #bounds} is called.
+ */
+public final class StandbyKernel implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(StandbyKernel.class);
+  private static final long POLL_NANOS = 50_000_000L;
+  private static final long RETRY_NANOS = 1_000_000_000L;
+  private static final long MAX_BATCH_AGE_NANOS = 10_000_000_000L;
+  private static final int REPLAY_WORKERS = 16;
+
+  private final FileSystem fileSystem;
+  private final ReceivedLog log;
+  private final PageReplayer replayer;
+  private final long batchBytes;
+  private final Thread thread;
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+  private volatile FlushBound flushBound = () -> 0;
+  private volatile RedoRetention retention = () -> 0;
+  private volatile Checkpoint checkpoint;
+  private volatile long replayedLsn;
+  private volatile String replayError = "";
+  private volatile boolean stopped;
+
+  /** Continues the log of a consistent volume, which may have been a primary's. */
+  public static StandbyKernel open(FileSystem fileSystem, long maxBacklogBytes) throws IOException {
+    Checkpoint last = CheckpointFile.read(fileSystem);
+    LogSummary end = LogSummary.scan(fileSystem, last);
+    byte[] tail;
+    try (RedoReader reader = new RedoReader(fileSystem, last.redoFileBytes(), end.endLsn())) {
+      tail = reader.tail();
+    }
+    Checkpoint begun =
+        CheckpointFile.beginEpoch(
+            fileSystem, last.withTimelines(end.timelines()), last.epoch() + 1);
+    return new StandbyKernel(fileSystem, begun, end, tail, maxBacklogBytes);
+  }
+
+  /** Starts an empty log at the source checkpoint that a base copy was taken from. */
+  public static StandbyKernel afterCopy(
+      FileSystem fileSystem, Checkpoint source, long epoch, long maxBacklogBytes)
+      throws IOException {
+    Checkpoint first =
+        new Checkpoint(
+            0,
+            source.lsn(),
+            epoch,
+            source.clusterIdHigh(),
+            source.clusterIdLow(),
+            source.redoFileBytes(),
+            source.payload(),
+            source.timelines().upTo(source.lsn()),
+            epoch);
+    CheckpointFile.write(fileSystem, first);
+    byte[] padding = new byte[(int) (RedoFormat.position(first.lsn()) % RedoFormat.PAYLOAD_BYTES)];
+    return new StandbyKernel(fileSystem, first, LogSummary.at(first), padding, maxBacklogBytes);
+  }
+
+  private StandbyKernel(
+      FileSystem fileSystem,
+      Checkpoint checkpoint,
+      LogSummary end,
+      byte[] tail,
+      long maxBacklogBytes) {
+    this.fileSystem = fileSystem;
+    this.checkpoint = checkpoint;
+    replayedLsn = checkpoint.lsn();
+    batchBytes = maxBacklogBytes / 4;
+    log = new ReceivedLog(fileSystem, checkpoint, end, tail);
+    replayer = new PageReplayer(fileSystem, REPLAY_WORKERS);
+    thread = Thread.ofPlatform().daemon().name("standby-replay").start(this::run);
+  }
+
+  /** Sets the limits that the readers of this volume impose (R3, E4). */
+  public void bounds(FlushBound flush, RedoRetention retain) {
+    flushBound = flush;
+    retention = retain;
+  }
+
+  /**
+   * Appends whole groups durably. If one is damaged or has an unknown record, this throws {@code
+   * Corruption} and appends none. Returns the time of the first new commit among them, or 0.
+   */
+  public long append(byte[] groups) {
+    long firstCommitMillis = log.append(groups);
+    listeners.forEach(Runnable::run);
+    return firstCommitMillis;
+  }
+
+  /** The listener runs after each append and must not block. */
+  public void onDurable(Runnable listener) {
+    listeners.add(listener);
+  }
+
+  public LogSummary received() {
+    return log.summary();
+  }
+
+  public Checkpoint checkpoint() {
+    return checkpoint;
+  }
+
+  /** Whether the caller should pause: replicas keep all redo that is not replayed in memory. */
+  public boolean backlogged() {
+    return received().endLsn() - replayedLsn > 3 * batchBytes;
+  }
+
+  /** False once the log has failed. */
+  public boolean healthy() {
+    return log.writer().failure() == null;
+  }
+
+  /** The reason why appending or replay is stalled, or empty. */
+  public String error() {
+    return Objects.requireNonNullElse(log.writer().shortage().message(), replayError);
+  }
+
+  private void run() {
+    long lastBatchNanos = System.nanoTime();
+    while (!stopped && healthy()) {
+      if (replayLimit() - replayedLsn < batchBytes
+          && System.nanoTime() - lastBatchNanos < MAX_BATCH_AGE_NANOS) {
+        LockSupport.parkNanos(this, POLL_NANOS);
+        continue;
+      }
+      try {
+        replayBatch();
+        replayError = "";
+        lastBatchNanos = System.nanoTime();
+      } catch (IOException | RuntimeException e) {
+        if (stopped) {
+          return;
+        }
+        if (replayError.isEmpty()) {
+          LOG.error("redo replay failed and will be retried", e);
+        }
+        replayError = "redo replay from LSN " + replayedLsn + " failed: " + e.getMessage();
+        LockSupport.parkNanos(this, RETRY_NANOS);
+      }
+    }
+  }
+
+  /** Reads the log's end first: a replica that attaches later starts to serve at or after it. */
+  private long replayLimit() {
+    long end = received().endLsn();
+    return Math.min(end, flushBound.lsn());
+  }
+
+  /** Replays all redo that the flush bound allows. Returns the LSN that the files have reached. */
+  public long replayAll() throws IOException {
+    boolean complete = false;
+    while (!complete) {
+      complete = replayBatch();
+    }
+    return replayedLsn;
+  }
+
+  private synchronized boolean replayBatch() throws IOException {
+    long limit = replayLimit();
+    boolean complete = true;
+    if (limit > replayedLsn) {
+      try (RedoReader reader =
+          new RedoReader(fileSystem, checkpoint.redoFileBytes(), replayedLsn)) {
+        RedoBatch batch = new RedoBatch();
+        complete = DurableRedo.read(reader, limit, batchBytes, batch::add);
+        replayer.apply(batch);
+        replayedLsn = reader.lsn();
+      }
+    }
+    takeCheckpoint();
+    return complete;
+  }
+
+  private void takeCheckpoint() throws IOException {
+    LogSummary end = received();
+    long lsn = Math.min(replayedLsn, end.stateLsn());
+    if (lsn > checkpoint.lsn()) {
+      Checkpoint next =
+          checkpoint
+              .next(lsn, checkpoint.epoch(), LogicalPayload.of(end.nextTrxId()))
+              .withTimelines(end.timelines());
+      CheckpointFile.write(fileSystem, next);
+      checkpoint = next;
+    }
+    log.removeBelow(Math.min(checkpoint.lsn(), retention.lsn()));
+  }
+
+  /** Stops writing and fails an append that is waiting for space. Thread-safe. */
+  public void halt() {
+    stopped = true;
+    replayer.cancel();
+    log.writer().fail(new IllegalStateException("the standby was stopped"));
+    LockSupport.unpark(thread);
+  }
+
+  /** No append may be in progress. The next start replays the remaining redo. */
+  @Override
+  public void close() {
+    halt();
+    try {
+      thread.join();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    log.close();
+  }
+}

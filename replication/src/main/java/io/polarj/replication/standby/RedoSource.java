@@ -1,0 +1,219 @@
+package io.polarj.replication.standby;
+
+import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.recovery.Checkpoint;
+import io.polarj.engine.redo.RemoteDurability;
+import io.polarj.engine.redo.Timelines;
+import io.polarj.engine.replay.StandbyKernel;
+import io.polarj.engine.trx.PurgeHold;
+import io.polarj.pfs.file.FileSystem;
+import io.polarj.platform.loop.IdleMode;
+import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.platform.net.Address;
+import io.polarj.platform.net.Link;
+import io.polarj.platform.net.Message;
+import io.polarj.replication.shipping.AttachedStandby;
+import io.polarj.replication.shipping.RedoShipper;
+import io.polarj.replication.shipping.ShippingCodec;
+import io.polarj.replication.shipping.ShippingMessage;
+import io.polarj.replication.shipping.ShippingSettings;
+import io.polarj.replication.shipping.SourceLog;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves standbys from a primary or from another standby, on a thread of its own. Thread-safe. */
+public final class RedoSource implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RedoSource.class);
+  private static final Address CALLER = new Address("standby", 1);
+
+  private final ThreadLoop loop;
+  private final SourceVolume volume;
+  private final RedoShipper shipper;
+  private final AtomicBoolean waking = new AtomicBoolean();
+  private final Set<CompletableFuture<?>> calls = ConcurrentHashMap.newKeySet();
+  private volatile boolean closed;
+
+  private record PrimarySource(PrimaryEngine engine) implements SourceLog {
+    @Override
+    public boolean writable() {
+      return true;
+    }
+
+    @Override
+    public long durableLsn() {
+      return engine.kernel().log().durableLsn();
+    }
+
+    @Override
+    public long commitLsn() {
+      return engine.durableCommitLsn();
+    }
+
+    @Override
+    public Timelines timelines() {
+      return engine.kernel().timelines();
+    }
+
+    @Override
+    public Checkpoint checkpoint() {
+      return engine.kernel().checkpoint();
+    }
+
+    @Override
+    public RemoteDurability remote() {
+      return engine.kernel().log().remote();
+    }
+  }
+
+  /** A standby commits nothing, so no caller waits at its gate. */
+  private record StandbySource(StandbyKernel kernel, RemoteDurability remote) implements SourceLog {
+    @Override
+    public boolean writable() {
+      return false;
+    }
+
+    @Override
+    public long durableLsn() {
+      return kernel.received().endLsn();
+    }
+
+    @Override
+    public long commitLsn() {
+      return durableLsn();
+    }
+
+    @Override
+    public Timelines timelines() {
+      return kernel.received().timelines();
+    }
+
+    @Override
+    public Checkpoint checkpoint() {
+      return kernel.checkpoint();
+    }
+  }
+
+  private record ReplyLink(Address remote, CompletableFuture<ShippingMessage> reply)
+      implements Link {
+    @Override
+    public void send(Message message) {
+      reply.complete((ShippingMessage) message);
+    }
+  }
+
+  /** Call this while the engine is still held ({@code openHeld}) and before it accepts commits. */
+  public static RedoSource start(
+      PrimaryEngine engine, FileSystem fileSystem, ShippingSettings settings) throws IOException {
+    RedoSource source = new RedoSource(new PrimarySource(engine), fileSystem, settings);
+    engine.kernel().holdRedo(source::retainedLsn);
+    engine.purgeHorizon().addRemoteHold(source::purgeHold);
+    engine.kernel().log().addListener(_ -> source.wake());
+    return source;
+  }
+
+  static RedoSource start(StandbyKernel kernel, FileSystem fileSystem, ShippingSettings settings)
+      throws IOException {
+    RedoSource source =
+        new RedoSource(
+            new StandbySource(kernel, new RemoteDurability(() -> 0)), fileSystem, settings);
+    kernel.onDurable(source::wake);
+    return source;
+  }
+
+  private RedoSource(SourceLog log, FileSystem fileSystem, ShippingSettings settings)
+      throws IOException {
+    volume = new SourceVolume(fileSystem, log);
+    loop = ThreadLoop.start("redo-shipper", IdleMode.BLOCK);
+    try {
+      shipper = new RedoShipper(loop, log, volume, settings);
+    } catch (IOException | RuntimeException e) {
+      loop.close();
+      throw e;
+    }
+  }
+
+  /** Runs on the commit path, where it costs one volatile read unless there is a standby. */
+  private void wake() {
+    if (!volume.standbys().isEmpty() && !closed && waking.compareAndSet(false, true)) {
+      loop.execute(() -> {
+        waking.set(false);
+        shipper.durableMoved();
+      });
+    }
+  }
+
+  /** Answers an encoded request. Throws {@code MalformedMessageException}. */
+  public byte[] exchange(byte[] request) throws IOException {
+    ShippingMessage message = ShippingCodec.fromBytes(request);
+    return ShippingCodec.toBytes(
+        call(reply -> shipper.onMessage(new ReplyLink(CALLER, reply), message)));
+  }
+
+  /** See {@link RedoShipper#remove}. */
+  public boolean remove(String nameOrAddress) throws IOException {
+    return this.<Boolean>call(result -> {
+      try {
+        result.complete(shipper.remove(nameOrAddress));
+      } catch (IOException e) {
+        result.completeExceptionally(e);
+      }
+    });
+  }
+
+  private <T> T call(Consumer<CompletableFuture<T>> action) throws IOException {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    calls.add(result);
+    try {
+      if (closed) {
+        throw stopped();
+      }
+      loop.execute(() -> action.accept(result));
+      return result.join();
+    } catch (CompletionException e) {
+      throw new IOException(e.getCause().getMessage(), e);
+    } finally {
+      calls.remove(result);
+    }
+  }
+
+  private static IOException stopped() {
+    return new IOException("the source has stopped");
+  }
+
+  public List<AttachedStandby> standbys() {
+    return volume.standbys();
+  }
+
+  long retainedLsn() {
+    return volume.retainedLsn();
+  }
+
+  PurgeHold purgeHold() {
+    return standbys().stream()
+        .min(Comparator.comparingLong(AttachedStandby::purgeLsn))
+        .map(oldest -> new PurgeHold(oldest.name(), 0, oldest.purgeLsn()))
+        .orElse(PurgeHold.NONE);
+  }
+
+  /** The holds stay in force. */
+  @Override
+  public void close() {
+    closed = true;
+    calls.forEach(call -> call.completeExceptionally(stopped()));
+    loop.close();
+    try {
+      volume.close();
+    } catch (IOException e) {
+      LOG.warn("closing the shipped redo files failed: {}", e.toString());
+    }
+  }
+}

@@ -1,0 +1,174 @@
+package io.polarj.replication.standby;
+
+import io.polarj.engine.replay.StandbyKernel;
+import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.pfs.file.FileSystem;
+import io.polarj.platform.loop.IdleMode;
+import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.platform.net.Address;
+import io.polarj.replication.shipping.LogPosition;
+import io.polarj.replication.shipping.ReceiverStatus;
+import io.polarj.replication.shipping.RedoHold;
+import io.polarj.replication.shipping.RedoReceiver;
+import io.polarj.replication.shipping.ShippingSettings;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The writer of a standby's volume. It follows the source named in the volume's {@link
+ * StandbyMarker} and is a source itself, for cascading standbys and during a role swap.
+ * Thread-safe.
+ */
+public final class StandbyNode implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(StandbyNode.class);
+
+  /** A last resort: the connection reports its own timeouts much earlier. */
+  private static final long REQUEST_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+  private final FileSystem fileSystem;
+  private final ShippingSettings settings;
+  private final StandbyReaders readers;
+  private final StandbyVolume volume;
+  private final ThreadLoop loop;
+  private final ConnectionLink link;
+  private volatile RedoSource downstream;
+  private volatile ReceiverStatus status = ReceiverStatus.STARTING;
+  private volatile boolean halted;
+
+  /**
+   * Starts without waiting for the source.
+   *
+   * @param maxBacklogBytes the most received redo that may wait for replay
+   */
+  public StandbyNode(
+      FileSystem fileSystem,
+      Function<Address, SourceConnection> connections,
+      ShippingSettings settings,
+      long maxBacklogBytes,
+      StandbyReaders readers)
+      throws IOException {
+    this.fileSystem = fileSystem;
+    this.settings = settings;
+    this.readers = readers;
+    StandbyMarker marker = StandbyMarker.read(fileSystem).orElseThrow();
+    Address source = Address.parse(marker.source());
+    SourceConnection connection = connections.apply(source);
+    volume =
+        new StandbyVolume(fileSystem, marker, maxBacklogBytes, this::purgeLsn, readers::lagMillis);
+    loop = ThreadLoop.start("redo-receiver", IdleMode.BLOCK);
+    RedoReceiver receiver =
+        new RedoReceiver(loop, volume, settings, REQUEST_TIMEOUT_NANOS, this::changed);
+    link = new ConnectionLink(source, connection, loop, receiver::onMessage);
+    try {
+      serveIfConsistent();
+    } catch (IOException | RuntimeException e) {
+      close();
+      throw e;
+    }
+    loop.schedule(marker.consistent() ? 0 : readers.leaseNanos(), () -> receiver.start(link));
+  }
+
+  private void serveIfConsistent() throws IOException {
+    if (downstream == null && volume.consistent()) {
+      StandbyKernel kernel = volume.kernel().orElseThrow();
+      RedoSource source = RedoSource.start(kernel, fileSystem, settings);
+      kernel.bounds(readers::flushLsn, () -> Math.min(readers.retainLsn(), source.retainedLsn()));
+      readers.start(kernel);
+      downstream = source;
+    }
+  }
+
+  private void changed(ReceiverStatus next) {
+    try {
+      serveIfConsistent();
+      if (downstream != null && next.sourceWritable() && !status.sourceWritable()) {
+        // After a role swap the source is still registered here as a standby.
+        downstream.remove(RedoHold.name(next.sourceId()));
+      }
+    } catch (IOException e) {
+      LOG.error("the standby stops because its redo holds are inaccessible", e);
+      halt();
+    }
+    synchronized (this) {
+      status = next;
+      notifyAll();
+    }
+  }
+
+  private long purgeLsn() {
+    return downstream == null
+        ? Long.MAX_VALUE
+        : Math.min(readers.purgeLsn(), downstream.purgeHold().snapshotLsn());
+  }
+
+  public Address source() {
+    return link.remote();
+  }
+
+  public ReceiverStatus status() {
+    return status;
+  }
+
+  /** Waits for a status that meets the condition; returns false after the timeout or a halt. */
+  public synchronized boolean await(Predicate<ReceiverStatus> condition, Duration timeout)
+      throws InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    while (!condition.test(status)) {
+      long left = deadline - System.nanoTime();
+      if (left <= 0 || halted) {
+        return false;
+      }
+      TimeUnit.NANOSECONDS.timedWait(this, left);
+    }
+    return true;
+  }
+
+  /** Empty until the volume is consistent. */
+  public Optional<RedoSource> downstream() {
+    return Optional.ofNullable(downstream);
+  }
+
+  /** Empty until the pages of a base copy have arrived. */
+  public Optional<StandbyKernel> kernel() {
+    return volume.kernel();
+  }
+
+  /** The end of the received redo; NONE until the pages of a base copy have arrived. */
+  public LogPosition position() {
+    return kernel().isPresent() ? volume.position() : LogPosition.NONE;
+  }
+
+  /** The reason why receiving or replay makes no progress, or empty. */
+  public String error() {
+    return kernel()
+        .map(StandbyKernel::error)
+        .filter(error -> !error.isEmpty())
+        .orElse(status.error());
+  }
+
+  public boolean healthy() {
+    return !halted && kernel().map(StandbyKernel::healthy).orElse(true);
+  }
+
+  /** Stops receiving and replaying without waiting for either. */
+  public synchronized void halt() {
+    halted = true;
+    link.close();
+    kernel().ifPresent(StandbyKernel::halt);
+    notifyAll();
+  }
+
+  @Override
+  public void close() {
+    halt();
+    loop.close();
+    downstream().ifPresent(RedoSource::close);
+    kernel().ifPresent(StandbyKernel::close);
+  }
+}

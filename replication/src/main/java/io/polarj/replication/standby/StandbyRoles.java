@@ -1,0 +1,68 @@
+package io.polarj.replication.standby;
+
+import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.recovery.Checkpoint;
+import io.polarj.engine.recovery.CheckpointFile;
+import io.polarj.engine.replay.LogSummary;
+import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.pfs.file.FileSystem;
+import io.polarj.platform.net.Address;
+import io.polarj.replication.shipping.LogPosition;
+import io.polarj.replication.shipping.RedoHold;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Changes the role that a volume's next writer takes. Each change commits with one atomic write.
+ */
+public final class StandbyRoles {
+  private StandbyRoles() {}
+
+  /** The end of the log on a volume without a running writer; NONE if it has no usable database. */
+  public static LogPosition position(FileSystem fileSystem) throws IOException {
+    if (!usable(fileSystem)) {
+      return LogPosition.NONE;
+    }
+    Checkpoint checkpoint = CheckpointFile.read(fileSystem);
+    LogSummary end = LogSummary.scan(fileSystem, checkpoint);
+    return LogPosition.of(checkpoint, end.timelines(), end.endLsn());
+  }
+
+  /** Makes the volume a standby. It continues from its own log if it has one. */
+  public static void follow(FileSystem fileSystem, Address source) throws IOException {
+    mark(fileSystem, source, usable(fileSystem));
+  }
+
+  /** Makes the volume a standby that replaces its database with a new base copy. */
+  public static void reseed(FileSystem fileSystem, Address source) throws IOException {
+    mark(fileSystem, source, false);
+  }
+
+  /**
+   * Makes the volume a primary's. After an unplanned promotion commits wait for no standby until it
+   * has connected again: it may have been lost together with the source.
+   */
+  public static void promote(FileSystem fileSystem, boolean planned) throws IOException {
+    if (!usable(fileSystem)) {
+      throw new IOException("the base copy is not complete, so the standby has no usable database");
+    }
+    List<RedoHold> holds = HoldFile.read(fileSystem);
+    if (!planned && !holds.isEmpty()) {
+      HoldFile.write(
+          fileSystem,
+          holds.stream().map(hold -> new RedoHold(hold.standby(), hold.lsn(), false)).toList());
+    }
+    StandbyMarker.remove(fileSystem);
+  }
+
+  private static boolean usable(FileSystem fileSystem) throws IOException {
+    return PrimaryEngine.exists(fileSystem)
+        && StandbyMarker.read(fileSystem).map(StandbyMarker::consistent).orElse(true);
+  }
+
+  private static void mark(FileSystem fileSystem, Address source, boolean consistent)
+      throws IOException {
+    long copyEpoch = StandbyMarker.read(fileSystem).map(StandbyMarker::copyEpoch).orElse(0L);
+    new StandbyMarker(source.toString(), consistent, copyEpoch).write(fileSystem);
+  }
+}

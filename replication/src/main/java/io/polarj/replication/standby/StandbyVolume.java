@@ -1,0 +1,123 @@
+package io.polarj.replication.standby;
+
+import io.polarj.engine.buffer.FlushBound;
+import io.polarj.engine.recovery.Checkpoint;
+import io.polarj.engine.recovery.CheckpointFile;
+import io.polarj.engine.recovery.RedoRetention;
+import io.polarj.engine.redo.Timelines;
+import io.polarj.engine.replay.BaseCopy;
+import io.polarj.engine.replay.LogSummary;
+import io.polarj.engine.replay.StandbyKernel;
+import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.pfs.file.FileSystem;
+import io.polarj.replication.shipping.LogPosition;
+import io.polarj.replication.shipping.StandbyStore;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/** Stores a base copy and redo on the standby's mount. An interrupted copy starts over. */
+final class StandbyVolume implements StandbyStore {
+  private final FileSystem fileSystem;
+  private final String source;
+  private final long maxBacklogBytes;
+  private final long epoch;
+  private final LongSupplier purgeLsn;
+  private final LongSupplier readerLagMillis;
+  private volatile StandbyKernel kernel;
+  private volatile boolean consistent;
+
+  StandbyVolume(
+      FileSystem fileSystem,
+      StandbyMarker marker,
+      long maxBacklogBytes,
+      LongSupplier purgeLsn,
+      LongSupplier readerLagMillis)
+      throws IOException {
+    this.fileSystem = fileSystem;
+    this.maxBacklogBytes = maxBacklogBytes;
+    this.purgeLsn = purgeLsn;
+    this.readerLagMillis = readerLagMillis;
+    source = marker.source();
+    consistent = marker.consistent();
+    if (consistent) {
+      kernel = StandbyKernel.open(fileSystem, maxBacklogBytes);
+      epoch = kernel.checkpoint().epoch();
+    } else {
+      long previous =
+          fileSystem.exists(CheckpointFile.PATH) ? CheckpointFile.read(fileSystem).epoch() : 0;
+      epoch = Math.max(previous, marker.copyEpoch()) + 1;
+      new StandbyMarker(source, false, epoch).write(fileSystem);
+    }
+  }
+
+  /** Empty until the pages of a base copy have arrived. Thread-safe. */
+  Optional<StandbyKernel> kernel() {
+    return Optional.ofNullable(kernel);
+  }
+
+  @Override
+  public long epoch() {
+    return epoch;
+  }
+
+  @Override
+  public boolean consistent() {
+    return consistent;
+  }
+
+  @Override
+  public void beginCopy() throws IOException {
+    BaseCopy.clear(fileSystem);
+    HoldFile.write(fileSystem, List.of());
+  }
+
+  @Override
+  public void writePages(long firstPageId, byte[] pages) throws IOException {
+    BaseCopy.write(fileSystem, firstPageId, pages);
+  }
+
+  @Override
+  public void beginLog(Checkpoint checkpoint) throws IOException {
+    kernel = StandbyKernel.afterCopy(fileSystem, checkpoint, epoch, maxBacklogBytes);
+    kernel.bounds(FlushBound.NONE, RedoRetention.NONE);
+  }
+
+  @Override
+  public void markConsistent() throws IOException {
+    new StandbyMarker(source, true, epoch).write(fileSystem);
+    consistent = true;
+  }
+
+  @Override
+  public LogPosition position() {
+    LogSummary end = kernel.received();
+    return LogPosition.of(kernel.checkpoint(), end.timelines(), end.endLsn());
+  }
+
+  @Override
+  public Timelines timelines() {
+    return kernel.received().timelines();
+  }
+
+  @Override
+  public long append(byte[] groups) {
+    return kernel.append(groups);
+  }
+
+  @Override
+  public boolean backlogged() {
+    return kernel.backlogged();
+  }
+
+  @Override
+  public long purgeLsn() {
+    return purgeLsn.getAsLong();
+  }
+
+  @Override
+  public long readerLagMillis() {
+    return readerLagMillis.getAsLong();
+  }
+}
