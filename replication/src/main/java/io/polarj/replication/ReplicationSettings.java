@@ -12,8 +12,6 @@ package io.polarj.replication;
  * @param coalesceMicros how long an announcement waits for the acknowledgement of the one before
  * @param stallMillis after which a replica that makes no progress gets no renewal
  * @param maxLagBytes behind which a replica gets no renewal: it would hold back flushing
- * @param snapshotsHoldPurge whether purge waits for readers of replicas; if not, they get {@code
- *     SnapshotTooOld} (R5)
  * @param maxReplicas how many may be attached
  * @param applyStepBytes how much redo a replica applies between two reports
  */
@@ -25,7 +23,6 @@ public record ReplicationSettings(
     long coalesceMicros,
     long stallMillis,
     long maxLagBytes,
-    boolean snapshotsHoldPurge,
     int maxReplicas,
     long applyStepBytes) {
   private static final long MILLI = 1_000_000L;
@@ -61,8 +58,7 @@ public record ReplicationSettings(
   }
 
   public static ReplicationSettings defaults() {
-    return new ReplicationSettings(
-        2_000, 400, 200, 1_000, 2_000, 10_000, 256L << 20, true, 64, 4L << 20);
+    return new ReplicationSettings(2_000, 400, 200, 1_000, 2_000, 10_000, 256L << 20, 64, 4L << 20);
   }
 
   public ReplicationSettings withLease(long millis, long marginMillis, long heartbeat) {
@@ -74,21 +70,6 @@ public record ReplicationSettings(
         coalesceMicros,
         stallMillis,
         maxLagBytes,
-        snapshotsHoldPurge,
-        maxReplicas,
-        applyStepBytes);
-  }
-
-  public ReplicationSettings withSnapshotsHoldPurge(boolean hold) {
-    return new ReplicationSettings(
-        leaseMillis,
-        leaseMarginMillis,
-        heartbeatMillis,
-        silenceMillis,
-        coalesceMicros,
-        stallMillis,
-        maxLagBytes,
-        hold,
         maxReplicas,
         applyStepBytes);
   }
@@ -102,7 +83,6 @@ public record ReplicationSettings(
         coalesceMicros,
         stall,
         lagBytes,
-        snapshotsHoldPurge,
         maxReplicas,
         applyStepBytes);
   }

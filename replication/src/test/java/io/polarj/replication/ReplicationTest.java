@@ -4,6 +4,7 @@ import static io.polarj.replication.Cluster.LONG_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Table;
@@ -13,7 +14,10 @@ import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.replication.Cluster.Replica;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -227,13 +231,18 @@ class ReplicationTest {
       Table table = Accounts.open(replica.engine(), reader);
       reader.openSnapshot();
       primary.createTable(Accounts.definition("second"));
-      primary.dropTable(Accounts.SCHEMA, Accounts.TABLE, 1);
+      primary.runDdl(
+          new DdlRequest(List.of(), false, null, null, 1, new DdlRequest.ReplicaWait(0, true)),
+          () -> {
+            primary.dropTable(Accounts.SCHEMA, Accounts.TABLE, 1);
+            return null;
+          });
       primary.purgeNow();
       assertThat(files()).as("the reader's snapshot is older than the drop").contains(file(id));
       cluster.catchUp(replica);
       assertThatThrownBy(
               () -> table.get(reader, table.def().primary(), new Object[] {1L}, ReadMode.SNAPSHOT))
-          .isInstanceOf(EngineException.TableChanged.class);
+          .isInstanceOf(EngineException.Preempted.class);
       reader.rollback();
       put2(primary);
       cluster.catchUp(replica);
@@ -260,7 +269,7 @@ class ReplicationTest {
     return "t" + tableId + ".pjt";
   }
 
-  private java.util.List<String> files() {
+  private List<String> files() {
     return Arrays.asList(directory.resolve("data").toFile().list());
   }
 
@@ -292,8 +301,9 @@ class ReplicationTest {
 
   @Test
   void readerThatPurgeDoesNotWaitForGetsAnErrorAndNeverWrongRows() throws Exception {
-    try (Cluster cluster = new Cluster(directory, SETTINGS.withSnapshotsHoldPurge(false))) {
+    try (Cluster cluster = new Cluster(directory, SETTINGS)) {
       PrimaryEngine primary = cluster.primary();
+      primary.purgeHorizon().waitLimit(() -> Optional.of(Duration.ZERO));
       Accounts.create(primary, 100, 10);
       Replica replica = cluster.replica();
       Transaction reader = Cluster.begin(replica.engine());

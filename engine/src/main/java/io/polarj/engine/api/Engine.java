@@ -4,6 +4,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -111,6 +112,26 @@ public interface Engine extends AutoCloseable {
   default Optional<PurgeStatus> purgeStatus() {
     return Optional.empty();
   }
+
+  /** The position that a snapshot opened now would see. */
+  default LogPosition visiblePosition() {
+    return LogPosition.NONE;
+  }
+
+  /**
+   * Waits until new snapshots include the position. Throws {@code ReplicaBehind} at the timeout and
+   * {@code UnknownPosition} if the position belongs to another history. {@code cancelCheck} runs
+   * periodically and may throw.
+   */
+  default void awaitPosition(LogPosition position, Duration timeout, Runnable cancelCheck) {
+    throw new EngineException.UnknownPosition(position.toString());
+  }
+
+  /**
+   * Waits, like {@link #awaitPosition}, until new snapshots include every commit that was
+   * acknowledged before this call. A primary returns at once.
+   */
+  default void awaitLatestCommit(Duration timeout, Runnable cancelCheck) {}
 
   /**
    * Gives the table another definition, whose name and ids are ignored, and its rows converted to

@@ -15,6 +15,11 @@ public interface Transaction {
   /** Opens the snapshot now (START TRANSACTION WITH CONSISTENT SNAPSHOT). */
   void openSnapshot();
 
+  /** Whether the current statement reads from a snapshot that is already open. */
+  default boolean hasSnapshot() {
+    return false;
+  }
+
   /** A point to go back to; a failed statement goes back to the one taken before it. Cheap. */
   Savepoint savepoint();
 

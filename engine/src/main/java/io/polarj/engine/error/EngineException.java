@@ -1,5 +1,6 @@
 package io.polarj.engine.error;
 
+import java.time.Duration;
 import java.util.List;
 
 /** An operation of the engine that failed for a reason its caller is to be told. */
@@ -60,6 +61,24 @@ public sealed class EngineException extends RuntimeException {
 
     public Preempted(String reason) {
       super("the replica rolled back this transaction because " + reason);
+    }
+  }
+
+  /** A replica did not reach the position that a strict or session read needs in time. */
+  public static final class ReplicaBehind extends EngineException {
+    private static final long serialVersionUID = 1L;
+
+    public ReplicaBehind(String target, Duration timeout) {
+      super("this replica did not reach " + target + " within " + timeout.toMillis() + " ms");
+    }
+  }
+
+  /** A commit position comes from another database, or from commits that a promotion discarded. */
+  public static final class UnknownPosition extends EngineException {
+    private static final long serialVersionUID = 1L;
+
+    public UnknownPosition(String position) {
+      super("commit position " + position + " is not part of this database's history");
     }
   }
 

@@ -6,6 +6,7 @@ import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.LockMonitor;
+import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.MetadataLockInfo;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.PurgeStatus;
@@ -46,6 +47,7 @@ import io.polarj.engine.trx.UndoSegments;
 import io.polarj.pfs.file.FileSystem;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -453,7 +455,25 @@ public final class PrimaryEngine implements Engine {
 
   /** The LSN of the newest commit that is durable: where a strict reader has to get to. */
   public long durableCommitLsn() {
-    return Math.min(transactions.table().newestEnd(), kernel.durableLsn());
+    return transactions.newestDurableEnd();
+  }
+
+  @Override
+  public LogPosition visiblePosition() {
+    long lsn = durableCommitLsn();
+    return new LogPosition(lsn, kernel.timelines().idAt(lsn));
+  }
+
+  @Override
+  public void awaitPosition(LogPosition position, Duration timeout, Runnable cancelCheck) {
+    if (position.lsn() > kernel.durableLsn()
+        || !kernel.timelines().contains(position.timeline(), position.lsn())) {
+      throw new EngineException.UnknownPosition(position.toString());
+    }
+    if (position.lsn() > transactions.table().newestEnd()) {
+      // A replica can apply a commit just before its writer publishes it here.
+      transactions.awaitPublishedEnds();
+    }
   }
 
   public void flushBound(FlushBound bound) {

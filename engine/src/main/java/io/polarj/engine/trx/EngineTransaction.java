@@ -91,6 +91,11 @@ public final class EngineTransaction implements Transaction {
     }
   }
 
+  @Override
+  public boolean hasSnapshot() {
+    return snapshot != 0;
+  }
+
   /** Opens a snapshot that the next {@link #beginStatement} discards unless a read has used it. */
   public void openProvisionalSnapshot() {
     if (snapshot == 0) {

@@ -109,7 +109,9 @@ public final class Purge implements AutoCloseable {
 
   /** Purges what can be; returns how many transactions' undo that was. */
   public synchronized int runOnce() {
-    long limit = Math.min(advanceHorizon(), remoteBound.getAsLong());
+    // Read first: replication registers its hold with the horizon before it lifts the bound.
+    LongSupplier applied = remoteBound;
+    long limit = Math.min(advanceHorizon(), applied.getAsLong());
     bound = Math.max(bound, limit);
     int purged = 0;
     for (UndoSegment segment : transactions.segments().all()) {

@@ -41,6 +41,7 @@ public final class Transactions {
   private final UndoLog undoLog;
   private final UndoSegments segments;
   private final CommitLog log;
+  private final DurableEnds durableEnds;
   private final Object endOrder = new Object();
   private final LongAdder commits = new LongAdder();
   private final LongAdder rollbacks = new LongAdder();
@@ -56,6 +57,7 @@ public final class Transactions {
     this.undoLog = undoLog;
     this.segments = segments;
     this.log = log;
+    this.durableEnds = new DurableEnds(table.newestEnd());
     this.snapshots = new Snapshots(() -> Math.min(table.newestEnd(), log.durableLsn()));
     for (long loser : table.state().activeIds()) {
       rowLocks.register(
@@ -71,6 +73,7 @@ public final class Transactions {
     this.undoLog = undoLog;
     this.segments = null;
     this.log = null;
+    this.durableEnds = null;
     this.snapshots = new Snapshots(appliedLsn);
   }
 
@@ -179,6 +182,7 @@ public final class Transactions {
           LogicalPayload.of(trxId, System.currentTimeMillis()));
       synchronized (endOrder) {
         lsn = mtr.commit();
+        durableEnds.add(lsn, log.durableLsn());
         table.end(trxId, lsn);
       }
     } finally {
@@ -266,7 +270,18 @@ public final class Transactions {
   /** Lets snapshots go on to an LSN that is no transaction's end: that of a DDL. */
   public void advance(long lsn) {
     synchronized (endOrder) {
+      durableEnds.add(lsn, log.durableLsn());
       table.advance(lsn);
     }
+  }
+
+  /** The LSN of the newest durable commit, rollback or DDL change. */
+  public long newestDurableEnd() {
+    return durableEnds.newest(log.durableLsn());
+  }
+
+  /** Returns when every commit that is already in the log has been published. */
+  public void awaitPublishedEnds() {
+    advance(newestDurableEnd());
   }
 }

@@ -14,6 +14,8 @@ import io.polarj.replication.protocol.ReplicationMessage.AttachReply;
 import io.polarj.replication.protocol.ReplicationMessage.Continuity;
 import io.polarj.replication.protocol.ReplicationMessage.Detach;
 import io.polarj.replication.protocol.ReplicationMessage.NotAttached;
+import io.polarj.replication.protocol.ReplicationMessage.ReadPositionReply;
+import io.polarj.replication.protocol.ReplicationMessage.ReadPositionRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -113,13 +115,14 @@ public final class Announcer {
     switch (replication) {
       case Attach attach -> attach(from, attach);
       case Ack ack -> ack(from, ack);
+      case ReadPositionRequest request -> readPosition(from, request);
       case Detach detach -> {
         if (detach.epoch() == log.epoch() && sessions.remove(detach.replicaId()) != null) {
           LOG.info("replica {} has left", detach.replicaId());
           publishBounds();
         }
       }
-      case AttachReply _, AttachRefused _, Announce _, NotAttached _ ->
+      case AttachReply _, AttachRefused _, Announce _, NotAttached _, ReadPositionReply _ ->
           LOG.warn("{} sent a primary's message: {}", from.remote(), message);
     }
   }
@@ -135,8 +138,9 @@ public final class Announcer {
       return;
     }
     Session present = ofNode(attach.nodeId());
-    if (present != null && attach.attempt() < present.attempt) {
-      return; // overtaken by a later one
+    if (present != null && attach.attempt() <= present.attempt) {
+      // Overtaken or duplicated. Registering again would drop a session whose lease still runs.
+      return;
     }
     if (present != null
         && attach.previousEpoch() == log.epoch()
@@ -232,6 +236,7 @@ public final class Announcer {
       return;
     }
     session.ackSequence = ack.sequence();
+    session.readers = ack.readers();
     session.link = from;
     session.acknowledgedSequence = Math.max(session.acknowledgedSequence, ack.announceSequence());
     long durable = log.durableLsn();
@@ -303,25 +308,24 @@ public final class Announcer {
   }
 
   private void publishBounds() {
-    if (grace) {
-      publish.accept(ReplicationBounds.HOLD);
+    publish.accept(grace ? ReplicationBounds.HOLD : ReplicationBounds.of(sessions.values()));
+  }
+
+  /** The node delivers messages only under its primary lease, so no successor has committed yet. */
+  private void readPosition(Link from, ReadPositionRequest request) {
+    Session session = request.epoch() == log.epoch() ? sessions.get(request.replicaId()) : null;
+    if (session == null) {
+      from.send(new NotAttached(request.epoch(), request.replicaId()));
       return;
     }
-    long flush = Long.MAX_VALUE;
-    long purge = Long.MAX_VALUE;
-    long retain = Long.MAX_VALUE;
-    long applied = Long.MAX_VALUE;
-    for (Session session : sessions.values()) {
-      flush = Math.min(flush, session.flushLsn());
-      purge =
-          Math.min(purge, settings.snapshotsHoldPurge() ? session.purgeLsn() : session.flushLsn());
-      retain = Math.min(retain, session.neededLsn);
-      applied = Math.min(applied, session.appliedLsn);
-    }
-    publish.accept(
-        sessions.isEmpty()
-            ? ReplicationBounds.FREE
-            : new ReplicationBounds(flush, purge, retain, applied));
+    log.readPosition(commitLsn -> {
+      if (Math.min(commitLsn, log.durableLsn()) > session.announcedDurableLsn) {
+        announce(session);
+      }
+      from.send(
+          new ReadPositionReply(
+              request.epoch(), request.replicaId(), request.sequence(), commitLsn));
+    });
   }
 
   // Announcing.

@@ -1,6 +1,7 @@
 package io.polarj.replication.primary;
 
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.instance.DefinitionBarrier;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.platform.loop.EventLoop;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 
 /**
  * Replication on the primary: joins an {@link Announcer} with the engine. The engine asks for its
@@ -102,8 +104,9 @@ public final class PrimaryReplication implements AutoCloseable {
     PrimaryReplication replication = new PrimaryReplication(engine, loop, settings, sqlAddress);
     engine.flushBound(() -> replication.bounds.flushLsn());
     engine.redoRetention(() -> replication.bounds.retainLsn());
-    engine.purgeBound(() -> replication.bounds.purgeLsn());
-    engine.definitionBarrier(replication::awaitDefinition);
+    engine.purgeHorizon().addRemoteHold(() -> replication.bounds.purgeHold());
+    engine.purgeBound(() -> replication.bounds.flushLsn());
+    engine.definitionBarrier(replication.new DdlBarrier());
     engine.onDurable(_ -> replication.durable());
     loop.execute(() -> replication.announcer.start(replicasMayExist));
     network.listen(listen, replication.announcer::onMessage);
@@ -147,14 +150,19 @@ public final class PrimaryReplication implements AutoCloseable {
    * before their leases could have ended.
    */
   public boolean awaitReplicas(long lsn, long timeoutNanos) throws InterruptedException {
+    return awaitBounds(now -> now.appliedLsn() >= lsn, timeoutNanos);
+  }
+
+  private boolean awaitBounds(Predicate<ReplicationBounds> reached, long timeoutNanos)
+      throws InterruptedException {
     lock.lock();
     try {
       waiters++;
       long left = timeoutNanos;
-      while (bounds.appliedLsn() < lsn && left > 0) {
+      while (!reached.test(bounds) && left > 0) {
         left = moved.awaitNanos(left);
       }
-      return bounds.appliedLsn() >= lsn;
+      return reached.test(bounds);
     } finally {
       waiters--;
       lock.unlock();
@@ -189,6 +197,27 @@ public final class PrimaryReplication implements AutoCloseable {
       if (interrupted) {
         Thread.currentThread().interrupt();
       }
+    }
+  }
+
+  private final class DdlBarrier implements DefinitionBarrier {
+    @Override
+    public LockState awaitLock(long lockId, long lsn, long timeoutNanos) {
+      if (closed) {
+        throw new EngineException.NotServing("this primary stopped while DDL waited for replicas");
+      }
+      try {
+        awaitBounds(now -> now.lockState(lockId, lsn).granted(), timeoutNanos);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new EngineException.Interrupted();
+      }
+      return bounds.lockState(lockId, lsn);
+    }
+
+    @Override
+    public void await(long lsn) {
+      awaitDefinition(lsn);
     }
   }
 

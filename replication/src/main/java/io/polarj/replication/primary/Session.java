@@ -1,6 +1,8 @@
 package io.polarj.replication.primary;
 
+import io.polarj.engine.trx.PurgeHold;
 import io.polarj.platform.net.Link;
+import io.polarj.replication.protocol.ReaderReport;
 import io.polarj.replication.protocol.ReplicationMessage.Attach;
 
 /**
@@ -29,6 +31,7 @@ final class Session {
   long announcedDurableLsn;
   long progressAtNanos;
   boolean refusedRenewal;
+  ReaderReport readers = ReaderReport.NONE;
 
   Session(long replicaId, Attach attach, Link link, long nowNanos) {
     this.replicaId = replicaId;
@@ -46,7 +49,7 @@ final class Session {
     return Math.max(appliedLsn, floorLsn);
   }
 
-  long purgeLsn() {
-    return Math.max(snapshotLsn, floorLsn);
+  PurgeHold purgeHold() {
+    return new PurgeHold(name, readers.oldestConnectionId(), Math.max(snapshotLsn, floorLsn));
   }
 }

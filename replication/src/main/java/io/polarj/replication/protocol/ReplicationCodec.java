@@ -13,6 +13,8 @@ import io.polarj.replication.protocol.ReplicationMessage.AttachReply;
 import io.polarj.replication.protocol.ReplicationMessage.Continuity;
 import io.polarj.replication.protocol.ReplicationMessage.Detach;
 import io.polarj.replication.protocol.ReplicationMessage.NotAttached;
+import io.polarj.replication.protocol.ReplicationMessage.ReadPositionReply;
+import io.polarj.replication.protocol.ReplicationMessage.ReadPositionRequest;
 
 /** Replication messages as bytes: fields in the order of the records. Stateless. */
 public final class ReplicationCodec implements MessageCodec {
@@ -24,6 +26,8 @@ public final class ReplicationCodec implements MessageCodec {
   private static final int ACK = TYPE_BASE + 5;
   private static final int NOT_ATTACHED = TYPE_BASE + 6;
   private static final int DETACH = TYPE_BASE + 7;
+  private static final int READ_POSITION_REQUEST = TYPE_BASE + 8;
+  private static final int READ_POSITION_REPLY = TYPE_BASE + 9;
 
   @Override
   public boolean handles(Class<? extends Message> type) {
@@ -67,7 +71,16 @@ public final class ReplicationCodec implements MessageCodec {
         out.putLong(m.epoch()).putLong(m.replicaId()).putLong(m.sequence());
         out.putLong(m.announceSequence()).putLong(m.appliedLsn());
         out.putLong(m.oldestSnapshotLsn()).putLong(m.neededLsn()).putLong(m.sentNanos());
+        m.readers().encode(out);
         yield ACK;
+      }
+      case ReadPositionRequest m -> {
+        out.putLong(m.epoch()).putLong(m.replicaId()).putLong(m.sequence());
+        yield READ_POSITION_REQUEST;
+      }
+      case ReadPositionReply m -> {
+        out.putLong(m.epoch()).putLong(m.replicaId()).putLong(m.sequence()).putLong(m.commitLsn());
+        yield READ_POSITION_REPLY;
       }
       case NotAttached m -> {
         out.putLong(m.epoch()).putLong(m.replicaId());
@@ -98,7 +111,12 @@ public final class ReplicationCodec implements MessageCodec {
               lsn(in),
               lsn(in),
               lsn(in),
-              in.getLong());
+              in.getLong(),
+              ReaderReport.decode(in));
+      case READ_POSITION_REQUEST ->
+          new ReadPositionRequest(in.getLong(), in.getLong(), in.getLong());
+      case READ_POSITION_REPLY ->
+          new ReadPositionReply(in.getLong(), in.getLong(), in.getLong(), lsn(in));
       case NOT_ATTACHED -> new NotAttached(in.getLong(), in.getLong());
       case DETACH -> new Detach(in.getLong(), in.getLong());
       default -> throw new MalformedMessageException("replication message type " + typeId);

@@ -105,7 +105,16 @@ public sealed interface ReplicationMessage extends Message {
       long appliedLsn,
       long oldestSnapshotLsn,
       long neededLsn,
-      long sentNanos)
+      long sentNanos,
+      ReaderReport readers)
+      implements ReplicationMessage {}
+
+  /** Asks for the LSN that strict reads must wait for. A retransmission keeps its sequence. */
+  record ReadPositionRequest(long epoch, long replicaId, long sequence)
+      implements ReplicationMessage {}
+
+  /** {@code commitLsn} covers every commit that was acknowledged before the request was sent. */
+  record ReadPositionReply(long epoch, long replicaId, long sequence, long commitLsn)
       implements ReplicationMessage {}
 
   /** The primary knows no such attachment (any more). */

@@ -3,12 +3,16 @@ package io.polarj.replication.replica;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.LogPosition;
+import io.polarj.engine.api.MetadataLockInfo;
 import io.polarj.engine.api.ReadOnlyEngine;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.instance.ReplicaEngine;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,13 +27,16 @@ final class LeasedEngine implements ReadOnlyEngine {
   private final Supplier<ReplicaInstance> current;
   private final ServingGate gate;
   private final ReplicaApplier applier;
+  private final ConsistentReads consistentReads;
   private final Runnable close;
   private final Catalog catalog = new CurrentCatalog();
 
-  LeasedEngine(ServingGate gate, ReplicaApplier applier, Runnable close) {
+  LeasedEngine(
+      ServingGate gate, ReplicaApplier applier, ConsistentReads consistentReads, Runnable close) {
     this.current = applier::instance;
     this.gate = gate;
     this.applier = applier;
+    this.consistentReads = consistentReads;
     this.close = close;
   }
 
@@ -96,13 +103,23 @@ final class LeasedEngine implements ReadOnlyEngine {
 
   @Override
   public Transaction begin(IsolationLevel isolation, boolean readOnly) {
+    return beginLeased(engine -> engine.begin(isolation, true));
+  }
+
+  @Override
+  public Transaction begin(IsolationLevel isolation, boolean readOnly, Transaction holder) {
+    return beginLeased(
+        engine -> engine.begin(isolation, true, ((LeasedTransaction) holder).inner()));
+  }
+
+  private Transaction beginLeased(Function<ReplicaEngine, Transaction> begin) {
     long generation = gate.enterTransaction();
     ReplicaInstance now = instance();
     if (!now.acquire()) {
       throw new EngineException.NotServing("the replica starts again from the checkpoint");
     }
     try {
-      Transaction inner = now.engine().begin(isolation, true);
+      Transaction inner = begin.apply(now.engine());
       // Another instance belongs to another generation.
       gate.check(generation);
       return new LeasedTransaction(now, gate, generation, inner);
@@ -127,6 +144,33 @@ final class LeasedEngine implements ReadOnlyEngine {
       throw ReadOnlyEngine.refused();
     }
     openTable(holder, schema, table);
+    holder.beginStatement(); // Discards the unused snapshot, which would hold purge back.
+  }
+
+  @Override
+  public List<MetadataLockInfo> metadataLocks() {
+    ReplicaInstance now = current.get();
+    return now == null ? List.of() : now.engine().metadataLocks();
+  }
+
+  @Override
+  public LogPosition visiblePosition() {
+    ReplicaEngine engine = instance().engine();
+    long lsn = engine.appliedLsn();
+    return new LogPosition(lsn, engine.kernel().timelines().idAt(lsn));
+  }
+
+  @Override
+  public void awaitPosition(LogPosition position, Duration timeout, Runnable cancelCheck) {
+    consistentReads.awaitApplied(position.lsn(), timeout, cancelCheck);
+    if (!instance().engine().kernel().timelines().contains(position.timeline(), position.lsn())) {
+      throw new EngineException.UnknownPosition(position.toString());
+    }
+  }
+
+  @Override
+  public void awaitLatestCommit(Duration timeout, Runnable cancelCheck) {
+    consistentReads.awaitLatest(timeout, cancelCheck);
   }
 
   @Override

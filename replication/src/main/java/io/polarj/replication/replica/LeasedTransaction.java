@@ -41,6 +41,9 @@ final class LeasedTransaction implements Transaction {
     try {
       result = action.get();
     } catch (RuntimeException e) {
+      if (!inner.active()) {
+        release(); // The engine rolled back a pre-empted reader.
+      }
       try {
         gate.check(generation);
       } catch (RuntimeException lost) {
@@ -70,8 +73,10 @@ final class LeasedTransaction implements Transaction {
 
   @Override
   public void beginStatement() {
-    gate.check(generation);
-    inner.beginStatement();
+    read(() -> {
+      inner.beginStatement();
+      return null;
+    });
   }
 
   @Override
@@ -83,13 +88,21 @@ final class LeasedTransaction implements Transaction {
   }
 
   @Override
+  public boolean hasSnapshot() {
+    return inner.hasSnapshot();
+  }
+
+  @Override
   public Savepoint savepoint() {
-    return inner.savepoint();
+    return read(inner::savepoint);
   }
 
   @Override
   public void rollbackTo(Savepoint savepoint) {
-    inner.rollbackTo(savepoint);
+    read(() -> {
+      inner.rollbackTo(savepoint);
+      return null;
+    });
   }
 
   @Override
@@ -139,6 +152,11 @@ final class LeasedTransaction implements Transaction {
   @Override
   public void lockWaitTimeout(int seconds) {
     inner.lockWaitTimeout(seconds);
+  }
+
+  @Override
+  public void metadataLockWaitTimeout(int seconds) {
+    inner.metadataLockWaitTimeout(seconds);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.polarj.engine.instance.ReplicaEngine;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.clock.Clock;
+import io.polarj.replication.protocol.ReaderReport;
 import java.io.IOException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -127,6 +128,15 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
   public long oldestSnapshotLsn() {
     ReplicaInstance now = instance;
     return now == null ? 0 : now.engine().oldestSnapshot();
+  }
+
+  @Override
+  public ReaderReport readers(long oldestSnapshotLsn) {
+    ReplicaInstance now = instance;
+    return now == null
+        ? ReaderReport.NONE
+        : new ReaderReport(
+            now.engine().readerAt(oldestSnapshotLsn), now.engine().blockedDdlLocks());
   }
 
   @Override

@@ -40,6 +40,7 @@ final class ReplicaInstance {
   }
 
   void retire() {
+    engine.suspend();
     boolean unused;
     synchronized (this) {
       unused = !retired && users == 0;

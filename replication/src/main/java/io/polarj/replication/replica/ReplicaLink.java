@@ -7,6 +7,7 @@ import io.polarj.platform.net.Link;
 import io.polarj.platform.net.Message;
 import io.polarj.platform.net.Network;
 import io.polarj.replication.ReplicationSettings;
+import io.polarj.replication.protocol.ReaderReport;
 import io.polarj.replication.protocol.ReplicationMessage;
 import io.polarj.replication.protocol.ReplicationMessage.Ack;
 import io.polarj.replication.protocol.ReplicationMessage.Announce;
@@ -16,6 +17,8 @@ import io.polarj.replication.protocol.ReplicationMessage.AttachReply;
 import io.polarj.replication.protocol.ReplicationMessage.Continuity;
 import io.polarj.replication.protocol.ReplicationMessage.Detach;
 import io.polarj.replication.protocol.ReplicationMessage.NotAttached;
+import io.polarj.replication.protocol.ReplicationMessage.ReadPositionReply;
+import io.polarj.replication.protocol.ReplicationMessage.ReadPositionRequest;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReplicaLink {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaLink.class);
+  private static final long FIRST_LOCK_RECHECK_NANOS = 1_000_000L;
   private static final long FIRST_RETRY_NANOS = 100_000_000L;
   private static final long LAST_RETRY_NANOS = 2_000_000_000L;
 
@@ -40,6 +44,7 @@ public final class ReplicaLink {
   private final ReplicaPosition position;
   private final ServingGate gate;
   private final LinkEvents events;
+  private final StrictReads strictReads;
 
   private Address address;
   private Link link;
@@ -48,6 +53,8 @@ public final class ReplicaLink {
   private boolean stopped;
   private Timer tick;
   private Timer retry;
+  private Timer lockRecheck;
+  private long lockRecheckNanos = FIRST_LOCK_RECHECK_NANOS;
 
   // The attachment; epoch 0: there was none yet.
   private boolean attached;
@@ -85,6 +92,7 @@ public final class ReplicaLink {
     this.position = position;
     this.gate = gate;
     this.events = events;
+    this.strictReads = new StrictReads(position, this::requestReadPosition);
   }
 
   void start() {
@@ -207,6 +215,11 @@ public final class ReplicaLink {
     switch (replication) {
       case AttachReply reply -> attached(reply);
       case Announce announce -> announced(announce);
+      case ReadPositionReply reply -> {
+        if (reply.epoch() == epoch && reply.replicaId() == replicaId) {
+          strictReads.onReply(reply.sequence(), reply.commitLsn());
+        }
+      }
       case NotAttached gone -> {
         if (attached && gone.epoch() == epoch && gone.replicaId() == replicaId) {
           LOG.warn("the primary does not know replica {} any more; attaching anew", replicaId);
@@ -221,7 +234,7 @@ public final class ReplicaLink {
           LOG.error("the primary refuses this replica: {}", refusal);
         }
       }
-      case Attach _, Ack _, Detach _ ->
+      case Attach _, Ack _, Detach _, ReadPositionRequest _ ->
           LOG.warn("{} sent a replica's message: {}", from.remote(), message);
     }
   }
@@ -281,6 +294,7 @@ public final class ReplicaLink {
             epoch, replicaId, gate.generation(), goesOn, serveLsn, reply.checkpointLsn()));
     learn(reply.durableLsn(), reply.commitLsn(), goesOn ? 0 : reply.checkpointLsn());
     sendAck();
+    strictReads.resend();
   }
 
   // Announcements.
@@ -315,6 +329,7 @@ public final class ReplicaLink {
 
   /** More has been applied. */
   void appliedMoved() {
+    strictReads.appliedMoved();
     if (attached && !stopped) {
       sendAck();
     }
@@ -322,16 +337,42 @@ public final class ReplicaLink {
 
   private void sendAck() {
     ackedAtNanos = now();
+    long applied = position.appliedLsn();
+    long oldestSnapshot = position.oldestSnapshotLsn();
+    ReaderReport readers = position.readers(oldestSnapshot);
     link.send(
         new Ack(
             epoch,
             replicaId,
             ++ackSequence,
             announceSequence,
-            position.appliedLsn(),
-            position.oldestSnapshotLsn(),
+            applied,
+            oldestSnapshot,
             position.neededLsn(),
-            ackedAtNanos));
+            ackedAtNanos,
+            readers));
+    if (readers.blockedLocks().isEmpty()) {
+      lockRecheckNanos = FIRST_LOCK_RECHECK_NANOS;
+    } else if (lockRecheck == null && lockRecheckNanos < settings.heartbeatNanos()) {
+      // Most readers finish long before the next heartbeat, and DDL is waiting for them.
+      lockRecheck = loop.schedule(lockRecheckNanos, this::recheckLocks);
+      lockRecheckNanos *= 2;
+    }
+  }
+
+  private void recheckLocks() {
+    lockRecheck = null;
+    appliedMoved();
+  }
+
+  StrictReads strictReads() {
+    return strictReads;
+  }
+
+  private void requestReadPosition(long sequence) {
+    if (attached && !stopped) {
+      link.send(new ReadPositionRequest(epoch, replicaId, sequence));
+    }
   }
 
   private void tick() {
@@ -342,6 +383,7 @@ public final class ReplicaLink {
     if (!attached) {
       return;
     }
+    strictReads.resend();
     if (now() - heardAtNanos >= settings.silenceNanos()) {
       LOG.warn("nothing heard from the primary at {}; attaching anew", address);
       attached = false;

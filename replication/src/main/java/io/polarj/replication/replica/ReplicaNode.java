@@ -68,7 +68,9 @@ public final class ReplicaNode implements AutoCloseable {
               }
             });
     link = new ReplicaLink(loop, network, primary, settings, identity, applier, gate, applier);
-    engine = new LeasedEngine(gate, applier, this::close);
+    engine =
+        new LeasedEngine(
+            gate, applier, new ConsistentReads(loop, link.strictReads(), applier), this::close);
   }
 
   private ReplicaLink link() {

@@ -3,6 +3,7 @@ package io.polarj.replication.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.engine.lock.ReplicaMetadataLocks.Blocked;
 import io.polarj.platform.net.MalformedMessageException;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
@@ -18,7 +19,10 @@ class ReplicationCodecTest {
               1, 2, 3, 4, 5, 6, Continuity.GRACE, 7, 8, 9, 10, -11, "p:3306"),
           new ReplicationMessage.AttachRefused(1, 2, "why"),
           new ReplicationMessage.Announce(1, 2, 3, 4, 5, 6, -7),
-          new ReplicationMessage.Ack(1, 2, 3, 4, 5, 6, 7, -8),
+          new ReplicationMessage.Ack(
+              1, 2, 3, 4, 5, 6, 7, -8, new ReaderReport(9, List.of(new Blocked(10, 11)))),
+          new ReplicationMessage.ReadPositionRequest(1, 2, 3),
+          new ReplicationMessage.ReadPositionReply(1, 2, 3, 4),
           new ReplicationMessage.NotAttached(1, 2),
           new ReplicationMessage.Detach(1, 2));
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.platform.sim.SimNetworkFaults;
 import io.polarj.replication.ReplicationSettings;
 import io.polarj.replication.primary.AttachedReplica;
+import io.polarj.replication.protocol.ReplicationMessage.Attach;
 import org.junit.jupiter.api.Test;
 
 /** The announcer and the link against each other, one property at a time. */
@@ -217,20 +218,18 @@ class LeaseProtocolTest {
   }
 
   @Test
-  void purgeWaitsForTheOldestReaderOfAReplicaUnlessToldNotTo() {
-    for (boolean hold : new boolean[] {true, false}) {
-      SimWorld world = new SimWorld(1, SETTINGS.withSnapshotsHoldPurge(hold));
-      SimReplica replica = world.addReplica(0);
-      world.run(500 * MILLI);
-      replica.read();
-      long snapshot = replica.oldestSnapshotLsn();
-      world.primary.write(1000);
-      world.run(1000 * MILLI);
-      assertThat(world.volume.purged).isEqualTo(hold ? snapshot : world.volume.durable);
-      replica.readers.clear();
-      world.run(1000 * MILLI);
-      assertThat(world.volume.purged).isEqualTo(world.volume.durable);
-    }
+  void purgeWaitsForTheOldestReaderOfAReplica() {
+    SimWorld world = new SimWorld(1, SETTINGS);
+    SimReplica replica = world.addReplica(0);
+    world.run(500 * MILLI);
+    replica.read();
+    long snapshot = replica.oldestSnapshotLsn();
+    world.primary.write(1000);
+    world.run(1000 * MILLI);
+    assertThat(world.volume.purged).isEqualTo(snapshot);
+    replica.readers.clear();
+    world.run(1000 * MILLI);
+    assertThat(world.volume.purged).isEqualTo(world.volume.durable);
   }
 
   @Test
@@ -254,5 +253,18 @@ class LeaseProtocolTest {
     assertThat(view.name()).isEqualTo("r1");
     assertThat(view.lagBytes()).isEqualTo(1000);
     assertThat(view.leaseRemainingMillis()).isPositive();
+  }
+
+  @Test
+  void duplicatedAttachKeepsTheSessionAndItsBounds() {
+    SimWorld world = serving(1);
+    SimReplica replica = world.replicas.getFirst();
+    replica.stuck = true;
+    world.primary.write(1000);
+    Attach duplicate = new Attach(replica.nodeId, 1, "r1", "r:3306", 0, 0, 0, 0, false, 0, 0, 0);
+    replica.loop.execute(
+        () -> replica.network.connect(SimPrimary.ADDRESS, (_, _) -> {}).send(duplicate));
+    world.run(10 * MILLI);
+    assertThat(world.primary.bounds.flushLsn()).isEqualTo(replica.applied);
   }
 }

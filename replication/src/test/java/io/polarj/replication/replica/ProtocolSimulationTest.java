@@ -9,8 +9,9 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Random faults: messages lost, repeated much later and overtaking each other, partitions, stopped
- * processes, killed replicas, restarted primaries, drifting clocks. R3, R5, R7 and E4 hold after
- * every event; when the faults end, every replica serves and nobody holds the primary back.
+ * processes, killed replicas, restarted primaries, drifting clocks. Strict reads, R3, R5, R6, R7
+ * and E4 hold after every event; when the faults end, every replica serves and nobody holds the
+ * primary back.
  */
 class ProtocolSimulationTest {
   private static final int SEEDS = Integer.getInteger("replication.seeds", 40);
@@ -31,9 +32,11 @@ class ProtocolSimulationTest {
     }
     for (int round = 0; round < 60; round++) {
       fault(world);
+      world.primary.startDdl();
       for (int i = 0; i < 10; i++) {
         world.primary.write(1 + world.random.nextLong(300));
         SimReplica replica = world.replicas.get(world.random.nextInt(world.replicas.size()));
+        replica.readStrictly();
         if (world.random.chance(0.3)) {
           replica.read();
         }
@@ -45,6 +48,8 @@ class ProtocolSimulationTest {
     }
     heal(world);
     world.run(12_000 * MILLI);
+    assertThat(world.replicas).as("seed %s", seed).allMatch(r -> r.pendingStrictReads == 0);
+    assertThat(world.volume.grantedDdlLock).as("seed %s", seed).isEqualTo(world.volume.ddlLock);
     assertThat(world.allServe()).as("seed %s: all serve when faults end", seed).isTrue();
     assertThat(world.volume.flushed)
         .as("seed %s: nobody holds the primary back", seed)

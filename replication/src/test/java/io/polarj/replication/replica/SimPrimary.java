@@ -18,6 +18,7 @@ final class SimPrimary {
   final SimNetwork network;
   final Announcer announcer;
   ReplicationBounds bounds = ReplicationBounds.HOLD;
+  private boolean ddlRunning;
 
   SimPrimary(
       SimVolume volume,
@@ -83,10 +84,23 @@ final class SimPrimary {
     loop.execute(announcer::durableMoved);
   }
 
+  /** Logs a DDL lock unless one is still pending. */
+  void startDdl() {
+    if (!ddlRunning) {
+      write(1);
+      volume.ddlLock = volume.durable;
+      ddlRunning = true;
+    }
+  }
+
   /** Flushes, purges and removes all that the bounds allow, which is the worst a primary may do. */
   void act() {
     if (loop.dead()) {
       return;
+    }
+    if (bounds.lockState(volume.ddlLock, volume.ddlLock).granted() && ddlRunning) {
+      volume.grantedDdlLock = volume.ddlLock;
+      ddlRunning = false;
     }
     volume.flushed = Math.max(volume.flushed, Math.min(bounds.flushLsn(), volume.durable));
     volume.purged = Math.max(volume.purged, Math.min(bounds.purgeLsn(), volume.durable));

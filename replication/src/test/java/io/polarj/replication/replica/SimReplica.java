@@ -3,12 +3,14 @@ package io.polarj.replication.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.lock.ReplicaMetadataLocks.Blocked;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.platform.sim.SimFabric;
 import io.polarj.platform.sim.SimLoop;
 import io.polarj.platform.sim.SimNetwork;
 import io.polarj.replication.ReplicationSettings;
+import io.polarj.replication.protocol.ReaderReport;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,6 +34,8 @@ final class SimReplica implements ReplicaPosition, LinkEvents {
   long release;
   int generations;
   int rejoins;
+  int pendingStrictReads;
+  private final List<Long> openStrictBatch = new ArrayList<>();
   private Attachment attachment;
   private boolean applying;
 
@@ -83,6 +87,12 @@ final class SimReplica implements ReplicaPosition, LinkEvents {
       oldest = Math.min(oldest, reader.snapshot);
     }
     return oldest;
+  }
+
+  @Override
+  public ReaderReport readers(long oldestSnapshotLsn) {
+    boolean blocked = oldestSnapshotLsn < volume.ddlLock && volume.ddlLock <= applied;
+    return new ReaderReport(0, blocked ? List.of(new Blocked(volume.ddlLock, 1)) : List.of());
   }
 
   @Override
@@ -162,8 +172,26 @@ final class SimReplica implements ReplicaPosition, LinkEvents {
     }
   }
 
+  /** Starts a strict read, which must see everything that is durable now. */
+  void readStrictly() {
+    pendingStrictReads++;
+    openStrictBatch.add(volume.durable);
+    if (openStrictBatch.size() == 1) {
+      loop.execute(() -> link.strictReads().open(this::sealStrictBatch));
+    }
+  }
+
+  private Runnable sealStrictBatch() {
+    List<Long> required = List.copyOf(openStrictBatch);
+    openStrictBatch.clear();
+    return () -> {
+      assertThat(required).as("strict reads at LSN %s", applied).allMatch(lsn -> lsn <= applied);
+      pendingStrictReads -= required.size();
+    };
+  }
+
   /** What every answer given now would be worth (R3, R5, R7). */
-  void checkAnswers(String when, boolean purgeWaits) {
+  void checkAnswers(String when) {
     if (loop.dead()) {
       return;
     }
@@ -172,11 +200,13 @@ final class SimReplica implements ReplicaPosition, LinkEvents {
         assertThat(volume.flushed)
             .as("R3/R7: pages flushed, replica %s answers at its applied LSN, %s", nodeId, when)
             .isLessThanOrEqualTo(applied);
-        if (purgeWaits) {
-          assertThat(volume.purged)
-              .as("R5: versions purged, replica %s answers from its snapshot, %s", nodeId, when)
-              .isLessThanOrEqualTo(reader.snapshot);
-        }
+
+        assertThat(volume.purged)
+            .as("R5: versions purged, replica %s answers from its snapshot, %s", nodeId, when)
+            .isLessThanOrEqualTo(reader.snapshot);
+        assertThat(volume.grantedDdlLock)
+            .as("R6: DDL was granted while replica %s has an older reader, %s", nodeId, when)
+            .isLessThanOrEqualTo(reader.snapshot);
       }
     }
     if (gate.open()) {

@@ -8,4 +8,9 @@ final class SimVolume {
   long flushed;
   long purged;
   long removed;
+
+  /** The LSN, and id, of the latest DDL lock. Every reader that began earlier blocks it. */
+  long ddlLock;
+
+  long grantedDdlLock;
 }

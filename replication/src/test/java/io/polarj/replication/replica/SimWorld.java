@@ -62,8 +62,7 @@ final class SimWorld {
     while (!over[0] && scheduler.step()) {
       primary.act();
       for (SimReplica replica : replicas) {
-        replica.checkAnswers(
-            "seed " + seed + " at " + scheduler.nowNanos(), settings.snapshotsHoldPurge());
+        replica.checkAnswers("seed " + seed + " at " + scheduler.nowNanos());
       }
     }
     scheduler.runUntil(until);

@@ -1,0 +1,72 @@
+package io.polarj.replication.replica;
+
+import io.polarj.engine.error.EngineException;
+import io.polarj.platform.loop.EventLoop;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Blocks the threads of strict and session reads until the replica is current enough. Thread-safe.
+ */
+final class ConsistentReads {
+  private static final long CANCEL_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+  private interface TimedWait {
+    boolean await(long nanos) throws InterruptedException;
+  }
+
+  private final EventLoop loop;
+  private final StrictReads strictReads;
+  private final ReplicaApplier applier;
+  private CountDownLatch openBatch;
+
+  ConsistentReads(EventLoop loop, StrictReads strictReads, ReplicaApplier applier) {
+    this.loop = loop;
+    this.strictReads = strictReads;
+    this.applier = applier;
+  }
+
+  void awaitLatest(Duration timeout, Runnable cancelCheck) {
+    CountDownLatch batch = joinBatch();
+    if (!await(nanos -> batch.await(nanos, TimeUnit.NANOSECONDS), timeout, cancelCheck)) {
+      throw new EngineException.ReplicaBehind("the primary's latest commit", timeout);
+    }
+  }
+
+  void awaitApplied(long lsn, Duration timeout, Runnable cancelCheck) {
+    if (!await(nanos -> applier.awaitApplied(lsn, nanos), timeout, cancelCheck)) {
+      throw new EngineException.ReplicaBehind("the session's commit position", timeout);
+    }
+  }
+
+  private synchronized CountDownLatch joinBatch() {
+    if (openBatch == null) {
+      openBatch = new CountDownLatch(1);
+      loop.execute(() -> strictReads.open(this::sealBatch));
+    }
+    return openBatch;
+  }
+
+  private synchronized Runnable sealBatch() {
+    CountDownLatch sealed = openBatch;
+    openBatch = null;
+    return sealed::countDown;
+  }
+
+  private static boolean await(TimedWait wait, Duration timeout, Runnable cancelCheck) {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    try {
+      for (long left = timeout.toNanos(); left > 0; left = deadline - System.nanoTime()) {
+        if (wait.await(Math.min(left, CANCEL_CHECK_NANOS))) {
+          return true;
+        }
+        cancelCheck.run();
+      }
+      return false;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new EngineException.Interrupted();
+    }
+  }
+}

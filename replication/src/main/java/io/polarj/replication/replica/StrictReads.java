@@ -1,0 +1,67 @@
+package io.polarj.replication.replica;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+
+/**
+ * Fetches the primary's commit LSN for strict reads. A reader may only use a request that was first
+ * sent after it arrived, so the readers that arrive during one request share the next one. A batch
+ * completes when its LSN has been applied. Sans-I/O; confined to the replica's loop.
+ */
+final class StrictReads {
+  private record Answered(long commitLsn, Runnable completion) {}
+
+  private final ReplicaPosition position;
+  private final LongConsumer send;
+  private final Deque<Answered> answered = new ArrayDeque<>();
+  private long sequence;
+  private Runnable inFlight;
+  private Supplier<Runnable> next;
+
+  /** {@code send} transmits a request with the given sequence number, and may lose it. */
+  StrictReads(ReplicaPosition position, LongConsumer send) {
+    this.position = position;
+    this.send = send;
+  }
+
+  /**
+   * Registers the one open batch. {@code seal} runs just before its request is sent: it must close
+   * the batch to further readers and return the action that releases them.
+   */
+  void open(Supplier<Runnable> seal) {
+    next = seal;
+    sendNext();
+  }
+
+  private void sendNext() {
+    if (inFlight == null && next != null) {
+      inFlight = next.get();
+      next = null;
+      send.accept(++sequence);
+    }
+  }
+
+  /** Repeats the request in flight, if there is one. */
+  void resend() {
+    if (inFlight != null) {
+      send.accept(sequence);
+    }
+  }
+
+  void onReply(long replySequence, long commitLsn) {
+    if (inFlight != null && replySequence == sequence) {
+      answered.add(new Answered(commitLsn, inFlight));
+      inFlight = null;
+      sendNext();
+      appliedMoved();
+    }
+  }
+
+  void appliedMoved() {
+    while (!answered.isEmpty() && answered.getFirst().commitLsn <= position.appliedLsn()) {
+      answered.removeFirst().completion.run();
+    }
+  }
+}
