@@ -1,0 +1,96 @@
+package io.polarj.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.server.embedded.EmbeddedPolarJ;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A data directory of release 868dc57e opens with all its content. {@code upgrade/record.sh} wrote
+ * it and killed the cluster in mid-transaction. Its internal ports are fixed, from 8506 on.
+ */
+final class UpgradeTest {
+  private static final Path FIXTURE = Path.of("src/test/resources/upgrade");
+  private static final List<String> TOWNS =
+      List.of("Gießen", "Йорк", "Київ", "杭州", "Łódź", "Ærø", "St-Lô", "🏔");
+
+  @TempDir Path data;
+
+  @Test
+  void releasedDataOpensAcceptsWritesAndOpensAgain() throws Exception {
+    Program.run("tar", "-xzf", FIXTURE + "/868dc57e.tar.gz", "-C", data.toString());
+
+    try (var cluster = EmbeddedPolarJ.start(data, 1)) {
+      assertRows(cluster.port());
+      assertRows(cluster.port() + 1);
+      assertFiles();
+      assertThat(sql(cluster.port(), "INSERT INTO item (stock) VALUES (-1)").err())
+          .startsWith("ERROR 3819");
+      assertThat(sql(cluster.port(), "INSERT INTO town (name) VALUES ('КИЇВ')").err())
+          .startsWith("ERROR 1062");
+      query(
+          cluster.port(), "INSERT INTO item () VALUES (); ALTER TABLE visit ADD COLUMN extra INT");
+    }
+    try (var cluster = EmbeddedPolarJ.start(data)) {
+      assertRows(cluster.port());
+      assertThat(query(cluster.port(), "SELECT stock FROM item ORDER BY id")).isEqualTo("1 3 9 3");
+    }
+    Tool.run("check", "--data", data.toString()).done();
+  }
+
+  private void assertRows(int port) {
+    assertThat(query(port, "SHOW TABLES")).isEqualTo("item town visit");
+    assertThat(
+            query(
+                port,
+                """
+                SET time_zone = '+00:00';
+                SELECT price, weight, ratio, built, sold, took, seen, paid, size, tags, flags + 0,
+                  attributes, manual = REPEAT('Größe ', 8000), photo
+                FROM item WHERE price < 0
+                """))
+        .isEqualTo(
+            "-19.9900 2.5e30 0.5 1999 2020-02-29 -30:01:02.25 2031-03-04 05:06:07.123456"
+                + " 2021-06-07 08:09:10 m new,used 2049 {\"a\": [true, 2]} 1 0x00FF80");
+    assertThat(query(port, "SELECT COUNT(*), SUM(n) FROM visit")).isEqualTo("500 124750");
+    for (String column : List.of("name", "general", "exact", "western")) {
+      List<String> lookups =
+          TOWNS.stream()
+              .map(town -> "SELECT n FROM town WHERE %s = '%s'".formatted(column, town))
+              .toList();
+      assertThat(query(port, String.join(";", lookups))).as(column).isEqualTo("0 1 2 3 4 5 6 7");
+    }
+  }
+
+  private void assertFiles() throws IOException {
+    String[] cat = {"pfs", "cat", "/content.sql", "--volume", "files", "--data", data.toString()};
+    String content = Files.readString(FIXTURE.resolve("content.sql"));
+    assertThat(Tool.run(cat).done().out()).isEqualTo(content);
+    assertThat(Tool.run(cat, "--snapshot", "1").done().out()).isEqualTo(content);
+  }
+
+  private static String query(int port, String sql) {
+    return sql(port, sql).done().out().strip().replaceAll("\\s", " ");
+  }
+
+  /** The password is what the release made of {@code "se\cret"} in the settings file. */
+  private static Tool sql(int port, String sql) {
+    return Tool.run(
+        "sql",
+        "-N",
+        "-P",
+        "" + port,
+        "-u",
+        "app",
+        "--password=\"secret\"",
+        "-D",
+        "shop",
+        "-e",
+        sql);
+  }
+}
