@@ -18,6 +18,7 @@
     <module>sim</module>
     <module>bench</module>
     <module>server</module>
+    <module>example</module>
   </modules>
 
   <properties>
@@ -52,6 +53,7 @@
     <!-- What every PolarJ JVM needs on Java 25: FFM calls and Agrona's access to its own Unsafe. -->
     <polarj.jvm.flags>--enable-native-access=ALL-UNNAMED --add-exports java.base/jdk.internal.misc=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</polarj.jvm.flags>
     <polarj.test.flags>-XX:+EnableDynamicAgentLoading -Xmx1g -XX:MaxDirectMemorySize=2g</polarj.test.flags>
+    <polarj.campaign>false</polarj.campaign>
   </properties>
 
   <dependencyManagement>
@@ -67,6 +69,7 @@
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-sql</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-sim</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-bench</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.polarj</groupId><artifactId>polarj-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>${agrona.version}</version></dependency>
       <dependency>
         <groupId>com.ibm.disni</groupId><artifactId>disni</artifactId><version>${disni.version}</version>
@@ -134,6 +137,7 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>javacc-maven-plugin</artifactId><version>2.6</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -145,6 +149,7 @@
             <!-- Tests of all modules log as the program does. -->
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/server/src/test/resources/logback-test.xml</logback.configurationFile>
+              <polarj.campaign>${polarj.campaign}</polarj.campaign>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -194,6 +199,11 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Runs the seeded and large tests at full size; the default build runs a slice of each. -->
+      <id>campaign</id>
+      <properties><polarj.campaign>true</polarj.campaign></properties>
+    </profile>
     <profile>
       <!-- Static analysis: on unless -Dfast is given. -->
       <id>errorprone</id>

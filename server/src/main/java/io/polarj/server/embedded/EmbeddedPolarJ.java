@@ -1,8 +1,11 @@
 package io.polarj.server.embedded;
 
+import io.polarj.pfs.mount.ClusterAddress;
+import io.polarj.pfs.mount.RemoteVolume;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
+import io.polarj.server.config.ChunkSize;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
@@ -15,6 +18,8 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A whole cluster inside the caller's JVM, on free loopback ports. It is meant for tests:
@@ -29,6 +34,7 @@ import java.util.stream.IntStream;
  * <p>A new directory without a {@code polarj.conf} gets one with small sizes.
  */
 public final class EmbeddedPolarJ implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(EmbeddedPolarJ.class);
   private static final String SMALL_SETTINGS =
       """
       volume.size = 512M
@@ -46,12 +52,14 @@ public final class EmbeddedPolarJ implements AutoCloseable {
   private static final int BLOCK_PORTS = 300;
   private static final int BLOCKS = 36;
 
+  private final Path directory;
   private final Cluster cluster;
   private final String host;
   private final int port;
   private final int replicas;
 
   private EmbeddedPolarJ(Path directory, int port, int replicas) {
+    this.directory = directory;
     this.cluster = new ClusterStart(directory, replicas, port, false).run(_ -> {});
     this.host = DataDirectory.readSqlAddress(directory).host();
     this.port = port;
@@ -92,6 +100,17 @@ public final class EmbeddedPolarJ implements AutoCloseable {
   public String replicaJdbcUrl(int replica, String database) {
     Objects.checkIndex(replica - 1, replicas);
     return url(port + replica, database);
+  }
+
+  /** Creates a PolarFS volume with an empty file system and three copies of every chunk. */
+  public void createVolume(String name, long bytes) throws IOException {
+    ClusterAddress address = ClusterAddress.ofDataDirectory(directory);
+    var layout = new RemoteVolume.NewVolume(bytes, ChunkSize.of(bytes), 3, 0, 0);
+    String warning =
+        RemoteVolume.make(name, address, RemoteVolume.tcp(address), "embedded", layout);
+    if (!warning.isEmpty()) {
+      LOG.warn("volume {}: {}", name, warning);
+    }
   }
 
   @Override
