@@ -27,6 +27,9 @@ final class AccessPaths {
   private static final double SORT_COST = 0.3;
   private static final double UNWANTED_COST = 1e15;
 
+  /** Bounds the product of IN lists on several key parts. A single list may be any length. */
+  private static final int MAX_COMBINED_RANGES = 4096;
+
   private final TableDef def;
   private final int offset;
   private final List<ColumnType> types;
@@ -94,7 +97,7 @@ final class AccessPaths {
     for (; next < index.columns().size(); next++) {
       IndexColumn part = index.columns().get(next);
       Sarg equal = equal(sargs, part.column());
-      if (equal == null) {
+      if (equal == null || multipliesTooFar(equalities, equal)) {
         break;
       }
       equalities.add(equal);
@@ -165,6 +168,13 @@ final class AccessPaths {
     return sarg.kind() == Sarg.Kind.EQUAL
         && sarg.values().size() == 1
         && !KeyConversion.adapted(types.get(sarg.column()), Sarg.type(sarg.values().get(0)));
+  }
+
+  private static boolean multipliesTooFar(List<Sarg> equalities, Sarg next) {
+    double ranges = dives(equalities);
+    return ranges > 1
+        && next.values().size() > 1
+        && ranges * next.values().size() > MAX_COMBINED_RANGES;
   }
 
   private static double dives(List<Sarg> equalities) {

@@ -30,8 +30,6 @@ public final class KeyPlan {
   /** A bound on a column. */
   public record Bound(ColumnType column, int prefixLength, Value value, boolean inclusive) {}
 
-  private static final int MAX_RANGES = 4096;
-
   private final List<Equality> equalities;
   private final Bound low;
   private final Bound high;
@@ -109,9 +107,6 @@ public final class KeyPlan {
         }
       }
       prefixes = longer;
-      if (prefixes.size() > MAX_RANGES) {
-        return List.of(KeyRange.ALL);
-      }
     }
     List<KeyRange> ranges = new ArrayList<>(prefixes.size());
     for (Object[] prefix : prefixes) {
