@@ -18,6 +18,9 @@ import java.util.function.Consumer;
  * running.
  */
 final class ProcessCluster implements Cluster {
+  /** Extra heap for a database node: the copies made of a statement that fills a 64 MiB packet. */
+  private static final long STATEMENT_HEAP_BYTES = 640L << 20;
+
   private final ArrayDeque<RoleProcess> running = new ArrayDeque<>();
   private final List<String> endpoints = new ArrayList<>();
   private final Path data;
@@ -78,7 +81,7 @@ final class ProcessCluster implements Cluster {
     await(
         role(
             "primary",
-            0,
+            STATEMENT_HEAP_BYTES,
             settings.primaryEngine().bufferPoolBytes(),
             List.of(
                 "primary",
@@ -92,7 +95,7 @@ final class ProcessCluster implements Cluster {
       replicas.add(
           role(
               "replica-" + number,
-              0,
+              STATEMENT_HEAP_BYTES,
               settings.replicaEngine().bufferPoolBytes(),
               List.of(
                   "replica",

@@ -3,6 +3,9 @@ package io.polarj.sql.admin;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.PreparedPlan;
 import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.lex.LexerOptions;
+import io.polarj.sql.lex.SqlText;
+import io.polarj.sql.lex.StatementKind;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
 import java.util.ArrayList;
@@ -10,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 
 /** PREPARE name FROM, EXECUTE name USING, DEALLOCATE PREPARE name. One session's. */
@@ -38,7 +42,16 @@ final class NamedStatements {
             : words.nameOrString();
     words.expectEnd();
     statements.remove(name);
-    String sql = text == null ? "NULL" : text.toString();
+    String sql =
+        text instanceof byte[] bytes
+            ? SqlText.decode(bytes, 0, bytes.length)
+            : Objects.toString(text, "NULL");
+    StatementKind kind = StatementKind.of(sql, LexerOptions.DEFAULT);
+    if (kind == StatementKind.PREPARE
+        || kind == StatementKind.EXECUTE
+        || kind == StatementKind.DEALLOCATE) {
+      throw SqlError.UNSUPPORTED_PS.with();
+    }
     boolean own = SessionStatements.handles(sql);
     statements.put(name, new Named(sql, own ? null : engine.prepare(session, sql)));
   }
@@ -76,5 +89,9 @@ final class NamedStatements {
     words.expectEnd();
     require(name, "DEALLOCATE PREPARE");
     statements.remove(name);
+  }
+
+  void clear() {
+    statements.clear();
   }
 }

@@ -140,11 +140,7 @@ public final class SessionStatements {
 
   public void execute(String sql, ResultSink sink) {
     Words words = new Words(sql, ParserOptions.of(session).lexer());
-    while (words.acceptSymbol("(")) {
-      // a parenthesis before a session statement is a syntax error that the statement itself
-      // reports
-      continue;
-    }
+
     String first = words.next().text().toUpperCase(Locale.ROOT);
     switch (first) {
       case "SHOW" -> new ShowStatement(words, session, engine).run(sink);
@@ -158,6 +154,11 @@ public final class SessionStatements {
         sink.ok(0, 0, "");
       }
     }
+  }
+
+  /** Drops the statements created with PREPARE. */
+  public void deallocateAll() {
+    prepared.clear();
   }
 
   private void runWithoutRows(String first, Words words) {

@@ -88,6 +88,37 @@ public enum SqlError {
       1228, "HY000", "Variable '%s' is a SESSION variable and can't be used with SET GLOBAL"),
   GLOBAL_VARIABLE(
       1229, "HY000", "Variable '%s' is a GLOBAL variable and should be set with SET GLOBAL"),
+  STATEMENT_TOO_LARGE(
+      3170,
+      "HY000",
+      "The statement is too large: it expands to more than %d %s. Split it into smaller statements"),
+  STATEMENT_TOO_DEEP(1436, "HY000", "The statement is nested deeper than %d levels. Simplify it"),
+  TOO_MANY_TABLES(1116, "HY000", "Too many tables; PolarJ can only use %d tables in a join"),
+  TOO_MANY_RESULT_COLUMNS(1117, "42000", "Too many columns"),
+  OUT_OF_RESOURCES(
+      1041, "HY000", "Out of memory. Send smaller values, or give the server more heap"),
+  PS_MANY_PARAM(1390, "HY000", "Prepared statement contains too many placeholders"),
+  MALFORMED_PACKET(1835, "HY000", "Malformed communication packet: %s"),
+  LONG_DATA_TOO_LARGE(
+      1105,
+      "HY000",
+      "Parameter of prepared statement which is set through mysql_send_long_data() is longer than 'max_allowed_packet' bytes"),
+  WRONG_GROUP_FIELD(1056, "42000", "Can't group on '%s'"),
+  ILLEGAL_REFERENCE(1247, "42S22", "Reference '%s' not supported (%s)"),
+  TABLENAME_NOT_ALLOWED_HERE(
+      1250, "42000", "Table '%s' from one of the SELECTs cannot be used in global ORDER clause"),
+  VIEW_WRONG_LIST(
+      1353,
+      "HY000",
+      "In definition of view, derived table or common table expression, SELECT list and column names list have different column counts"),
+  AGGREGATE_ORDER_FOR_UNION(
+      3028,
+      "HY000",
+      "Expression #%d of ORDER BY contains aggregate function and applies to a UNION, EXCEPT or INTERSECT"),
+  AGGREGATE_ORDER_NON_AGG_QUERY(
+      3029,
+      "HY000",
+      "Expression #%d of ORDER BY contains aggregate function and applies to the result of a non-aggregated query"),
   VARIABLE_IS_READONLY(
       1621, "HY000", "SESSION variable '%s' is read-only. Use SET GLOBAL to assign the value"),
   TOO_BIG_SELECT(

@@ -9,12 +9,20 @@ import java.util.concurrent.atomic.LongAdder;
  * thread.
  */
 final class PlanCache {
+  /** A longer statement counts as several entries, because its plan is proportionally larger. */
+  private static final int ENTRY_CHARACTERS = 256;
+
   private final Cache<PlanKey, StatementPlan> plans;
   private final LongAdder hits = new LongAdder();
   private final LongAdder misses = new LongAdder();
 
   PlanCache(int entriesMax) {
-    plans = Caffeine.newBuilder().maximumSize(entriesMax).build();
+    plans =
+        Caffeine.newBuilder()
+            .maximumWeight(entriesMax)
+            .<PlanKey, StatementPlan>weigher(
+                (key, plan) -> 1 + key.text().length() / ENTRY_CHARACTERS)
+            .build();
   }
 
   StatementPlan get(PlanKey key) {

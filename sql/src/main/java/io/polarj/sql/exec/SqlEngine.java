@@ -19,11 +19,13 @@ import io.polarj.sql.exec.operator.Execution;
 import io.polarj.sql.expr.StatementMemory;
 import io.polarj.sql.lex.Digest;
 import io.polarj.sql.lex.DigestedStatement;
+import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.variable.Variables;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -82,6 +84,9 @@ public final class SqlEngine {
   /** Prepares a statement with {@code ?} parameters. */
   public PreparedPlan prepare(SessionContext session, String sql) {
     MySqlParser.Parsed parsed = MySqlParser.parse(sql, ParserOptions.of(session));
+    if (parsed.parameterCount() > StatementLimits.MAX_PLACEHOLDERS) {
+      throw SqlError.PS_MANY_PARAM.with();
+    }
     List<ResultColumn> columns =
         switch (parsed.statement()) {
           case Statement.Query query ->
@@ -326,6 +331,9 @@ public final class SqlEngine {
     session.implicitCommit();
     if (engine.readOnly() || session.refusesWrites()) {
       throw EngineErrors.readOnly(null, server.primaryAddress());
+    }
+    if (session.variable(Variables.TRANSACTION_READ_ONLY)) {
+      throw SqlError.CANT_EXECUTE_IN_READ_ONLY_TRANSACTION.with();
     }
     session.requireNoReadLock();
     if (ddl instanceof Statement.CreateTable create && create.rows() != null) {

@@ -10,6 +10,10 @@ import java.util.Arrays;
  */
 public final class Digest {
   private static final Object[] NONE = new Object[0];
+
+  /** A longer literal becomes a parameter in any clause, so that the parser does not copy it. */
+  private static final int MAX_INLINE_LITERAL = 1 << 16;
+
   private final String sql;
   private final Lexer lexer;
   private final StringBuilder text;
@@ -31,7 +35,7 @@ public final class Digest {
   private Digest(String sql, LexerOptions options) {
     this.sql = sql;
     this.lexer = new Lexer(sql, options);
-    this.text = new StringBuilder(sql.length());
+    this.text = new StringBuilder(Math.min(sql.length(), MAX_INLINE_LITERAL));
   }
 
   /** Digests a single statement. Other than queries and DML come back as they are. */
@@ -46,7 +50,8 @@ public final class Digest {
       if (!kind.planned()) {
         return new DigestedStatement(kind, sql, NONE);
       }
-      while (lexer.kind() != TokenKind.END) {
+      for (int tokens = 1; lexer.kind() != TokenKind.END; tokens++) {
+        StatementLimits.checkSize(tokens);
         if (!take()) {
           return new DigestedStatement(kind, sql, NONE);
         }
@@ -86,7 +91,7 @@ public final class Digest {
   }
 
   private void literal() {
-    if (literal[depth] || literalNext) {
+    if (literalNext || (literal[depth] && lexer.end() - lexer.start() <= MAX_INLINE_LITERAL)) {
       copy();
     } else {
       Object value = lexer.value();
@@ -147,7 +152,10 @@ public final class Digest {
     boolean type = typeWord();
     typeWord = type;
     afterAsOrComma = lexer.isWord("AS");
-    signAllowed = clause();
+    boolean qualifiedName = lexer.start() > 0 && sql.charAt(lexer.start() - 1) == '.';
+    signAllowed = !qualifiedName && clause();
+    // A subquery in the select list names its column with its text.
+    literal[depth] |= depth > 0 && literal[depth - 1];
   }
 
   /** Sets the mode of a clause; says whether a sign may follow the word. */
@@ -176,7 +184,7 @@ public final class Digest {
         return lexer.isWord("WHEN");
       }
       case 'v' -> {
-        if (lexer.isWord("VALUES") || lexer.isWord("VALUE")) {
+        if (lexer.isWord("VALUES")) {
           literal[depth] = false;
         }
       }

@@ -1,7 +1,6 @@
 package io.polarj.sql.lex;
 
 import io.polarj.sql.error.SqlError;
-import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -34,6 +33,11 @@ public final class Lexer {
   private String operator;
 
   public Lexer(String source, LexerOptions options) {
+    this(source, 0, options);
+  }
+
+  Lexer(String source, int position, LexerOptions options) {
+    this.position = position;
     this.source = source;
     this.length = source.length();
     this.options = options;
@@ -42,10 +46,11 @@ public final class Lexer {
   /** All tokens, the last one of kind END. */
   public static List<Token> tokens(String source, LexerOptions options) {
     Lexer lexer = new Lexer(source, options);
-    List<Token> tokens = new ArrayList<>(source.length() / 5 + 4);
+    List<Token> tokens = new ArrayList<>();
     do {
       lexer.advance();
       tokens.add(lexer.token());
+      StatementLimits.checkSize(tokens.size());
     } while (lexer.kind != TokenKind.END);
     return tokens;
   }
@@ -114,13 +119,21 @@ public final class Lexer {
   /** The value of a literal: Long, BigDecimal, Double, String or byte[]. */
   public Object value() {
     return switch (kind) {
-      case INTEGER -> integer(source.substring(start, end));
-      case DECIMAL -> new BigDecimal(source.substring(start, end));
-      case DOUBLE -> approximate(source.substring(start, end));
+      case INTEGER -> integer(number());
+      case DECIMAL -> new BigDecimal(number());
+      case DOUBLE -> approximate(number());
       case STRING -> binaryString ? SqlText.encode(stringValue()) : stringValue();
       case BYTES -> bytes();
       default -> null;
     };
+  }
+
+  private String number() {
+    if (end - start > StatementLimits.MAX_NUMBER_LENGTH) {
+      throw SqlError.STATEMENT_TOO_LARGE.with(
+          StatementLimits.MAX_NUMBER_LENGTH, "digits in a number");
+    }
+    return source.substring(start, end);
   }
 
   private static Double approximate(String text) {
@@ -186,7 +199,10 @@ public final class Lexer {
       }
     }
     int close = source.indexOf("*/", position + 2);
-    position = close < 0 ? length : close + 2;
+    if (close < 0) {
+      throw new UnterminatedException(position);
+    }
+    position = close + 2;
   }
 
   private static boolean isDigit(char c) {
@@ -211,8 +227,8 @@ public final class Lexer {
     } else if (c == '\'' || (c == '"' && !options.ansiQuotes())) {
       scanString(c);
     } else if (c == '`' || c == '"') {
-      scanQuoted(c);
       kind = TokenKind.QUOTED_IDENTIFIER;
+      scanQuoted(c);
     } else if (c == '?') {
       position++;
       kind = TokenKind.PARAMETER;
@@ -241,7 +257,10 @@ public final class Lexer {
       if (first == 'x' || first == 'X' || first == 'b' || first == 'B') {
         position++;
         int close = source.indexOf('\'', position);
-        position = close < 0 ? length : close + 1;
+        if (close < 0) {
+          throw new UnterminatedException(start);
+        }
+        position = close + 1;
         kind = TokenKind.BYTES;
         return;
       }
@@ -350,7 +369,7 @@ public final class Lexer {
   }
 
   private void scanQuoted(char delimiter) {
-    boolean escapes = delimiter != '`' && !options.noBackslashEscapes();
+    boolean escapes = kind == TokenKind.STRING && !options.noBackslashEscapes();
     if (kind != TokenKind.STRING) {
       quote = delimiter;
       bodyStart = position + 1;
@@ -396,7 +415,7 @@ public final class Lexer {
   private String variableName() {
     String name = source.substring(start + (kind == TokenKind.USER_VARIABLE ? 1 : 2), end);
     if (!name.isEmpty() && (name.charAt(0) == '\'' || name.charAt(0) == '"')) {
-      return unquote(start + 2, end - 1, name.charAt(0), true);
+      return unquote(bodyStart, end - 1, name.charAt(0), true);
     }
     return name.replace("`", "");
   }
@@ -498,18 +517,22 @@ public final class Lexer {
     char prefix = source.charAt(start);
     boolean quoted = source.charAt(start + 1) == '\'';
     boolean hex = quoted ? prefix == 'x' || prefix == 'X' : source.charAt(start + 1) == 'x';
-    String digits = source.substring(start + 2, quoted ? Math.max(start + 2, end - 1) : end);
-    int width = hex ? 2 : 8;
-    int pad = (width - digits.length() % width) % width;
-    String padded = "0".repeat(pad) + digits;
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    for (int i = 0; i < padded.length(); i += width) {
-      try {
-        out.write(Integer.parseInt(padded, i, i + width, hex ? 16 : 2));
-      } catch (NumberFormatException e) {
-        throw new UnterminatedException(start, e);
-      }
+    int from = start + 2;
+    int to = quoted ? end - 1 : end;
+    if (quoted && hex && (to - from) % 2 != 0) {
+      throw new UnterminatedException(start);
     }
-    return out.toByteArray();
+    int digitsPerByte = hex ? 2 : 8;
+    int radix = hex ? 16 : 2;
+    byte[] bytes = new byte[Math.ceilDiv(to - from, digitsPerByte)];
+    for (int i = from; i < to; i++) {
+      int digit = Character.digit(source.charAt(i), radix);
+      if (digit < 0) {
+        throw new UnterminatedException(start);
+      }
+      int target = bytes.length - 1 - (to - 1 - i) / digitsPerByte;
+      bytes[target] = (byte) (bytes[target] * radix + digit);
+    }
+    return bytes;
   }
 }

@@ -1,7 +1,10 @@
 package io.polarj.sql.lex;
 
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
 /**
  * Bytes of statements as strings. They are UTF-8, but binary literals may put any byte into a
@@ -21,72 +24,37 @@ public final class SqlText {
     if (i == to) {
       return new String(bytes, from, to - from, StandardCharsets.ISO_8859_1);
     }
-    String text = new String(bytes, from, to - from, StandardCharsets.UTF_8);
-    if (text.indexOf('\ufffd') < 0) {
-      return text;
+    CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+    ByteBuffer in = ByteBuffer.wrap(bytes, from, to - from);
+    CharBuffer text = CharBuffer.allocate(to - from);
+    while (decoder.decode(in, text, true).isError()) {
+      text.put((char) (ESCAPE | (in.get() & 0xff)));
     }
-    return decodeDirty(bytes, from, to);
-  }
-
-  private static String decodeDirty(byte[] bytes, int from, int to) {
-    StringBuilder text = new StringBuilder(to - from);
-    int i = from;
-    while (i < to) {
-      int size = sequence(bytes, i, to);
-      if (size == 0) {
-        text.append((char) (ESCAPE | (bytes[i] & 0xff)));
-        i++;
-      } else {
-        text.append(new String(bytes, i, size, StandardCharsets.UTF_8));
-        i += size;
-      }
-    }
-    return text.toString();
-  }
-
-  /** The length of the well-formed sequence there, or 0. */
-  private static int sequence(byte[] bytes, int at, int to) {
-    int first = bytes[at] & 0xff;
-    int size =
-        first < 0x80
-            ? 1
-            : first < 0xc2 ? 0 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : first < 0xf5 ? 4 : 0;
-    if (size == 0 || at + size > to) {
-      return 0;
-    }
-    for (int i = 1; i < size; i++) {
-      if ((bytes[at + i] & 0xc0) != 0x80) {
-        return 0;
-      }
-    }
-    String text = new String(bytes, at, size, StandardCharsets.UTF_8);
-    byte[] back = text.getBytes(StandardCharsets.UTF_8);
-    return Arrays.equals(back, 0, back.length, bytes, at, at + size) ? size : 0;
+    return text.flip().toString();
   }
 
   /** UTF-8, with the bytes of {@link #decode} as they were. */
   public static byte[] encode(String text) {
-    boolean clean = true;
-    for (int i = 0; i < text.length() && clean; i++) {
-      clean = !isEscaped(text, i);
-    }
-    if (clean) {
-      return text.getBytes(StandardCharsets.UTF_8);
-    }
-    byte[] bytes = new byte[text.length() * 3];
-    int size = 0;
-    for (int i = 0; i < text.length(); ) {
+    ByteArrayOutputStream bytes = null;
+    int copied = 0;
+    for (int i = 0; i < text.length(); i++) {
       if (isEscaped(text, i)) {
-        bytes[size++] = (byte) text.charAt(i++);
-      } else {
-        int count = Character.charCount(text.codePointAt(i));
-        byte[] part = text.substring(i, i + count).getBytes(StandardCharsets.UTF_8);
-        System.arraycopy(part, 0, bytes, size, part.length);
-        size += part.length;
-        i += count;
+        if (bytes == null) {
+          bytes = new ByteArrayOutputStream(text.length() + text.length() / 8);
+        }
+        if (copied < i) {
+          bytes.writeBytes(text.substring(copied, i).getBytes(StandardCharsets.UTF_8));
+        }
+        bytes.write(text.charAt(i));
+        copied = i + 1;
       }
     }
-    return Arrays.copyOf(bytes, size);
+    byte[] rest = text.substring(copied).getBytes(StandardCharsets.UTF_8);
+    if (bytes == null) {
+      return rest;
+    }
+    bytes.writeBytes(rest);
+    return bytes.toByteArray();
   }
 
   private static boolean isEscaped(String text, int at) {

@@ -3,38 +3,65 @@ package io.polarj.sql.lex;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splits a text at the semicolons between statements. */
+/**
+ * Splits a text into statements one at a time, because one can change the sql_mode for the next.
+ */
 public final class StatementSplitter {
-  private StatementSplitter() {}
+  private final String sql;
+  private int position;
 
-  /** The statements without their semicolons; empty ones are left out. */
+  public StatementSplitter(String sql) {
+    this.sql = sql;
+  }
+
+  /** The non-empty statements, without their semicolons. */
   public static List<String> split(String sql, LexerOptions options) {
-    if (sql.indexOf(';') < 0) {
-      return List.of(sql);
-    }
     List<String> statements = new ArrayList<>();
-    Lexer lexer = new Lexer(sql, options);
-    int from = 0;
-    boolean empty = true;
+    StatementSplitter splitter = new StatementSplitter(sql);
+    while (splitter.hasNext()) {
+      statements.add(splitter.next(options));
+    }
+    return statements;
+  }
+
+  /** Whether anything other than white space, comments and semicolons remains. */
+  public boolean hasNext() {
+    if (position == sql.length()) {
+      return false;
+    }
+    if (Character.isLetter(sql.charAt(position))) {
+      return true;
+    }
+    Lexer lexer = new Lexer(sql, position, LexerOptions.DEFAULT);
+    try {
+      while (lexer.advance() == TokenKind.OPERATOR && lexer.operator().equals(";")) {
+        position = lexer.end();
+      }
+      return lexer.kind() != TokenKind.END;
+    } catch (UnterminatedException e) {
+      return true;
+    }
+  }
+
+  /** The next statement. Call {@link #hasNext} first. */
+  public String next(LexerOptions options) {
+    int end = sql.indexOf(';', position) < 0 ? sql.length() : statementEnd(options);
+    String statement = sql.substring(position, end);
+    position = end;
+    return statement;
+  }
+
+  private int statementEnd(LexerOptions options) {
+    Lexer lexer = new Lexer(sql, position, options);
     try {
       while (lexer.advance() != TokenKind.END) {
         if (lexer.operator().equals(";")) {
-          if (!empty) {
-            statements.add(sql.substring(from, lexer.start()));
-          }
-          from = lexer.end();
-          empty = true;
-        } else {
-          empty = false;
+          return lexer.start();
         }
       }
+      return sql.length();
     } catch (UnterminatedException e) {
-      // The parser tells where; everything up to the end belongs to the broken statement.
-      empty = false;
+      return sql.length(); // the parser reports the error
     }
-    if (!empty) {
-      statements.add(sql.substring(from));
-    }
-    return statements;
   }
 }

@@ -4,6 +4,7 @@ import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.Lexer;
+import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.lex.UnterminatedException;
@@ -30,13 +31,25 @@ final class GeneratedParser {
     } catch (UnterminatedException e) {
       throw SqlError.syntax(sql, e.offset());
     }
-    this.source = new MySqlTokenSource(tokens, options.pipesAsConcat());
+    checkNesting(tokens);
+    this.source = new MySqlTokenSource(tokens, options.modes());
     this.parser = new SqlParserImpl(source);
     parser.setUnquotedCasing(Casing.UNCHANGED);
     parser.setQuotedCasing(Casing.UNCHANGED);
     parser.setIdentifierMaxLength(NAME_LENGTH);
     parser.setConformance(SqlConformanceEnum.LENIENT);
     parser.setOriginalSql(sql);
+  }
+
+  private static void checkNesting(List<Token> tokens) {
+    int depth = 0;
+    for (Token token : tokens) {
+      if (token.isOperator(")")) {
+        depth--;
+      } else if (token.isOperator("(") && ++depth > StatementLimits.MAX_PARENTHESES) {
+        throw SqlError.STATEMENT_TOO_DEEP.with(StatementLimits.MAX_PARENTHESES);
+      }
+    }
   }
 
   private interface Production<T> {

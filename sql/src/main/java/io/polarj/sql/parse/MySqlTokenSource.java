@@ -5,6 +5,8 @@ import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.parse.generated.SqlParserImplConstants;
 import io.polarj.sql.parse.generated.SqlParserImplTokenManager;
+import io.polarj.sql.variable.SqlMode;
+import io.polarj.sql.variable.SqlModes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +19,6 @@ import java.util.Set;
  * Positions are offsets: column 1 is the statement's first character, whatever its line. One use.
  */
 final class MySqlTokenSource extends SqlParserImplTokenManager {
-  private static final int MAX_DEPTH = 150;
 
   /** Reserved words that the grammar knows. */
   private static final Set<String> KEYWORDS =
@@ -45,7 +46,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
   private static final Map<String, Integer> KINDS = kinds();
 
   private final List<Token> tokens;
-  private final boolean pipesAsConcat;
+  private final SqlModes modes;
   private final List<String> targets = new ArrayList<>();
   private boolean definition;
   private boolean inserts;
@@ -58,10 +59,10 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
   private boolean duplicates;
 
   /** {@code tokens}: all of a text; a semicolon at its end is not handed over. */
-  MySqlTokenSource(List<Token> tokens, boolean pipesAsConcat) {
+  MySqlTokenSource(List<Token> tokens, SqlModes modes) {
     super(null);
     this.tokens = tokens;
-    this.pipesAsConcat = pipesAsConcat;
+    this.modes = modes;
     this.definition =
         switch (tokens.get(0).upper()) {
           case "CREATE", "ALTER", "DROP", "RENAME", "EXPLAIN", "DESCRIBE", "DESC" -> true;
@@ -124,6 +125,9 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
       index++;
     }
     Token token = tokens.get(index);
+    if (token.is("REAL") && modes.has(SqlMode.REAL_AS_FLOAT) && !before(1).isOperator(".")) {
+      token = new Token(TokenKind.WORD, "FLOAT", "FLOAT", null, token.start(), token.end());
+    }
     options &= token.kind() == TokenKind.WORD;
     int kind = kind(token);
     Token last = tokens.get(index);
@@ -165,7 +169,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
 
   private int operator(String text) {
     if (text.equals("(")) {
-      deeper();
+      depth++;
       if (definition && (after("DEFAULT") || after("CHECK"))) {
         expressionDepth = Math.min(expressionDepth, depth);
       }
@@ -173,15 +177,11 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
       depth--;
       expressionDepth = depth < expressionDepth ? NO_DEPTH : expressionDepth;
     } else if (text.equals("||")) {
-      return pipesAsConcat ? SqlParserImplConstants.CONCAT : SqlParserImplConstants.OR;
+      return modes.has(SqlMode.PIPES_AS_CONCAT)
+          ? SqlParserImplConstants.CONCAT
+          : SqlParserImplConstants.OR;
     }
     return KINDS.getOrDefault(text, SqlParserImplConstants.RESERVED);
-  }
-
-  private void deeper() {
-    if (++depth > MAX_DEPTH) {
-      throw unsupported("expressions nested deeper than " + MAX_DEPTH);
-    }
   }
 
   private static RuntimeException unsupported(String what) {
@@ -390,12 +390,17 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
     switch (word) {
       case "CASE" -> {
         cases++;
-        deeper();
+        depth++;
       }
       case "NOT" -> {
         if (ahead(1).is("REGEXP") || ahead(1).is("RLIKE")) {
           index++;
           return SqlParserImplConstants.NOT_REGEXP;
+        }
+        boolean infix =
+            after("IS") || ahead(1).is("IN") || ahead(1).is("LIKE") || ahead(1).is("BETWEEN");
+        if (!infix && modes.has(SqlMode.HIGH_NOT_PRECEDENCE)) {
+          return SqlParserImplConstants.BANG;
         }
       }
       case "ON" -> {

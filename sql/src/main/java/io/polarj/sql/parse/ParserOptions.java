@@ -2,17 +2,20 @@ package io.polarj.sql.parse;
 
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.variable.SqlMode;
+import io.polarj.sql.variable.SqlModes;
+import io.polarj.sql.variable.Variables;
 
-/** What sql_mode says about the grammar. */
-public record ParserOptions(LexerOptions lexer, boolean pipesAsConcat) {
-  public static final ParserOptions DEFAULT = new ParserOptions(LexerOptions.DEFAULT, false);
+/** The sql_mode under which a statement is parsed. */
+public record ParserOptions(SqlModes modes) {
+  public static final ParserOptions DEFAULT = new ParserOptions(SqlModes.DEFAULT);
 
   public static ParserOptions of(SessionContext session) {
-    boolean ansi = session.sqlMode("ANSI_QUOTES");
-    boolean plain = session.sqlMode("NO_BACKSLASH_ESCAPES");
-    boolean concat = session.sqlMode("PIPES_AS_CONCAT");
-    return ansi || plain || concat
-        ? new ParserOptions(new LexerOptions(ansi, plain), concat)
-        : DEFAULT;
+    return new ParserOptions(session.variable(Variables.SQL_MODE));
+  }
+
+  public LexerOptions lexer() {
+    return new LexerOptions(
+        modes.has(SqlMode.ANSI_QUOTES), modes.has(SqlMode.NO_BACKSLASH_ESCAPES));
   }
 }

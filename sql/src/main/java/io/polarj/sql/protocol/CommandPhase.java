@@ -77,7 +77,10 @@ final class CommandPhase {
   /** Runs until the client quits; throws when the connection breaks. */
   void run() throws PacketChannel.Closed {
     while (!ended && !session.killed()) {
-      PacketFramer.Packet packet = channel.read(session.variable(Variables.WAIT_TIMEOUT));
+      PacketFramer.Packet packet =
+          channel.read(
+              session.variable(Variables.WAIT_TIMEOUT),
+              session.variable(Variables.NET_READ_TIMEOUT));
       try {
         channel.writer().sequence(packet.sequence() + 1);
         answer(packet);
@@ -90,27 +93,36 @@ final class CommandPhase {
 
   private void answer(PacketFramer.Packet packet) throws PacketChannel.Closed {
     try {
-      PacketReader in = packet.reader();
+      PacketReader in = new PacketReader(packet.payload());
       int command = in.readByte();
-      if (command == QUIT) {
-        ended = true;
-      } else {
-        dispatch(command, in);
+      // The client reads no reply to the first three, so they must not send an error either.
+      switch (command) {
+        case QUIT -> ended = true;
+        case STMT_CLOSE -> prepared.close(in);
+        case STMT_SEND_LONG_DATA -> prepared.sendLongData(in, packet.tooLarge());
+        case STMT_EXECUTE -> prepared.execute(in, packet.tooLarge());
+        default -> dispatch(command, packet.reader());
       }
     } catch (SqlException e) {
-      channel.writer().abandon();
-      reply.error(e.code(), e.sqlState(), e.getMessage());
+      fail(e);
+    } catch (OutOfMemoryError e) {
+      fail(SqlError.OUT_OF_RESOURCES.with());
     }
+  }
+
+  private void fail(SqlException error) {
+    channel.writer().abandon();
+    reply.error(error.code(), error.sqlState(), error.getMessage());
   }
 
   private void dispatch(int command, PacketReader in) throws PacketChannel.Closed {
     switch (command) {
       case QUERY -> query(in.readRestAsSql());
-      case STMT_EXECUTE -> prepared.execute(in);
+
       case STMT_PREPARE -> prepared.prepare(in.readRestAsSql());
-      case STMT_CLOSE -> prepared.close(in.readInt());
+
       case STMT_RESET -> prepared.reset(in.readInt());
-      case STMT_SEND_LONG_DATA -> prepared.sendLongData(in);
+
       case STMT_FETCH -> prepared.fetch(in);
       case PING -> reply.ok(session, 0, 0, 0, "");
       case INIT_DB -> {
@@ -147,17 +159,23 @@ final class CommandPhase {
   }
 
   private void query(String text) {
-    List<String> statements = StatementSplitter.split(text, ParserOptions.of(session).lexer());
-    if (statements.size() > 1 && !multiStatements) {
-      statements = List.of(text); // the parser complains about what follows the first semicolon
+    StatementSplitter statements = new StatementSplitter(text);
+    boolean more = statements.hasNext();
+    if (!more) {
+      if (text.chars().allMatch(c -> c <= ' ' || c == ';')) {
+        throw SqlError.EMPTY_QUERY.with();
+      }
+      reply.ok(session, 0, 0, 0, ""); // only comments
     }
-    if (statements.isEmpty()) {
-      throw SqlError.EMPTY_QUERY.with();
-    }
-    for (int i = 0; i < statements.size(); i++) {
+    while (more) {
+      String statement = statements.next(ParserOptions.of(session).lexer());
+      more = statements.hasNext();
+      if (more && !multiStatements) {
+        throw SqlError.syntax(text, statement.length() + 1);
+      }
       ResultWriter writer = new ResultWriter(reply, session, new TextRowWriter());
-      runner.run(statements.get(i), writer);
-      writer.finish(i + 1 < statements.size() ? ReplyWriter.MORE_RESULTS : 0);
+      runner.run(statement, writer);
+      writer.finish(more ? ReplyWriter.MORE_RESULTS : 0);
     }
   }
 

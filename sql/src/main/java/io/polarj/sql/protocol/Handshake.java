@@ -16,7 +16,7 @@ import java.util.Arrays;
  */
 final class Handshake {
   private static final int UTF8MB4 = 255;
-  private static final int STATUS_AUTOCOMMIT = 2;
+
   private static final int ANSWER_TIMEOUT_SECONDS = 10;
 
   /** What the client said of itself. */
@@ -41,7 +41,7 @@ final class Handshake {
   Result run() throws PacketChannel.Closed {
     byte[] nonce = Accounts.newNonce();
     greet(nonce);
-    Response response = readResponse();
+    Response response = readResponse(false);
     AuthPlugin plugin = AuthPlugin.named(response.plugin());
     byte[] answer = response.answer();
     if (plugin == null || (plugin != server.defaultPlugin() && answer.length > 0)) {
@@ -69,7 +69,9 @@ final class Handshake {
     out.begin().writeByte(10).writeNulTerminated(version());
     out.writeInt((int) session.connectionId());
     out.writeBytes(Arrays.copyOf(nonce, 8)).writeByte(0);
-    out.writeShort(capabilities & 0xffff).writeByte(UTF8MB4).writeShort(STATUS_AUTOCOMMIT);
+    out.writeShort(capabilities & 0xffff)
+        .writeByte(UTF8MB4)
+        .writeShort(ReplyWriter.status(session, 0));
     out.writeShort(capabilities >>> 16).writeByte(nonce.length + 1).writeZeros(10);
     out.writeBytes(Arrays.copyOfRange(nonce, 8, nonce.length)).writeByte(0);
     out.writeNulTerminated(server.defaultPlugin().pluginName());
@@ -81,7 +83,7 @@ final class Handshake {
     return session.variable(Variables.VERSION);
   }
 
-  private Response readResponse() throws PacketChannel.Closed {
+  private Response readResponse(boolean encrypted) throws PacketChannel.Closed {
     PacketFramer.Packet packet = channel.read(ANSWER_TIMEOUT_SECONDS);
     try {
       channel.writer().sequence(packet.sequence() + 1);
@@ -90,14 +92,18 @@ final class Handshake {
       if ((capabilities & Capabilities.PROTOCOL_41) == 0) {
         throw new SqlException(SqlError.HANDSHAKE, "Bad handshake: protocol 4.1 is needed");
       }
-      if ((capabilities & Capabilities.SSL) != 0 && in.remaining() == 28) {
+      if (!encrypted && packet.isSslRequest()) {
         if (server.tls() == null) {
           throw new SqlException(SqlError.HANDSHAKE, "Bad handshake: TLS is not configured");
         }
         channel.startTls(server.tls());
-        return readResponse();
+        return readResponse(true);
       }
       return parse(in, capabilities & Capabilities.OFFERED);
+    } catch (SqlException e) {
+      throw e.error() == SqlError.MALFORMED_PACKET
+          ? new SqlException(SqlError.HANDSHAKE, "Bad handshake: " + e.getMessage(), e)
+          : e;
     } finally {
       packet.payload().release();
     }

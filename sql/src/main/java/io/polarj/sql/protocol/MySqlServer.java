@@ -13,6 +13,7 @@ import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.session.ProcessInfo;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -110,6 +111,7 @@ public final class MySqlServer implements AutoCloseable {
           Thread.ofPlatform()
               .name("mysql-" + threadNumber.incrementAndGet())
               .daemon(true)
+              .stackSize(StatementLimits.STACK_BYTES)
               .unstarted(() -> run(connection));
       connections.add(connection);
       threads.add(thread);

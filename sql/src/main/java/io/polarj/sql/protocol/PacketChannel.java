@@ -39,7 +39,7 @@ final class PacketChannel {
   private final Channel channel;
   private final ManualIoEventLoop loop;
   private final ArrayDeque<PacketFramer.Packet> inbox = new ArrayDeque<>();
-  private final PacketFramer framer;
+  private PacketFramer framer;
   private final PacketWriter writer;
   private LongSupplier writeTimeoutSeconds = () -> 60;
   private Throwable failure;
@@ -68,9 +68,18 @@ final class PacketChannel {
     writeTimeoutSeconds = netWriteTimeoutSeconds;
   }
 
-  /** The next packet; the caller releases its payload. Waits for it so long. */
+  /** The next packet of the login, which must arrive completely within the timeout. */
   PacketFramer.Packet read(long timeoutSeconds) throws Closed {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
+    return read(timeoutSeconds, 0);
+  }
+
+  /**
+   * The next packet; the caller releases its payload. If {@code stallSeconds} is positive, each
+   * piece of the packet restarts the timeout with that value.
+   */
+  PacketFramer.Packet read(long idleSeconds, long stallSeconds) throws Closed {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(idleSeconds);
+    long partialBytes = 0;
     while (true) {
       PacketFramer.Packet packet = inbox.poll();
       if (packet != null) {
@@ -79,17 +88,28 @@ final class PacketChannel {
       if (ended) {
         throw new Closed(failure == null ? "closed" : failure.toString(), failure);
       }
+      if (stallSeconds > 0 && framer.partialBytes() != partialBytes) {
+        partialBytes = framer.partialBytes();
+        deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(stallSeconds);
+      }
       long left = deadline - System.nanoTime();
       if (left <= 0) {
-        throw new Closed("the client sent nothing for " + timeoutSeconds + " seconds", null);
+        throw new Closed("timed out waiting for the client", null);
       }
       loop.run(left);
     }
   }
 
-  /** Puts TLS beneath the packets; what comes next is the client's hello. */
-  void startTls(SslContext tls) {
-    channel.pipeline().addFirst(tls.newHandler(channel.alloc()));
+  /** Switches to TLS after an SSLRequest. The ClientHello may already be buffered. */
+  void startTls(SslContext tls) throws Closed {
+    ChannelHandlerContext plain = channel.pipeline().context(framer);
+    if (plain == null) {
+      throw new Closed("closed", failure);
+    }
+    framer = new PacketFramer(framer.limitBytes());
+    channel.pipeline().addAfter(plain.name(), null, framer);
+    channel.pipeline().addAfter(plain.name(), null, tls.newHandler(channel.alloc()));
+    channel.pipeline().remove(plain.name()); // passes its buffered bytes to the TLS handler
   }
 
   /**

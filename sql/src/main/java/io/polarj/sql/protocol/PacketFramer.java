@@ -1,110 +1,125 @@
 package io.polarj.sql.protocol;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.polarj.sql.error.SqlError;
 import java.util.List;
 
 /**
- * Cuts the byte stream into packets and joins those that were split at 16 MiB. Nothing is gathered
- * beyond the limit: a packet that is longer is read past and shows up without its payload, so that
- * the client can be told and the connection lives on. Owned by the connection's thread.
+ * Cuts the byte stream into packets and joins those that were split at 16 MiB. Of a packet over the
+ * limit only the first bytes are kept, so that the connection can report the error and continue.
+ * Used by the connection's thread only.
  */
 final class PacketFramer extends ByteToMessageDecoder {
   /**
-   * A whole packet: its payload, owned by the receiver, and the sequence number of its last part.
+   * A packet: its payload, which the receiver releases, and the sequence number of its last part.
    */
   record Packet(ByteBuf payload, int sequence, boolean tooLarge) {
-    /** Reads the payload; throws PACKET_TOO_LARGE when it was not kept. */
+    /** Reads the payload, or throws if it is incomplete. */
     PacketReader reader() {
       if (tooLarge) {
         throw SqlError.PACKET_TOO_LARGE.with();
       }
       return new PacketReader(payload);
     }
+
+    boolean isSslRequest() {
+      return payload.writerIndex() == SSL_REQUEST_BYTES
+          && (payload.getIntLE(0) & Capabilities.SSL) != 0;
+    }
   }
 
+  private static final int HEADER_BYTES = 4;
   private static final int MAX_PAYLOAD = 0xffffff;
+  private static final int SSL_REQUEST_BYTES = 32;
+
+  /** The command and the statement ID. */
+  private static final int KEPT_BYTES = 5;
 
   private int limitBytes;
-  private ByteBuf joined;
+  private boolean firstPacket = true;
+  private boolean stopped;
+  private long receivedBytes;
+
+  // The packet in progress
+  private ByteBuf gathered;
   private boolean tooLarge;
-  private int skipBytes;
-  private boolean skipsLastPart;
+  private int missingBytes;
+  private boolean lastPart;
   private int sequence;
 
   PacketFramer(int limitBytes) {
     this.limitBytes = limitBytes;
   }
 
+  int limitBytes() {
+    return limitBytes;
+  }
+
   void limitBytes(int bytes) {
     limitBytes = bytes;
   }
 
+  /** The number of bytes received of an incomplete packet; zero between packets. */
+  long partialBytes() {
+    return receivedBytes + actualReadableBytes();
+  }
+
   @Override
   protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-    if (skipBytes > 0) {
-      skip(in, out);
+    if (stopped) {
       return;
     }
-    if (in.readableBytes() < 4) {
-      return;
+    if (missingBytes == 0) {
+      if (in.readableBytes() < HEADER_BYTES) {
+        return;
+      }
+      missingBytes = in.readUnsignedMediumLE();
+      sequence = in.readUnsignedByte();
+      lastPart = missingBytes < MAX_PAYLOAD;
+      receivedBytes += HEADER_BYTES;
+      tooLarge |= (gathered == null ? 0L : gathered.readableBytes()) + missingBytes > limitBytes;
+      if (gathered == null && lastPart && !tooLarge && in.readableBytes() >= missingBytes) {
+        emit(in.readRetainedSlice(missingBytes), out);
+        return;
+      }
     }
-    int length = in.getUnsignedMediumLE(in.readerIndex());
-    int gathered = joined == null ? 0 : joined.readableBytes();
-    if (tooLarge || gathered + (long) length > limitBytes) {
-      tooLarge = true;
-      dropJoined();
-      startPart(in);
-      skipBytes = length;
-      skipsLastPart = length < MAX_PAYLOAD;
-      skip(in, out);
-      return;
-    }
-    if (in.readableBytes() < 4 + length) {
-      return;
-    }
-    startPart(in);
-    if (length < MAX_PAYLOAD && joined == null) {
-      out.add(new Packet(in.readRetainedSlice(length), sequence, false));
-      return;
-    }
-    if (joined == null) {
-      joined = context.alloc().buffer(MAX_PAYLOAD * 2);
-    }
-    joined.writeBytes(in, length);
-    if (length < MAX_PAYLOAD) {
-      out.add(new Packet(joined, sequence, false));
-      joined = null;
+    gather(context, in);
+    if (missingBytes == 0 && lastPart) {
+      emit(gathered, out);
     }
   }
 
-  private void startPart(ByteBuf in) {
-    sequence = in.getUnsignedByte(in.readerIndex() + 3);
-    in.skipBytes(4);
+  private void gather(ChannelHandlerContext context, ByteBuf in) {
+    if (gathered == null) {
+      gathered = context.alloc().buffer();
+    }
+    int wanted = tooLarge ? Math.max(0, KEPT_BYTES - gathered.readableBytes()) : missingBytes;
+    int available = Math.min(missingBytes, in.readableBytes());
+    gathered.ensureWritable(wanted).writeBytes(in, in.readerIndex(), Math.min(wanted, available));
+    in.skipBytes(available);
+    missingBytes -= available;
+    receivedBytes += available;
   }
 
-  private void skip(ByteBuf in, List<Object> out) {
-    int bytes = Math.min(skipBytes, in.readableBytes());
-    in.skipBytes(bytes);
-    skipBytes -= bytes;
-    if (skipBytes == 0 && skipsLastPart) {
-      tooLarge = false;
-      out.add(new Packet(Unpooled.EMPTY_BUFFER, sequence, true));
-    }
-  }
-
-  private void dropJoined() {
-    if (joined != null) {
-      joined.release();
-      joined = null;
-    }
+  private void emit(ByteBuf payload, List<Object> out) {
+    Packet packet = new Packet(payload, sequence, tooLarge);
+    out.add(packet);
+    // TLS records follow an SSLRequest. They stay buffered until this handler is removed.
+    stopped = firstPacket && packet.isSslRequest();
+    firstPacket = false;
+    gathered = null;
+    tooLarge = false;
+    missingBytes = 0;
+    receivedBytes = 0;
   }
 
   @Override
   protected void handlerRemoved0(ChannelHandlerContext context) {
-    dropJoined();
+    if (gathered != null) {
+      gathered.release();
+      gathered = null;
+    }
   }
 }

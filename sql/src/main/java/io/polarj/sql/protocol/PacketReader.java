@@ -96,7 +96,7 @@ final class PacketReader {
   String readNulTerminated() {
     int length = payload.bytesBefore((byte) 0);
     if (length < 0) {
-      throw malformed("a string without end");
+      throw malformed("unterminated string");
     }
     String text = payload.toString(payload.readerIndex(), length, StandardCharsets.UTF_8);
     payload.skipBytes(length + 1);
@@ -104,7 +104,7 @@ final class PacketReader {
   }
 
   static SqlException malformed(String what) {
-    return new SqlException(SqlError.HANDSHAKE, "Malformed communication packet: " + what);
+    return SqlError.MALFORMED_PACKET.with(what);
   }
 
   private void need(int bytes) {

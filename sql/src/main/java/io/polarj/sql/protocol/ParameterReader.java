@@ -1,13 +1,14 @@
 package io.polarj.sql.protocol;
 
+import io.netty.buffer.Unpooled;
 import io.polarj.sql.error.SqlError;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
+import java.time.YearMonth;
 import java.util.Arrays;
+import java.util.Locale;
 
 /**
  * Reads the values of COM_STMT_EXECUTE. Types are remembered by the statement, because clients send
@@ -15,6 +16,8 @@ import java.util.Arrays;
  */
 final class ParameterReader {
   private static final int UNSIGNED = 0x80;
+  private static final Duration MAX_TIME = Duration.ofHours(839).minusSeconds(1);
+  private static final int MAX_DECIMAL_DIGITS = 400;
 
   private ParameterReader() {}
 
@@ -65,8 +68,8 @@ final class ParameterReader {
       case FieldType.LONG, FieldType.INT24 ->
           unsigned ? in.readInt() & 0xffffffffL : (long) in.readInt();
       case FieldType.LONGLONG -> longlong(in.readLong(), unsigned);
-      case FieldType.FLOAT -> (double) Float.intBitsToFloat(in.readInt());
-      case FieldType.DOUBLE -> Double.longBitsToDouble(in.readLong());
+      case FieldType.FLOAT -> finite(Float.intBitsToFloat(in.readInt()));
+      case FieldType.DOUBLE -> finite(Double.longBitsToDouble(in.readLong()));
       case FieldType.DATE, FieldType.DATETIME, FieldType.TIMESTAMP -> readDateTime(in, type);
       case FieldType.TIME -> readTime(in);
       case FieldType.DECIMAL, FieldType.NEWDECIMAL -> decimal(in.readLengthEncodedString());
@@ -92,43 +95,61 @@ final class ParameterReader {
     return unsigned && value < 0 ? new BigDecimal(Long.toUnsignedString(value)) : (Object) value;
   }
 
-  private static Object readDateTime(PacketReader in, int type) {
-    int length = in.readByte();
-    try {
-      if (length == 0) {
-        throw SqlError.WRONG_VALUE.with("datetime", "0000-00-00 00:00:00");
-      }
-      LocalDate date = LocalDate.of(in.readShort(), in.readByte(), in.readByte());
-      if (length == 4) {
-        return type == FieldType.DATE ? date : (Object) date.atStartOfDay();
-      }
-      LocalDateTime value = date.atTime(in.readByte(), in.readByte(), in.readByte());
-      return length > 7 ? value.plusNanos(in.readInt() * 1000L) : value;
-    } catch (DateTimeException e) {
-      throw SqlError.WRONG_VALUE.with("datetime", e.getMessage());
+  private static double finite(double value) {
+    if (!Double.isFinite(value)) {
+      throw SqlError.ILLEGAL_VALUE_FOR_TYPE.with("double", value);
     }
+    return value;
   }
 
-  private static Object readTime(PacketReader in) {
-    int length = in.readByte();
-    if (length == 0) {
-      return Duration.ZERO;
+  /** The fields of a temporal value. Clients omit trailing fields that are zero. */
+  private static PacketReader fields(PacketReader in, int fullLength) {
+    return new PacketReader(
+        Unpooled.wrappedBuffer(Arrays.copyOf(in.readBytes(in.readByte()), fullLength)));
+  }
+
+  /** A zero or invalid date becomes a string, so that sql_mode applies as it does to a literal. */
+  private static Object readDateTime(PacketReader packet, int type) {
+    PacketReader in = fields(packet, 11);
+    int year = in.readShort();
+    int month = in.readByte();
+    int day = in.readByte();
+    int hour = in.readByte();
+    int minute = in.readByte();
+    int second = in.readByte();
+    long micros = Integer.toUnsignedLong(in.readInt());
+    boolean validDate =
+        year <= 9999 && month >= 1 && month <= 12 && YearMonth.of(year, month).isValidDay(day);
+    if (!validDate || hour > 23 || minute > 59 || second > 59 || micros > 999_999) {
+      return String.format(
+          Locale.ROOT, "%04d-%02d-%02d %02d:%02d:%02d", year, month, day, hour, minute, second);
     }
+    LocalDate date = LocalDate.of(year, month, day);
+    return type == FieldType.DATE ? date : date.atTime(hour, minute, second, (int) micros * 1000);
+  }
+
+  private static Object readTime(PacketReader packet) {
+    PacketReader in = fields(packet, 12);
     boolean negative = in.readByte() == 1;
     Duration value =
-        Duration.ofDays(in.readInt() & 0xffffffffL)
+        Duration.ofDays(Integer.toUnsignedLong(in.readInt()))
             .plusHours(in.readByte())
             .plusMinutes(in.readByte())
-            .plusSeconds(in.readByte());
-    if (length > 8) {
-      value = value.plusNanos(in.readInt() * 1000L);
+            .plusSeconds(in.readByte())
+            .plusNanos(Integer.toUnsignedLong(in.readInt()) * 1000);
+    if (value.compareTo(MAX_TIME) > 0) {
+      throw SqlError.WRONG_VALUE.with("time", value.toHours() + " hours");
     }
     return negative ? value.negated() : value;
   }
 
   private static BigDecimal decimal(String text) {
     try {
-      return new BigDecimal(text);
+      BigDecimal value = text.length() > MAX_DECIMAL_DIGITS ? null : new BigDecimal(text);
+      if (value == null || Math.abs((long) value.scale()) > MAX_DECIMAL_DIGITS) {
+        throw SqlError.DATA_OUT_OF_RANGE.with("DECIMAL", "?");
+      }
+      return value.setScale(Math.max(0, value.scale()));
     } catch (NumberFormatException e) {
       throw SqlError.WRONG_VALUE.with("DECIMAL", text);
     }

@@ -1,6 +1,9 @@
 package io.polarj.sql.protocol;
 
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
 import java.io.ByteArrayOutputStream;
+import java.util.Arrays;
 
 /** A statement that the client prepared, with what the protocol keeps of it between calls. */
 final class PreparedHandle {
@@ -9,6 +12,7 @@ final class PreparedHandle {
   private final ByteArrayOutputStream[] longData;
   private int[] parameterTypes;
   private CursorRows cursor;
+  private SqlException longDataError;
 
   PreparedHandle(int id, Prepared statement) {
     this.id = id;
@@ -37,17 +41,30 @@ final class PreparedHandle {
   }
 
   /** COM_STMT_SEND_LONG_DATA: a piece of a parameter, at most {@code limitBytes} in all. */
-  void addLongData(int parameter, byte[] piece, int limitBytes) {
+  void addLongData(int parameter, byte[] piece, long limitBytes) {
+    checkLongData();
     if (parameter >= longData.length) {
-      throw PacketReader.malformed("parameter " + parameter + " of " + longData.length);
+      throw SqlError.WRONG_ARGUMENTS.with("mysqld_stmt_send_long_data");
     }
     if (longData[parameter] == null) {
       longData[parameter] = new ByteArrayOutputStream();
     }
     if (longData[parameter].size() + (long) piece.length > limitBytes) {
-      throw io.polarj.sql.error.SqlError.PACKET_TOO_LARGE.with();
+      throw SqlError.LONG_DATA_TOO_LARGE.with();
     }
     longData[parameter].writeBytes(piece);
+  }
+
+  /** Discards all long data and keeps the error for the next execution. */
+  void failLongData(SqlException error) {
+    Arrays.fill(longData, null);
+    longDataError = error;
+  }
+
+  void checkLongData() {
+    if (longDataError != null) {
+      throw longDataError;
+    }
   }
 
   /** The long data sent for a parameter, taken away; null if there was none. */
@@ -67,7 +84,8 @@ final class PreparedHandle {
 
   /** COM_STMT_RESET. */
   void reset() {
-    java.util.Arrays.fill(longData, null);
+    Arrays.fill(longData, null);
+    longDataError = null;
     cursor = null;
   }
 }

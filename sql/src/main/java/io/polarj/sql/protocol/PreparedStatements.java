@@ -3,6 +3,7 @@ package io.polarj.sql.protocol;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.StatementSplitter;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultColumn;
@@ -36,6 +37,9 @@ final class PreparedStatements {
     }
     List<String> statements = StatementSplitter.split(sql, ParserOptions.of(session).lexer());
     Prepared statement = runner.prepare(statements.size() == 1 ? statements.get(0) : sql);
+    if (statement.columns().size() > 0xffff) {
+      throw SqlError.TOO_MANY_RESULT_COLUMNS.with();
+    }
     PreparedHandle handle = new PreparedHandle(++lastId, statement);
     handles.put(handle.id(), handle);
     List<ResultColumn> columns = statement.columns();
@@ -58,12 +62,21 @@ final class PreparedStatements {
     }
   }
 
-  void execute(PacketReader in) {
+  void execute(PacketReader in, boolean tooLarge) {
     PreparedHandle handle = require(in.readInt(), "mysqld_stmt_execute");
-    int flags = in.readByte();
-    in.skip(4); // iteration count, always 1
-    Object[] parameters = ParameterReader.read(in, handle);
-    handle.cursor(null);
+    int flags;
+    Object[] parameters;
+    try {
+      handle.checkLongData();
+      if (tooLarge) {
+        throw SqlError.PACKET_TOO_LARGE.with();
+      }
+      flags = in.readByte();
+      in.skip(4); // iteration count, always 1
+      parameters = ParameterReader.read(in, handle);
+    } finally {
+      handle.reset(); // long data must not carry over into the next execution
+    }
     if ((flags & CURSOR_READ_ONLY) != 0) {
       executeWithCursor(handle, parameters);
       return;
@@ -115,12 +128,22 @@ final class PreparedStatements {
     reply.endOfRows(session, status);
   }
 
-  /** No answer, whatever comes: errors show at the execute. */
-  void sendLongData(PacketReader in) {
-    PreparedHandle handle = handles.get(in.readInt());
-    if (handle != null) {
-      int limit = Math.toIntExact(session.variable(Variables.MAX_ALLOWED_PACKET));
-      handle.addLongData(in.readShort(), in.readRest(), limit);
+  /** Sends no reply. The next execution of the statement reports any error. */
+  void sendLongData(PacketReader in, boolean tooLarge) {
+    PreparedHandle handle = in.remaining() < Integer.BYTES ? null : handles.get(in.readInt());
+    if (handle == null) {
+      return;
+    }
+    try {
+      if (tooLarge) {
+        throw SqlError.LONG_DATA_TOO_LARGE.with();
+      }
+      handle.addLongData(
+          in.readShort(), in.readRest(), session.variable(Variables.MAX_ALLOWED_PACKET));
+    } catch (SqlException e) {
+      handle.failLongData(e);
+    } catch (OutOfMemoryError e) {
+      handle.failLongData(SqlError.OUT_OF_RESOURCES.with());
     }
   }
 
@@ -130,12 +153,15 @@ final class PreparedStatements {
   }
 
   /** No answer. */
-  void close(int id) {
-    handles.remove(id);
+  void close(PacketReader in) {
+    if (in.remaining() >= Integer.BYTES) {
+      handles.remove(in.readInt());
+    }
   }
 
   void clear() {
     handles.clear();
+    runner.deallocateAll();
   }
 
   private PreparedHandle require(int id, String command) {

@@ -3,6 +3,7 @@ package io.polarj.sql.protocol;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.Variables;
 
 /** OK, EOF, ERR and column definition packets. Owned by the connection's thread. */
@@ -12,6 +13,11 @@ final class ReplyWriter {
   static final int MORE_RESULTS = 8;
   static final int CURSOR_EXISTS = 64;
   static final int LAST_ROW_SENT = 128;
+  private static final int NO_BACKSLASH_ESCAPES = 0x200;
+  private static final int IN_READ_ONLY_TRANSACTION = 0x2000;
+
+  /** Messages quote client input, which can be as large as a packet. */
+  private static final int MAX_MESSAGE_LENGTH = 1024;
 
   private final PacketWriter out;
   private final int capabilities;
@@ -29,8 +35,12 @@ final class ReplyWriter {
     return (capabilities & Capabilities.DEPRECATE_EOF) != 0;
   }
 
+  /** The status flags. Drivers choose how to escape strings by NO_BACKSLASH_ESCAPES. */
   static int status(Session session, int extra) {
-    return (session.transactions().open() ? IN_TRANSACTION : 0)
+    boolean open = session.transactions().open();
+    return (open ? IN_TRANSACTION : 0)
+        | (open && session.transactions().readOnly() ? IN_READ_ONLY_TRANSACTION : 0)
+        | (session.sqlMode(SqlMode.NO_BACKSLASH_ESCAPES) ? NO_BACKSLASH_ESCAPES : 0)
         | (session.variable(Variables.AUTOCOMMIT) ? AUTOCOMMIT : 0)
         | extra;
   }
@@ -73,7 +83,9 @@ final class ReplyWriter {
 
   void error(int code, String sqlState, String message) {
     out.begin().writeByte(0xff).writeShort(code);
-    out.writeRest("#" + sqlState).writeRest(message).end();
+    out.writeRest("#" + sqlState)
+        .writeRest(message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH)))
+        .end();
   }
 
   void column(ResultColumn column) {

@@ -8,6 +8,7 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.PreparedPlan;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.lex.Lexer;
+import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.lex.UnterminatedException;
 import io.polarj.sql.parse.ParserOptions;
@@ -62,6 +63,11 @@ final class StatementRunner {
     return result[0];
   }
 
+  /** Drops the statements created with PREPARE. */
+  void deallocateAll() {
+    sessionStatements.deallocateAll();
+  }
+
   /** Error 1295 makes drivers fill in the values themselves. */
   private void requireNoParameters(String sql) {
     Lexer lexer = new Lexer(sql, ParserOptions.of(session).lexer());
@@ -111,6 +117,13 @@ final class StatementRunner {
               EngineErrors.translated(x, "", engine.server().primaryAddress());
           case UncheckedIOException x ->
               new SqlException(SqlError.NET_ERROR_ON_WRITE, x.getMessage(), x);
+          case StackOverflowError _ ->
+              SqlError.STATEMENT_TOO_DEEP.with(StatementLimits.MAX_TREE_HEIGHT);
+          case OutOfMemoryError _ -> {
+            LOG.warn(
+                "connection {}: {} ran out of memory", session.connectionId(), shortened(sql), e);
+            yield SqlError.OUT_OF_RESOURCES.with();
+          }
           default -> {
             LOG.error("connection {}: {} failed", session.connectionId(), shortened(sql), e);
             yield new SqlException(

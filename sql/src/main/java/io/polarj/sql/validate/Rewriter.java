@@ -2,7 +2,9 @@ package io.polarj.sql.validate;
 
 import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.lex.StatementLimits;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlHint;
@@ -11,6 +13,7 @@ import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlWith;
@@ -23,6 +26,13 @@ import org.apache.calcite.sql.util.SqlShuttle;
  * clauses of SELECT, VALUES is a UNION ALL, locks are gone. The parsed tree stays as it is.
  */
 final class Rewriter extends SqlShuttle {
+  /** Bounds the doubling of work by nested operators that evaluate an operand twice. */
+  private static final int MAX_NESTED_REPEATS = 16;
+
+  private int height;
+  private int nestedRepeats;
+  private long calls;
+
   @Override
   public SqlNode visit(SqlIdentifier id) {
     return id.clone(id.getParserPosition());
@@ -39,6 +49,59 @@ final class Rewriter extends SqlShuttle {
 
   @Override
   public SqlNode visit(SqlCall call) {
+    int repeats =
+        call.getKind() == SqlKind.BETWEEN || "NULLIF".equals(Expressions.function(call)) ? 1 : 0;
+    nestedRepeats += repeats;
+    if (nestedRepeats > MAX_NESTED_REPEATS) {
+      throw SqlError.STATEMENT_TOO_DEEP.with(MAX_NESTED_REPEATS);
+    }
+    if (++height > StatementLimits.MAX_TREE_HEIGHT) {
+      throw SqlError.STATEMENT_TOO_DEEP.with(StatementLimits.MAX_TREE_HEIGHT);
+    }
+    StatementLimits.checkSize(++calls);
+    SqlNode copy =
+        switch (call.getKind()) {
+          case AND, OR, UNION -> chain(call);
+          default -> copy(call);
+        };
+    height--;
+    nestedRepeats -= repeats;
+    return copy;
+  }
+
+  /**
+   * Rebalances the left-deep tree of an associative operator, so that later passes recurse little.
+   */
+  private SqlNode chain(SqlCall call) {
+    List<SqlNode> operands = new ArrayList<>();
+    SqlNode rest = call;
+    while (rest instanceof SqlCall link && link.getOperator().equals(call.getOperator())) {
+      operands.add(link.operand(1).accept(this));
+      rest = link.operand(0);
+    }
+    operands.add(rest.accept(this));
+    Collections.reverse(operands);
+    return balanced(call.getOperator(), operands);
+  }
+
+  private static SqlNode balanced(SqlOperator operator, List<SqlNode> operands) {
+    if (operands.size() == 1) {
+      return operands.getFirst();
+    }
+    int middle = Math.ceilDiv(operands.size(), 2);
+    return operator.createCall(
+        SqlParserPos.ZERO,
+        balanced(operator, operands.subList(0, middle)),
+        balanced(operator, operands.subList(middle, operands.size())));
+  }
+
+  private static int tableCount(SqlNode from) {
+    return from instanceof SqlJoin join
+        ? tableCount(join.getLeft()) + tableCount(join.getRight())
+        : 1;
+  }
+
+  private SqlNode copy(SqlCall call) {
     if (call.getOperator() == MySqlOperators.LOCKED) {
       return call.operand(0).accept(this);
     }
@@ -54,6 +117,9 @@ final class Rewriter extends SqlShuttle {
     SqlNode result = copy.result();
     if (result instanceof SqlSelect select && select.getFrom() != null) {
       requireName(select.getFrom());
+      if (tableCount(select.getFrom()) > StatementLimits.MAX_JOINED_TABLES) {
+        throw SqlError.TOO_MANY_TABLES.with(StatementLimits.MAX_JOINED_TABLES);
+      }
     } else if (result instanceof SqlJoin join) {
       requireName(join.getLeft());
       requireName(join.getRight());
@@ -108,7 +174,7 @@ final class Rewriter extends SqlShuttle {
   }
 
   private static SqlNode values(SqlCall values) {
-    SqlNode rows = null;
+    List<SqlNode> rows = new ArrayList<>();
     int columns = -1;
     int count = 0;
     for (SqlNode item : values.getOperandList()) {
@@ -124,9 +190,8 @@ final class Rewriter extends SqlShuttle {
         SqlIdentifier name = new SqlIdentifier("column_" + i, pos);
         items.add(SqlStdOperatorTable.AS.createCall(pos, row.get(i), name));
       }
-      SqlNode select = select(pos, new SqlNodeList(items, pos), null);
-      rows = rows == null ? select : SqlStdOperatorTable.UNION_ALL.createCall(pos, rows, select);
+      rows.add(select(pos, new SqlNodeList(items, pos), null));
     }
-    return rows;
+    return balanced(SqlStdOperatorTable.UNION_ALL, rows);
   }
 }

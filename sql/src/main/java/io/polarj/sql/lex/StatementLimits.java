@@ -1,0 +1,39 @@
+package io.polarj.sql.lex;
+
+import io.polarj.sql.error.SqlError;
+
+/**
+ * Limits on the size and shape of a statement. They bound the stack, heap and time spent on
+ * planning.
+ */
+public final class StatementLimits {
+  /** Levels of parentheses. */
+  public static final int MAX_PARENTHESES = 1000;
+
+  /** Levels of the syntax tree. Chains of AND, OR and UNION are balanced, so they count little. */
+  public static final int MAX_TREE_HEIGHT = 4000;
+
+  /** A thread with this much stack can run any statement within the limits. */
+  public static final long STACK_BYTES = 32L << 20;
+
+  /** Tables in one FROM clause. */
+  public static final int MAX_JOINED_TABLES = 256;
+
+  /** Characters of a numeric literal. Parsing takes quadratic time in this length. */
+  public static final int MAX_NUMBER_LENGTH = 10_000;
+
+  /** The protocol sends the number of placeholders in two bytes. */
+  public static final int MAX_PLACEHOLDERS = 0xffff;
+
+  /** Tokens, and nodes of the syntax tree: one for every 512 bytes of heap. */
+  public static final long MAX_TOKENS = Runtime.getRuntime().maxMemory() / 512;
+
+  private StatementLimits() {}
+
+  /** Throws if a statement has more than {@link #MAX_TOKENS} tokens or nodes. */
+  public static void checkSize(long count) {
+    if (count > MAX_TOKENS) {
+      throw SqlError.STATEMENT_TOO_LARGE.with(MAX_TOKENS, "tokens");
+    }
+  }
+}

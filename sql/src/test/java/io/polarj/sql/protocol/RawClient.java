@@ -1,0 +1,160 @@
+package io.polarj.sql.protocol;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A minimal MySQL client for tests that need control over single packets. Logs in as root. */
+final class RawClient implements AutoCloseable {
+  static final int QUERY = 0x03;
+  static final int PING = 0x0e;
+  static final int PREPARE = 0x16;
+  static final int EXECUTE = 0x17;
+  static final int LONG_DATA = 0x18;
+  private static final int MAX_PAYLOAD = 0xffffff;
+  private static final int TIMEOUT_MILLIS = 120_000;
+
+  /** {@code error} is 0 on success. {@code values} has the first column of a text result. */
+  record Reply(int error, String message, int status, List<String> values) {}
+
+  private final Socket socket;
+  private final InputStream in;
+
+  RawClient(Socket socket) throws IOException {
+    this.socket = socket;
+    socket.setSoTimeout(TIMEOUT_MILLIS);
+    socket.setTcpNoDelay(true);
+    this.in = new BufferedInputStream(socket.getInputStream());
+  }
+
+  static RawClient connect(int port) throws IOException {
+    RawClient client = new RawClient(new Socket(InetAddress.getLoopbackAddress(), port));
+    client.read();
+    client.send(1, login(0));
+    assertThat(client.reply().error()).isZero();
+    return client;
+  }
+
+  /** A handshake response. Its first 32 bytes are an SSLRequest if the SSL capability is given. */
+  static ByteBuf login(int capabilities) {
+    return Unpooled.buffer()
+        .writeIntLE(
+            capabilities
+                | Capabilities.PROTOCOL_41
+                | Capabilities.SECURE_CONNECTION
+                | Capabilities.CONNECT_WITH_DB
+                | Capabilities.MULTI_STATEMENTS)
+        .writeIntLE(1 << 30)
+        .writeByte(255)
+        .writeZero(23)
+        .writeBytes("root\0\0test\0".getBytes(UTF_8));
+  }
+
+  static ByteBuf command(int command) {
+    return Unpooled.buffer().writeByte(command);
+  }
+
+  static byte[] frame(int sequence, ByteBuf part) {
+    return ByteBufUtil.getBytes(
+        Unpooled.buffer().writeMediumLE(part.readableBytes()).writeByte(sequence).writeBytes(part));
+  }
+
+  void send(int firstSequence, ByteBuf payload) throws IOException {
+    int length = MAX_PAYLOAD;
+    for (int sequence = firstSequence; length == MAX_PAYLOAD; sequence++) {
+      length = Math.min(MAX_PAYLOAD, payload.readableBytes());
+      write(frame(sequence, payload.readSlice(length)));
+    }
+  }
+
+  void write(byte[] bytes) throws IOException {
+    socket.getOutputStream().write(bytes);
+  }
+
+  ByteBuf read() throws IOException {
+    ByteBuf header = Unpooled.wrappedBuffer(in.readNBytes(4));
+    if (header.readableBytes() < 4) {
+      throw new EOFException("the server closed the connection");
+    }
+    int length = header.readUnsignedMediumLE();
+    ByteBuf part = Unpooled.wrappedBuffer(in.readNBytes(length));
+    return length == MAX_PAYLOAD ? Unpooled.wrappedBuffer(part, read()) : part;
+  }
+
+  Reply call(ByteBuf payload) throws IOException {
+    send(0, payload);
+    return reply();
+  }
+
+  Reply query(String sql) throws IOException {
+    return call(command(QUERY).writeBytes(sql.getBytes(UTF_8)));
+  }
+
+  /** Runs a statement that must succeed. */
+  Reply run(String sql) throws IOException {
+    Reply reply = query(sql);
+    assertThat(reply.error()).as("%.100s: %s", sql, reply.message()).isZero();
+    return reply;
+  }
+
+  /** Returns the statement's ID. */
+  int prepare(String sql) throws IOException {
+    send(0, command(PREPARE).writeBytes(sql.getBytes(UTF_8)));
+    ByteBuf ok = read();
+    assertThat(ok.getByte(0)).as(ok.toString(UTF_8)).isZero();
+    skipDefinitions(ok.getUnsignedShortLE(7));
+    skipDefinitions(ok.getUnsignedShortLE(5));
+    return ok.getIntLE(1);
+  }
+
+  private void skipDefinitions(long count) throws IOException {
+    for (long i = 0; count > 0 && i <= count; i++) {
+      read();
+    }
+  }
+
+  /** Reads one OK packet, error or result set. */
+  Reply reply() throws IOException {
+    ByteBuf packet = read();
+    if (packet.getByte(0) == 0) {
+      PacketReader ok = new PacketReader(packet.skipBytes(1));
+      ok.readLengthEncoded();
+      ok.readLengthEncoded();
+      return new Reply(0, "", ok.readShort(), List.of());
+    }
+    List<String> values = new ArrayList<>();
+    if (!endsResult(packet)) {
+      skipDefinitions(new PacketReader(packet).readLengthEncoded());
+      for (packet = read(); !endsResult(packet); packet = read()) {
+        values.add(
+            packet.getUnsignedByte(0) == 0xfb
+                ? "NULL"
+                : new PacketReader(packet).readLengthEncodedString());
+      }
+    }
+    return packet.getUnsignedByte(0) == 0xff
+        ? new Reply(packet.getUnsignedShortLE(1), packet.skipBytes(9).toString(UTF_8), 0, values)
+        : new Reply(0, "", packet.getUnsignedShortLE(3), values);
+  }
+
+  private static boolean endsResult(ByteBuf packet) {
+    return packet.getUnsignedByte(0) == 0xff
+        || (packet.getUnsignedByte(0) == 0xfe && packet.readableBytes() < 9);
+  }
+
+  @Override
+  public void close() throws IOException {
+    socket.close();
+  }
+}

@@ -1,0 +1,214 @@
+package io.polarj.sql.protocol;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.polarj.sql.protocol.auth.AuthPlugin;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Protocol behavior that drivers rely on, checked packet by packet. */
+class WireProtocolTest {
+  @TempDir static Path directory;
+  private static ServerFixture server;
+  private RawClient client;
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  @BeforeEach
+  void connect() throws IOException {
+    client = RawClient.connect(server.port);
+  }
+
+  @AfterEach
+  void disconnect() throws IOException {
+    client.close();
+  }
+
+  @BeforeAll
+  static void start() throws Exception {
+    server =
+        ServerFixture.start(
+            Files.createDirectory(directory.resolve("data")),
+            AuthPlugin.NATIVE,
+            SelfSigned.context(directory));
+    server.services.globals().define("max_allowed_packet", 1L << 20);
+  }
+
+  @Test
+  void statusFlagFollowsNoBackslashEscapes() throws IOException {
+    assertThat(client.run("SET sql_mode = 'NO_BACKSLASH_ESCAPES'").status()).isEqualTo(0x202);
+    assertThat(client.run("SELECT 1").status()).isEqualTo(0x202);
+    assertThat(client.run("SET sql_mode = DEFAULT").status()).isEqualTo(0x002);
+  }
+
+  @Test
+  void driverEscapesBoundStringsUnderNoBackslashEscapes() throws SQLException {
+    try (var connection =
+            DriverManager.getConnection(server.mariadbUrl("useServerPrepStmts=false"));
+        var set = connection.createStatement();
+        var select = connection.prepareStatement("SELECT ?")) {
+      set.execute("SET sql_mode = 'NO_BACKSLASH_ESCAPES'");
+      select.setString(1, "O'Brien\\");
+      try (ResultSet rows = select.executeQuery()) {
+        assertThat(rows.next()).isTrue();
+        assertThat(rows.getString(1)).isEqualTo("O'Brien\\");
+      }
+    }
+  }
+
+  @Test
+  void sqlModeAppliesToTheRestOfAMultiStatementQuery() throws IOException {
+    client.run("SET sql_mode = 'NO_BACKSLASH_ESCAPES'; SELECT 'a\\'; SELECT 'b'");
+    assertThat(client.reply().values()).containsExactly("a\\");
+    assertThat(client.reply().values()).containsExactly("b");
+  }
+
+  @Test
+  void invalidLongDataFailsAtExecuteAndStoresNothing() throws IOException {
+    client.run("CREATE TABLE pieces (b LONGBLOB)");
+    int insert = client.prepare("INSERT INTO pieces VALUES (?)");
+    assertThat(executeWithLongData(insert, 0, 300_000, 300_000, 300_000, 300_000, 5))
+        .isEqualTo(1105);
+    assertThat(executeWithLongData(insert, 0, 5, 2_000_000)).isEqualTo(1105);
+    assertThat(executeWithLongData(insert, 1, 5)).isEqualTo(1210);
+    assertThat(executeWithLongData(insert, 0, 3, 4)).isZero();
+    assertThat(client.run("SELECT LENGTH(b) FROM pieces").values()).containsExactly("7");
+  }
+
+  private int executeWithLongData(int id, int parameter, int... pieces) throws IOException {
+    for (int bytes : pieces) {
+      client.send(
+          0,
+          RawClient.command(RawClient.LONG_DATA)
+              .writeIntLE(id)
+              .writeShortLE(parameter)
+              .writeZero(bytes));
+    }
+    ByteBuf execute =
+        RawClient.command(RawClient.EXECUTE).writeIntLE(id).writeByte(0).writeIntLE(1);
+    return client.call(execute.writeByte(0).writeByte(1).writeShortLE(FieldType.BLOB)).error();
+  }
+
+  @Test
+  void placeholdersAreLimitedTo65535() throws IOException {
+    String sql = "SELECT 1 IN (?" + ",?".repeat(65_534);
+    assertThat(client.prepare(sql + ")")).isPositive();
+    assertThat(
+            client
+                .call(
+                    RawClient.command(RawClient.PREPARE).writeBytes((sql + ",?)").getBytes(UTF_8)))
+                .error())
+        .isEqualTo(1390);
+  }
+
+  @Test
+  void queryOfOnlyCommentsGetsOk() throws IOException {
+    for (String sql :
+        List.of(
+            "-- a; remark",
+            "--",
+            "# remark\n",
+            "/* remark */;",
+            "/*!99999 DROP TABLE t */",
+            "/*M!999999\\- sandbox */")) {
+      assertThat(client.query(sql).error()).as(sql).isZero();
+    }
+    assertThat(client.query(" ").error()).isEqualTo(1065);
+    assertThat(client.query("SELECT 1 /* unterminated").error()).isEqualTo(1064);
+  }
+
+  @Test
+  void sslRequestAndClientHelloMayArriveTogether() throws Exception {
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+    Socket socket =
+        new PrefixingSocket(RawClient.frame(1, RawClient.login(Capabilities.SSL).slice(0, 32)));
+    try (RawClient plain = new RawClient(socket)) {
+      plain.read();
+      RawClient encrypted =
+          new RawClient(
+              tls.getSocketFactory().createSocket(socket, "localhost", server.port, true));
+      encrypted.send(2, RawClient.login(Capabilities.SSL));
+      assertThat(encrypted.reply().error()).isZero();
+      assertThat(encrypted.run("SELECT 7").values()).containsExactly("7");
+    }
+  }
+
+  /** Sends a prefix in the same TCP write as the first data. */
+  private static final class PrefixingSocket extends Socket {
+    private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
+
+    PrefixingSocket(byte[] prefix) throws IOException {
+      super(InetAddress.getLoopbackAddress(), server.port);
+      pending.writeBytes(prefix);
+    }
+
+    @Override
+    public OutputStream getOutputStream() throws IOException {
+      return new FilterOutputStream(super.getOutputStream()) {
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+          pending.write(bytes, offset, length);
+          pending.writeTo(out);
+          pending.reset();
+        }
+      };
+    }
+  }
+
+  @Test
+  void stalledPacketEndsTheConnectionAfterNetReadTimeout() throws IOException {
+    client.run("SET net_read_timeout = 1");
+    client.write(new byte[] {9, 0, 0, 0, RawClient.QUERY});
+    assertThatThrownBy(client::read).isInstanceOf(EOFException.class);
+  }
+
+  @Test
+  void releaseClosesTheConnectionAfterTheCommit() throws IOException {
+    client.run("CREATE TABLE released (n INT)");
+    client.run("SET completion_type = 'RELEASE', autocommit = 0");
+    client.run("ROLLBACK NO RELEASE");
+    client.run("INSERT INTO released VALUES (1)");
+    client.run("COMMIT");
+    assertThatThrownBy(client::read).isInstanceOf(EOFException.class);
+    try (RawClient other = RawClient.connect(server.port)) {
+      assertThat(other.run("SELECT n FROM released").values()).containsExactly("1");
+    }
+  }
+
+  @Test
+  void maxConnectionsTakesEffectAtOnce() throws IOException {
+    client.run("SET GLOBAL max_connections = 1");
+    try (RawClient refused =
+        new RawClient(new Socket(InetAddress.getLoopbackAddress(), server.port))) {
+      assertThat(refused.reply().error()).isEqualTo(1040);
+    } finally {
+      client.run("SET GLOBAL max_connections = DEFAULT");
+    }
+  }
+}
