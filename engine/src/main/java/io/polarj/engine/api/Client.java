@@ -6,4 +6,7 @@ public interface Client {
 
   /** The statement in progress, or null. */
   String currentStatement();
+
+  /** Reports what the statement waits for, for the process list. Null ends the wait. */
+  default void waitState(String state) {}
 }

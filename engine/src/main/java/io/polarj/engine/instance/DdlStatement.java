@@ -107,7 +107,12 @@ final class DdlStatement implements AutoCloseable {
     }
     long id = services.log.acquire(missing);
     loggedLocks.add(id);
-    awaitReplicas(id, flushLog());
+    owner.waitState("Waiting for table metadata lock on replicas");
+    try {
+      awaitReplicas(id, flushLog());
+    } finally {
+      owner.waitState(null);
+    }
     replicated.addAll(missing);
   }
 

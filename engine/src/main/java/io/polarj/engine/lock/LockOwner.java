@@ -88,6 +88,14 @@ public final class LockOwner {
     client = session;
   }
 
+  /** See {@link Client#waitState}. */
+  public void waitState(String state) {
+    Client session = client;
+    if (session != null) {
+      session.waitState(state);
+    }
+  }
+
   /** The session's connection id, or 0 without a session. Thread-safe. */
   public long connectionId() {
     Client session = client;

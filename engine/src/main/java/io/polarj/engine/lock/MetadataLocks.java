@@ -58,7 +58,12 @@ public final class MetadataLocks {
 
   void await(LockOwner owner, Wait wait) {
     long timeoutNanos = owner.metadata().timeoutNanos;
-    graph.await(wait, timeoutNanos < 0 ? owner.timeoutNanos() : timeoutNanos);
+    owner.waitState("Waiting for table metadata lock");
+    try {
+      graph.await(wait, timeoutNanos < 0 ? owner.timeoutNanos() : timeoutNanos);
+    } finally {
+      owner.waitState(null);
+    }
   }
 
   private MetadataLock lookUp(ObjectName name) {

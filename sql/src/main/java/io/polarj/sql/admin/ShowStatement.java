@@ -295,6 +295,14 @@ final class ShowStatement {
     status.counters().forEach((name, value) -> values.put(name, value.toString()));
     values.put("Threads_connected", String.valueOf(session.services().sessions().size()));
     values.put("Uptime", String.valueOf(session.services().uptimeSeconds()));
+    engine
+        .engine()
+        .purgeStatus()
+        .ifPresent(purge -> {
+          values.put("Polarj_purge_backlog", String.valueOf(purge.backlog()));
+          values.put("Polarj_purge_held_by", purge.holder());
+          values.put("Polarj_purge_held_seconds", String.valueOf(purge.heldSeconds()));
+        });
     values.put("Polarj_newest_lsn", String.valueOf(status.newestLsn()));
     values.put("Polarj_durable_lsn", String.valueOf(status.durableLsn()));
     values.put("Polarj_checkpoint_lsn", String.valueOf(status.checkpointLsn()));

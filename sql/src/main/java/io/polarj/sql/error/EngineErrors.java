@@ -21,13 +21,33 @@ public final class EngineErrors {
       case EngineException.Interrupted interrupted -> error(e, SqlError.QUERY_INTERRUPTED);
       case EngineException.ReadOnly readOnly -> readOnly(e, primaryAddress);
       case EngineException.TableChanged changed -> error(e, SqlError.TABLE_DEF_CHANGED);
-      case EngineException.SnapshotTooOld old ->
-          new SqlException(
+      case EngineException.SnapshotTooOld _ ->
+          explained(
+              e,
               SqlError.TABLE_DEF_CHANGED,
-              "The rows this transaction's snapshot needs are gone ("
-                  + old.getMessage()
-                  + "); retry transaction",
-              e);
+              "Snapshot too old",
+              "Restart the transaction, or raise polarj_purge_replica_timeout on the primary");
+      case EngineException.Preempted _ ->
+          explained(e, SqlError.TABLE_DEF_CHANGED, "Transaction pre-empted", "Restart it");
+      case EngineException.ReplicaLockTimeout _ ->
+          explained(
+              e,
+              SqlError.LOCK_WAIT_TIMEOUT,
+              "Lock wait timeout exceeded",
+              "End that transaction, raise polarj_ddl_replica_timeout, or set"
+                  + " polarj_ddl_replica_policy = 'preempt'");
+      case EngineException.ReplicaBehind _ ->
+          explained(
+              e,
+              SqlError.LOCK_WAIT_TIMEOUT,
+              "Consistent read timed out",
+              "Retry, read from the primary, or raise polarj_read_consistency_timeout");
+      case EngineException.UnknownPosition _ ->
+          explained(
+              e,
+              SqlError.WRONG_VALUE_FOR_VAR,
+              "Cannot provide session consistency",
+              "Set polarj_commit_position = '' to read without it");
       case EngineException.NoSuchTable missing -> {
         int dot = missing.getMessage().indexOf('.');
         yield error(
@@ -77,5 +97,10 @@ public final class EngineErrors {
 
   private static SqlException error(EngineException cause, SqlError error, Object... arguments) {
     return new SqlException(error, error.with(arguments).getMessage(), cause);
+  }
+
+  private static SqlException explained(
+      EngineException cause, SqlError error, String summary, String remedy) {
+    return new SqlException(error, summary + ": " + cause.getMessage() + ". " + remedy, cause);
   }
 }

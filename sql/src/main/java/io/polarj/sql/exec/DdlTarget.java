@@ -1,16 +1,22 @@
 package io.polarj.sql.exec;
 
+import io.polarj.engine.api.ObjectName;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** The tables that a DDL statement is about. */
 final class DdlTarget {
   private DdlTarget() {}
 
   /** Under LOCK TABLES, tables that are locked WRITE may be changed, and nothing else. */
-  static void requireLocks(Statement.Ddl ddl, SessionContext session) {
+  private static void requireLocks(Statement.Ddl ddl, SessionContext session) {
     switch (ddl) {
       case Statement.CreateIndex create -> requireLock(create.table(), session);
       case Statement.DropIndex drop -> requireLock(drop.table(), session);
@@ -19,14 +25,74 @@ final class DdlTarget {
       case Statement.DropTable drop -> drop.names().forEach(name -> requireLock(name, session));
       case Statement.CreateTable create -> requireLock(create.name(), session);
       case Statement.CreateTableLike create -> requireLock(create.name(), session);
-      case Statement.CreateDatabase _, Statement.DropDatabase _, Statement.RenameTable _ ->
+      case Statement.RenameTable rename -> requireLocks(rename.renames(), session);
+      case Statement.CreateDatabase _, Statement.DropDatabase _ ->
           throw SqlError.LOCK_OR_ACTIVE_TRANSACTION.with();
     }
   }
 
+  /** A name that an earlier step of the statement created needs no lock. */
+  private static void requireLocks(List<Statement.Rename> steps, SessionContext session) {
+    Set<ObjectName> created = new HashSet<>();
+    for (Statement.Rename step : steps) {
+      if (!created.contains(qualified(step.from(), session))) {
+        requireLock(step.from(), session);
+      }
+      created.add(qualified(step.to(), session));
+    }
+  }
+
   private static void requireLock(TableName name, SessionContext session) {
+    session.requireTable(qualified(name, session).schema(), name.name(), true);
+  }
+
+  private static ObjectName qualified(TableName name, SessionContext session) {
     String schema = name.schema() != null ? name.schema() : session.currentSchema();
-    session.requireTable(schema, name.name(), true);
+    if (schema == null) {
+      throw SqlError.NO_DB.with();
+    }
+    return new ObjectName(schema, name.name());
+  }
+
+  /** Runs the statement under metadata locks, so that the definitions it reads stay current. */
+  static long runLocked(Statement.Ddl ddl, SessionContext session, LongSupplier work) {
+    if (session.tablesLocked()) {
+      requireLocks(ddl, session);
+    }
+    boolean exclusive =
+        ddl instanceof Statement.DropTable
+            || ddl instanceof Statement.RenameTable
+            || ddl instanceof Statement.Truncate;
+    List<ObjectName> names =
+        switch (ddl) {
+          case Statement.CreateDatabase create -> List.of(ObjectName.ofSchema(create.name()));
+          case Statement.DropDatabase drop -> List.of(ObjectName.ofSchema(drop.name()));
+          default -> tables(ddl).map(table -> qualified(table, session)).toList();
+        };
+    return session.runDdl(names, exclusive, work);
+  }
+
+  private static Stream<TableName> tables(Statement.Ddl ddl) {
+    return switch (ddl) {
+      case Statement.CreateIndex create -> Stream.of(create.table());
+      case Statement.DropIndex drop -> Stream.of(drop.table());
+      case Statement.Truncate truncate -> Stream.of(truncate.table());
+      case Statement.DropTable drop when !drop.temporary() -> drop.names().stream();
+      case Statement.CreateTable create -> Stream.of(create.name());
+      case Statement.CreateTableLike create -> Stream.of(create.name());
+      case Statement.RenameTable rename ->
+          rename.renames().stream().flatMap(step -> Stream.of(step.from(), step.to()));
+      case Statement.AlterTable alter ->
+          Stream.concat(
+              Stream.of(alter.table()), alter.actions().stream().flatMap(DdlTarget::newName));
+      default -> Stream.empty();
+    };
+  }
+
+  private static Stream<TableName> newName(Statement.AlterAction action) {
+    return action instanceof Statement.AlterAction.RenameTo rename
+        ? Stream.of(rename.name())
+        : Stream.empty();
   }
 
   /** For the statement's errors. */

@@ -14,6 +14,7 @@ import io.polarj.sql.catalog.CatalogTables;
 import io.polarj.sql.catalog.InformationSchema;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.ddl.DdlExecutor;
 import io.polarj.sql.exec.operator.Execution;
 import io.polarj.sql.expr.StatementMemory;
@@ -109,7 +110,17 @@ public final class SqlEngine {
   }
 
   private BoundStatement bind(Statement statement, SessionContext session, List<Class<?>> classes) {
-    return binder.bind(statement, session, classes);
+    long version = engine.catalog().version();
+    try {
+      return binder.bind(statement, session, classes);
+    } catch (SqlException e) {
+      // A standby may not have applied the DDL that the statement depends on.
+      session.awaitReadable();
+      if (engine.catalog().version() == version) {
+        throw e;
+      }
+      return binder.bind(statement, session, classes);
+    }
   }
 
   /** Runs a prepared statement; {@code parameters} has a value (or null) for each {@code ?}. */
@@ -212,8 +223,13 @@ public final class SqlEngine {
 
   private StatementPlan planned(
       SessionContext session, Statement statement, Object[] parameters, long version) {
-    BoundStatement bound = bind(statement, session, Arrays.asList(PlanKey.classes(parameters)));
-    return planner.plan(bound, session, parameters, version);
+    for (int attempt = 0; attempt < PLAN_ATTEMPTS; attempt++) {
+      BoundStatement bound = bind(statement, session, Arrays.asList(PlanKey.classes(parameters)));
+      if (StatementTables.lock(engine, session, bound)) {
+        return planner.plan(bound, session, parameters, version);
+      }
+    }
+    throw SqlError.TABLE_DEF_CHANGED.with();
   }
 
   private interface PlanSource {
@@ -227,7 +243,7 @@ public final class SqlEngine {
     Savepoint before = null;
     Transaction transaction = null;
     try {
-      boolean begun = false;
+
       for (int attempt = 0; ; attempt++) {
         plan = source.plan(attempt > 0);
         if (plan.writes()) {
@@ -238,12 +254,8 @@ public final class SqlEngine {
           run(plan, new Execution(parameters, session, null, NO_TABLES), sink);
           return;
         }
-        transaction = session.transaction();
-        if (!begun) {
-          transaction.beginStatement();
-          begun = true;
-        }
-        Table[] tables = open(session, transaction, plan, defs);
+        transaction = session.statementTransaction();
+        Table[] tables = StatementTables.open(engine, session, transaction, defs, plan::changes);
         if (tables != null) {
           if (plan.writes()) {
             before = transaction.savepoint();
@@ -273,28 +285,6 @@ public final class SqlEngine {
       execution.strict(plan.stores());
       plan.run(execution, sink);
     }
-  }
-
-  /** The tables, or null when one is not what the plan was made for. */
-  private Table[] open(
-      SessionContext session, Transaction transaction, StatementPlan plan, List<TableDef> defs) {
-    Table[] tables = new Table[defs.size()];
-    for (int i = 0; i < tables.length; i++) {
-      TableDef def = defs.get(i);
-      boolean writes = plan.changes(def);
-      if (session.tablesLocked()) {
-        session.requireTable(def.schema(), def.name(), writes);
-      }
-      tables[i] =
-          writes
-              ? engine.openTableToWrite(transaction, def.schema(), def.name())
-              : engine.openTable(transaction, def.schema(), def.name());
-      TableDef now = tables[i].def();
-      if (now != def && (now.id() != def.id() || now.version() != def.version())) {
-        return null;
-      }
-    }
-    return tables;
   }
 
   private void requireWritable(SessionContext session, StatementPlan plan) {
@@ -341,15 +331,7 @@ public final class SqlEngine {
       return;
     }
     try {
-      long[] affected = new long[1];
-      Runnable work = () -> affected[0] = ddlExecutor(session).run(ddl);
-      if (session.tablesLocked()) {
-        DdlTarget.requireLocks(ddl, session);
-        session.unlockedFor(work);
-      } else {
-        work.run();
-      }
-      sink.ok(affected[0], 0, "");
+      sink.ok(DdlTarget.runLocked(ddl, session, () -> ddlExecutor(session).run(ddl)), 0, "");
     } catch (EngineException e) {
       throw EngineErrors.translated(e, DdlTarget.name(ddl), server.primaryAddress());
     }
@@ -369,7 +351,7 @@ public final class SqlEngine {
     TableFromQuery table = new TableFromQuery(create, bound.columns(), engine.catalog());
     boolean exists = schema != null && engine.catalog().table(schema, create.name().name()) != null;
     try {
-      ddlExecutor(session).run(table.definition());
+      DdlTarget.runLocked(create, session, () -> ddlExecutor(session).run(table.definition()));
     } catch (EngineException e) {
       throw EngineErrors.translated(e, create.name().name(), server.primaryAddress());
     }

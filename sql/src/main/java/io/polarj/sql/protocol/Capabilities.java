@@ -18,6 +18,7 @@ final class Capabilities {
   static final int PLUGIN_AUTH = 1 << 19;
   static final int CONNECT_ATTRS = 1 << 20;
   static final int PLUGIN_AUTH_LENENC = 1 << 21;
+  static final int SESSION_TRACK = 1 << 23;
   static final int DEPRECATE_EOF = 1 << 24;
 
   static final int OFFERED =
@@ -36,6 +37,7 @@ final class Capabilities {
           | PLUGIN_AUTH
           | CONNECT_ATTRS
           | PLUGIN_AUTH_LENENC
+          | SESSION_TRACK
           | DEPRECATE_EOF;
 
   private Capabilities() {}

@@ -3,8 +3,10 @@ package io.polarj.sql.protocol;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.SessionTracker;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.Variables;
+import java.util.List;
 
 /** OK, EOF, ERR and column definition packets. Owned by the connection's thread. */
 final class ReplyWriter {
@@ -13,6 +15,7 @@ final class ReplyWriter {
   static final int MORE_RESULTS = 8;
   static final int CURSOR_EXISTS = 64;
   static final int LAST_ROW_SENT = 128;
+  private static final int SESSION_STATE_CHANGED = 1 << 14;
   private static final int NO_BACKSLASH_ESCAPES = 0x200;
   private static final int IN_READ_ONLY_TRANSACTION = 0x2000;
 
@@ -47,12 +50,22 @@ final class ReplyWriter {
 
   void ok(Session session, long affected, long lastInsertId, int extraStatus, String info) {
     out.begin().writeByte(0).writeLengthEncoded(affected).writeLengthEncoded(lastInsertId);
-    out.writeShort(status(session, extraStatus));
+    finishOk(session, extraStatus, info);
+  }
+
+  private void finishOk(Session session, int extraStatus, String info) {
+    List<SessionTracker.Change> changes =
+        (capabilities & Capabilities.SESSION_TRACK) == 0
+            ? List.of()
+            : session.tracker().takeChanges();
+    out.writeShort(status(session, extraStatus | (changes.isEmpty() ? 0 : SESSION_STATE_CHANGED)));
     out.writeShort(Math.min(session.warningCount(), 0xffff));
-    if (!info.isEmpty()) {
-      // real servers send its length, whatever the protocol's description says, and clients rely on
-      // it
+    if (!info.isEmpty() || !changes.isEmpty()) {
+      // MySQL sends the length even without session tracking, and clients rely on it.
       out.writeLengthEncoded(info);
+    }
+    if (!changes.isEmpty()) {
+      SessionStateInfo.write(out, changes);
     }
     out.end();
   }
@@ -68,9 +81,7 @@ final class ReplyWriter {
   void endOfRows(Session session, int extraStatus) {
     if (deprecatesEof()) {
       out.begin().writeByte(0xfe).writeLengthEncoded(0).writeLengthEncoded(0);
-      out.writeShort(status(session, extraStatus));
-      out.writeShort(Math.min(session.warningCount(), 0xffff));
-      out.end();
+      finishOk(session, extraStatus, "");
     } else {
       eof(session, extraStatus);
     }

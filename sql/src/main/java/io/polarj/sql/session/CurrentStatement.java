@@ -4,6 +4,7 @@ import io.polarj.platform.clock.Clock;
 import io.polarj.sql.error.SqlError;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.Objects;
 
 /**
  * The statement that a session is running: its text, start time, deadline and KILL flags. Other
@@ -12,6 +13,7 @@ import java.time.Instant;
 final class CurrentStatement {
   private final Clock clock;
   private volatile String text;
+  private volatile String waitState;
   private volatile Thread runner;
   private volatile long sinceMillis;
   private volatile boolean statementKilled;
@@ -42,6 +44,10 @@ final class CurrentStatement {
     text = null;
     runner = null;
     sinceMillis = clock.wallMillis();
+  }
+
+  void waitState(String state) {
+    waitState = state;
   }
 
   Instant time() {
@@ -90,7 +96,7 @@ final class CurrentStatement {
         schema,
         running == null ? "Sleep" : "Query",
         Math.max(0, (clock.wallMillis() - sinceMillis) / 1000),
-        running == null ? "" : "executing",
+        running == null ? "" : Objects.requireNonNullElse(waitState, "executing"),
         running);
   }
 }

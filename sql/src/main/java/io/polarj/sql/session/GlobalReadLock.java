@@ -30,7 +30,7 @@ final class GlobalReadLock {
       try {
         engine.lockAllTables(transaction);
         holder = transaction;
-      } catch (EngineException.LockWaitTimeout e) {
+      } catch (EngineException.LockWaitTimeout | EngineException.Deadlock e) {
         if (System.nanoTime() >= deadline) {
           throw e;
         }

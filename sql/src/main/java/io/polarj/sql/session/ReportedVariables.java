@@ -1,6 +1,7 @@
 package io.polarj.sql.session;
 
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.variable.ReplicationVariables;
 import io.polarj.sql.variable.SystemVariable;
 import io.polarj.sql.variable.VariableCatalog;
 import io.polarj.sql.variable.VariableReference;
@@ -51,6 +52,8 @@ public final class ReportedVariables {
       case "super_read_only" -> stored.with(Variables.SUPER_READ_ONLY, session.refusesWrites());
       case "innodb_read_only" -> stored.with(Variables.INNODB_READ_ONLY, session.refusesWrites());
       case "last_insert_id" -> stored.with(Variables.LAST_INSERT_ID, session.lastInsertId());
+      case "polarj_commit_position" ->
+          stored.with(ReplicationVariables.COMMIT_POSITION, session.consistency().position());
       case "warning_count" ->
           stored.with(Variables.WARNING_COUNT, session.warnings().previousCount());
       case "error_count" -> stored.with(Variables.ERROR_COUNT, session.warnings().previousErrors());

@@ -1,5 +1,8 @@
 package io.polarj.sql.session;
 
+import io.polarj.engine.api.Client;
+import io.polarj.engine.api.LogPosition;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Transaction;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.variable.SystemVariable;
@@ -7,14 +10,16 @@ import io.polarj.sql.variable.VariableReference;
 import io.polarj.sql.variable.VariableValues;
 import io.polarj.sql.variable.Variables;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 
 /**
  * A client's session. It holds the account, the current database and the statement counters, and
  * delegates variables, transactions, locks and warnings to one class each. Used by the connection's
  * thread only, except for {@link #kill} and {@link #process}.
  */
-public final class Session implements SessionContext {
+public final class Session implements SessionContext, Client {
   private final long connectionId;
   private final SessionServices services;
   private final boolean readOnlyListener;
@@ -23,6 +28,8 @@ public final class Session implements SessionContext {
   private final SessionLocks locks;
   private final SessionTransaction transaction;
   private final CurrentStatement statement;
+  private final SessionConsistency consistency;
+  private final SessionTracker tracker;
   private volatile String user = "";
   private volatile String currentSchema;
   private boolean countsFoundRows;
@@ -39,9 +46,12 @@ public final class Session implements SessionContext {
     this.readOnlyListener = readOnlyListener;
     this.variables = new SessionVariables(services.globals(), connectionId);
     this.warnings = new Warnings(variables);
+    this.consistency = new SessionConsistency(services.engine(), this);
+    this.tracker = new SessionTracker(this, variables.values());
     TableLocks tableLocks = new TableLocks(services.engine());
     this.locks = new SessionLocks(services.engine(), this, tableLocks);
-    this.transaction = new SessionTransaction(services.engine(), tableLocks, variables);
+    this.transaction =
+        new SessionTransaction(services.engine(), tableLocks, consistency, variables);
     this.statement = new CurrentStatement(services.clock());
   }
 
@@ -49,6 +59,7 @@ public final class Session implements SessionContext {
   public void reset() {
     close();
     variables.reset();
+    consistency.position(LogPosition.NONE);
     warnings.clear();
     lastInsertId = 0;
     rowCount = -1;
@@ -71,6 +82,14 @@ public final class Session implements SessionContext {
     return locks;
   }
 
+  public SessionTracker tracker() {
+    return tracker;
+  }
+
+  SessionConsistency consistency() {
+    return consistency;
+  }
+
   /** Begins a statement: fixes NOW() and clears the warnings unless {@code keepWarnings} is set. */
   public void beginStatement(String text, boolean keepWarnings) {
     statement.begin(text, variable(Variables.TIMESTAMP));
@@ -84,6 +103,7 @@ public final class Session implements SessionContext {
       transaction.statementEnded(failed);
     } finally {
       statement.end();
+      consistency.statementEnded(failed);
     }
   }
 
@@ -105,6 +125,16 @@ public final class Session implements SessionContext {
   @Override
   public Transaction transaction() {
     return transaction.require();
+  }
+
+  @Override
+  public Transaction statementTransaction() {
+    return transaction.beginStatement();
+  }
+
+  @Override
+  public void awaitReadable() {
+    consistency.awaitReadable();
   }
 
   @Override
@@ -133,8 +163,15 @@ public final class Session implements SessionContext {
   }
 
   @Override
-  public void unlockedFor(Runnable ddl) {
-    locks.unlockedFor(ddl);
+  public long runDdl(List<ObjectName> names, boolean exclusive, LongSupplier ddl) {
+    long affected = locks.runDdl(names, exclusive, ddl);
+    consistency.committed();
+    return affected;
+  }
+
+  @Override
+  public void waitState(String state) {
+    statement.waitState(state);
   }
 
   @Override
@@ -160,6 +197,11 @@ public final class Session implements SessionContext {
   @Override
   public long connectionId() {
     return connectionId;
+  }
+
+  @Override
+  public String currentStatement() {
+    return process().statement();
   }
 
   @Override

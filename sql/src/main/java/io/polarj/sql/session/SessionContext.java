@@ -1,5 +1,6 @@
 package io.polarj.sql.session;
 
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Transaction;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.variable.SqlMode;
@@ -8,6 +9,8 @@ import io.polarj.sql.variable.VariableReference;
 import io.polarj.sql.variable.Variables;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
+import java.util.function.LongSupplier;
 
 /** What running statements see of their session. One thread at a time. */
 public interface SessionContext {
@@ -81,9 +84,9 @@ public interface SessionContext {
   /** Throws when the session itself keeps everybody from writing. */
   default void requireNoReadLock() {}
 
-  /** Runs a definition of tables that are locked; their locks are given back for the while. */
-  default void unlockedFor(Runnable definition) {
-    definition.run();
+  /** Runs a DDL statement under metadata locks on the names and returns its affected rows. */
+  default long runDdl(List<ObjectName> names, boolean exclusive, LongSupplier ddl) {
+    return ddl.getAsLong();
   }
 
   /** FOUND_ROWS() of the statement before. */
@@ -127,6 +130,16 @@ public interface SessionContext {
    * is the statement's own and ended by the session after the statement.
    */
   Transaction transaction();
+
+  /** The transaction, ready to open a statement's tables at the session's read consistency. */
+  default Transaction statementTransaction() {
+    Transaction transaction = transaction();
+    transaction.beginStatement();
+    return transaction;
+  }
+
+  /** Waits until this node is as current as polarj_read_consistency requires. */
+  default void awaitReadable() {}
 
   /** Ends an open transaction by commit, as MySQL does before DDL. */
   void implicitCommit();

@@ -1,11 +1,15 @@
 package io.polarj.sql.session;
 
+import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.variable.ReplicationVariables;
 import io.polarj.sql.variable.Variables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 
 /**
  * LOCK TABLES, FLUSH TABLES WITH READ LOCK and UNLOCK TABLES of one session, with their implicit
@@ -16,11 +20,11 @@ public final class SessionLocks {
   public record TableId(String schema, String name) {}
 
   private final Engine engine;
-  private final SessionContext session;
+  private final Session session;
   private final TableLocks tableLocks;
   private final GlobalReadLock globalLock;
 
-  SessionLocks(Engine engine, SessionContext session, TableLocks tableLocks) {
+  SessionLocks(Engine engine, Session session, TableLocks tableLocks) {
     this.engine = engine;
     this.session = session;
     this.tableLocks = tableLocks;
@@ -73,17 +77,23 @@ public final class SessionLocks {
     }
   }
 
-  /** Releases the table locks while a DDL statement runs, then locks the remaining tables again. */
-  void unlockedFor(Runnable ddl) {
-    List<TableLocks.Wanted> held = tableLocks.held();
-    tableLocks.release();
+  /** The session keeps its table locks throughout. They follow renamed tables. */
+  long runDdl(List<ObjectName> names, boolean exclusive, LongSupplier ddl) {
+    DdlRequest request =
+        new DdlRequest(
+            names,
+            exclusive,
+            session,
+            tableLocks.holder(),
+            lockWaitSeconds(),
+            ReplicationVariables.ddlReplicaWait(session.variables().values()));
+    boolean succeeded = false;
     try {
-      ddl.run();
+      long affected = engine.runDdl(request, ddl::getAsLong);
+      succeeded = true;
+      return affected;
     } finally {
-      held.removeIf(t -> engine.catalog().table(t.schema(), t.table()) == null);
-      if (!held.isEmpty()) {
-        tableLocks.lock(held, lockWaitSeconds());
-      }
+      tableLocks.afterDdl(succeeded ? names : List.of());
     }
   }
 

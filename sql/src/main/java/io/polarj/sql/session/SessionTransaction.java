@@ -20,6 +20,7 @@ public final class SessionTransaction {
 
   private final Engine engine;
   private final TableLocks tableLocks;
+  private final SessionConsistency consistency;
   private final SessionVariables variables;
   private final List<Named> savepoints = new ArrayList<>();
   private volatile Transaction current;
@@ -31,9 +32,14 @@ public final class SessionTransaction {
    */
   private VariableValues characteristics;
 
-  SessionTransaction(Engine engine, TableLocks tableLocks, SessionVariables variables) {
+  SessionTransaction(
+      Engine engine,
+      TableLocks tableLocks,
+      SessionConsistency consistency,
+      SessionVariables variables) {
     this.engine = engine;
     this.tableLocks = tableLocks;
+    this.consistency = consistency;
     this.variables = variables;
   }
 
@@ -41,7 +47,20 @@ public final class SessionTransaction {
   Transaction require() {
     Transaction transaction = current == null ? begin() : current;
     transaction.lockWaitTimeout(Math.toIntExact(variables.get(Variables.INNODB_LOCK_WAIT_TIMEOUT)));
+    transaction.metadataLockWaitTimeout(
+        Math.toIntExact(variables.get(Variables.LOCK_WAIT_TIMEOUT)));
     return transaction;
+  }
+
+  /** Like {@link #require}, for a statement that is about to open tables. */
+  Transaction beginStatement() {
+    if (current != null) {
+      current.beginStatement();
+    }
+    if (current == null || !current.hasSnapshot()) {
+      consistency.awaitReadable();
+    }
+    return require();
   }
 
   private Transaction begin() {
@@ -79,6 +98,9 @@ public final class SessionTransaction {
       commit();
     }
     tableLocks.release();
+    if (withSnapshot) {
+      consistency.awaitReadable();
+    }
     if (readOnly != null) {
       setForNext(Variables.TRANSACTION_READ_ONLY, readOnly);
     }
@@ -121,6 +143,9 @@ public final class SessionTransaction {
     Transaction transaction = forget();
     if (transaction != null && transaction.active()) {
       transaction.commit();
+      if (transaction.commitLsn() != 0) {
+        consistency.committed();
+      }
     }
   }
 

@@ -2,9 +2,11 @@ package io.polarj.sql.session;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Transaction;
 import io.polarj.sql.error.SqlError;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +21,8 @@ final class TableLocks {
   /** A table that is to be locked. */
   record Wanted(String schema, String table, boolean write) {}
 
-  private record Name(String schema, String table) {}
-
   private final Engine engine;
-  private final Map<Name, Boolean> held = new LinkedHashMap<>();
+  private final Map<ObjectName, Boolean> held = new LinkedHashMap<>();
   private volatile Transaction holder;
 
   TableLocks(Engine engine) {
@@ -32,7 +32,7 @@ final class TableLocks {
   /** Takes all or none; there are none now. Waits in an order that all sessions share. */
   void lock(List<Wanted> wanted, int waitSeconds) {
     List<Wanted> ordered = new ArrayList<>(wanted);
-    ordered.sort((a, b) -> (a.schema() + "." + a.table()).compareTo(b.schema() + "." + b.table()));
+    ordered.sort(Comparator.comparing(table -> new ObjectName(table.schema(), table.table())));
     Transaction transaction = engine.begin(IsolationLevel.REPEATABLE_READ, true);
     transaction.lockWaitTimeout(waitSeconds);
     holder = transaction;
@@ -44,7 +44,7 @@ final class TableLocks {
       release();
       throw e;
     }
-    wanted.forEach(table -> held.put(new Name(table.schema(), table.table()), table.write()));
+    wanted.forEach(table -> held.put(new ObjectName(table.schema(), table.table()), table.write()));
   }
 
   void release() {
@@ -67,7 +67,7 @@ final class TableLocks {
 
   /** Throws unless the table may be used so; asked only while there are locks. */
   void require(String schema, String table, boolean writes) {
-    Boolean write = held.get(new Name(schema, table));
+    Boolean write = held.get(new ObjectName(schema, table));
     if (write == null) {
       throw SqlError.TABLE_NOT_LOCKED.with(table);
     }
@@ -76,10 +76,15 @@ final class TableLocks {
     }
   }
 
-  List<Wanted> held() {
-    List<Wanted> list = new ArrayList<>();
-    held.forEach((name, write) -> list.add(new Wanted(name.schema(), name.table(), write)));
-    return list;
+  /** Mirrors the engine, which locks the new names of renamed tables and unlocks vacated names. */
+  void afterDdl(List<ObjectName> changed) {
+    if (any()) {
+      changed.forEach(name -> held.put(name, true));
+      held.keySet().removeIf(name -> engine.catalog().table(name.schema(), name.table()) == null);
+      if (held.isEmpty()) {
+        release();
+      }
+    }
   }
 
   void interrupt() {

@@ -1,6 +1,8 @@
 package io.polarj.sql.session;
 
+import io.polarj.engine.api.LogPosition;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.variable.ReplicationVariables;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SystemVariable;
 import io.polarj.sql.variable.VariableScope;
@@ -81,6 +83,9 @@ public final class VariableAssignments {
       commits |= (Boolean) value && !session.variable(Variables.AUTOCOMMIT);
     } else if (variable == Variables.LAST_INSERT_ID) {
       changes.add(() -> session.lastInsertId((Long) value));
+    } else if (variable == ReplicationVariables.COMMIT_POSITION) {
+      changes.add(() -> session.consistency().position((LogPosition) value));
+      return;
     }
     changes.add(() -> {
       session.variables().set(variable, value);

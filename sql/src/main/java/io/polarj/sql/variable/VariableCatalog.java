@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +23,7 @@ public final class VariableCatalog {
       Stream.of(
               Variables.ALL,
               CharsetVariables.ALL,
+              ReplicationVariables.ALL,
               CompatibilityVariables.DEFAULT_ONLY,
               CompatibilityVariables.HARMLESS,
               CompatibilityVariables.FACTS)
@@ -32,12 +34,12 @@ public final class VariableCatalog {
 
   /** Returns the variable with this name in any case, or throws error 1193. */
   public static SystemVariable<?> require(String name) {
+    return find(name).orElseThrow(() -> SqlError.UNKNOWN_SYSTEM_VARIABLE.with(name));
+  }
+
+  public static Optional<SystemVariable<?>> find(String name) {
     String lower = name.toLowerCase(Locale.ROOT);
-    SystemVariable<?> variable = BY_NAME.get(ALIASES.getOrDefault(lower, lower));
-    if (variable == null) {
-      throw SqlError.UNKNOWN_SYSTEM_VARIABLE.with(name);
-    }
-    return variable;
+    return Optional.ofNullable(BY_NAME.get(ALIASES.getOrDefault(lower, lower)));
   }
 
   public static Collection<SystemVariable<?>> all() {

@@ -1,6 +1,8 @@
 package io.polarj.sql.exec.ddl;
 
 import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.TableRename;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
@@ -19,7 +21,6 @@ import io.polarj.sql.ast.Statement.DropIndex;
 import io.polarj.sql.ast.Statement.DropTable;
 import io.polarj.sql.ast.Statement.ForeignKey;
 import io.polarj.sql.ast.Statement.IndexSpec;
-import io.polarj.sql.ast.Statement.Rename;
 import io.polarj.sql.ast.Statement.RenameTable;
 import io.polarj.sql.ast.Statement.Truncate;
 import io.polarj.sql.ast.TableName;
@@ -274,27 +275,15 @@ public final class DdlExecutor {
   }
 
   private void rename(RenameTable statement) {
-    // MySQL renames all or none; the engine renames one at a time, so what can be known to fail is
-    // found out first.
-    if (statement.renames().size() == 1) {
-      rename(existing(statement.renames().get(0).from()), statement.renames().get(0).to());
-      return;
-    }
-    List<TableDef[]> done = new ArrayList<>();
-    try {
-      for (Rename rename : statement.renames()) {
-        TableDef from = existing(rename.from());
-        rename(from, rename.to());
-        done.add(
-            new TableDef[] {from, engine.catalog().table(schema(rename.to()), rename.to().name())});
-      }
-    } catch (RuntimeException e) {
-      for (TableDef[] pair : done.reversed()) {
-        engine.renameTable(
-            pair[1].schema(), pair[1].name(), pair[0].schema(), pair[0].name(), waitSeconds);
-      }
-      throw e;
-    }
+    engine.renameTables(
+        statement.renames().stream()
+            .map(step -> new TableRename(qualified(step.from()), qualified(step.to())))
+            .toList(),
+        waitSeconds);
+  }
+
+  private ObjectName qualified(TableName name) {
+    return new ObjectName(schema(name), name.name());
   }
 
   private void rename(TableDef from, TableName to) {

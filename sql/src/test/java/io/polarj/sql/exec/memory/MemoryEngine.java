@@ -4,7 +4,9 @@ import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Table;
+import io.polarj.engine.api.TableRename;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.Collation;
@@ -160,6 +162,22 @@ public final class MemoryEngine implements Engine, Catalog {
     found.redefine(
         new TableDef(d.id(), version, newSchema, newTable, d.columns(), d.indexes(), d.options()));
     schemas.get(newSchema).put(newTable, found);
+  }
+
+  @Override
+  public void renameTables(List<TableRename> renames, int waitSeconds) {
+    if (renames.isEmpty()) {
+      return;
+    }
+    ObjectName from = renames.getFirst().from();
+    ObjectName to = renames.getFirst().to();
+    renameTable(from.schema(), from.table(), to.schema(), to.table(), waitSeconds);
+    try {
+      renameTables(renames.subList(1, renames.size()), waitSeconds);
+    } catch (EngineException e) {
+      renameTable(to.schema(), to.table(), from.schema(), from.table(), waitSeconds);
+      throw e;
+    }
   }
 
   private void indexes(MemoryTable table, List<IndexDef> indexes) {

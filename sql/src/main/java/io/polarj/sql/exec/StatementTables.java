@@ -1,0 +1,82 @@
+package io.polarj.sql.exec;
+
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.Table;
+import io.polarj.engine.api.Transaction;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.bind.BoundDelete;
+import io.polarj.sql.bind.BoundInsert;
+import io.polarj.sql.bind.BoundJoinChange;
+import io.polarj.sql.bind.BoundQuery;
+import io.polarj.sql.bind.BoundStatement;
+import io.polarj.sql.bind.BoundUpdate;
+import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.validate.PolarTable;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Opens the tables of a statement. Their metadata locks are taken in name order and in their final
+ * mode, as DDL takes them, so that a single statement does not deadlock with DDL.
+ */
+final class StatementTables {
+  private StatementTables() {}
+
+  /** Locks the tables for planning. Returns false if DDL has changed one since it was bound. */
+  static boolean lock(Engine engine, SessionContext session, BoundStatement bound) {
+    List<TableDef> defs =
+        bound.tables().stream().filter(table -> !table.virtual()).map(PolarTable::def).toList();
+    return defs.isEmpty()
+        || open(
+                engine,
+                session,
+                session.statementTransaction(),
+                defs,
+                def -> !session.refusesWrites() && writes(bound, def))
+            != null;
+  }
+
+  private static boolean writes(BoundStatement bound, TableDef def) {
+    return switch (bound) {
+      case BoundQuery _ -> false;
+      case BoundInsert insert -> insert.table().def().id() == def.id();
+      case BoundUpdate update -> update.table().def().id() == def.id();
+      case BoundDelete delete -> delete.table().def().id() == def.id();
+      case BoundJoinChange change ->
+          change.targets().stream().anyMatch(target -> target.table().def().id() == def.id());
+    };
+  }
+
+  /** Returns the tables in the order of {@code defs}, or null if DDL has changed one of them. */
+  static Table[] open(
+      Engine engine,
+      SessionContext session,
+      Transaction transaction,
+      List<TableDef> defs,
+      Predicate<TableDef> written) {
+    Integer[] order = new Integer[defs.size()];
+    Arrays.setAll(order, i -> i);
+    if (order.length > 1) {
+      Arrays.sort(order, Comparator.comparing(i -> ObjectName.of(defs.get(i))));
+    }
+    Table[] tables = new Table[defs.size()];
+    boolean unchanged = true;
+    for (int i : order) {
+      TableDef def = defs.get(i);
+      boolean writes = written.test(def);
+      session.requireTable(def.schema(), def.name(), writes);
+      if (writes) {
+        session.requireNoReadLock();
+        tables[i] = engine.openTableToWrite(transaction, def.schema(), def.name());
+      } else {
+        tables[i] = engine.openTable(transaction, def.schema(), def.name());
+      }
+      TableDef current = tables[i].def();
+      unchanged &= current.id() == def.id() && current.version() == def.version();
+    }
+    return unchanged ? tables : null;
+  }
+}

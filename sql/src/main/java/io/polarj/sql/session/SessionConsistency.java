@@ -1,0 +1,63 @@
+package io.polarj.sql.session;
+
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.LogPosition;
+import io.polarj.sql.variable.ReplicationVariables;
+import io.polarj.sql.variable.ReplicationVariables.Consistency;
+import java.time.Duration;
+
+/**
+ * Enforces polarj_read_consistency and maintains polarj_commit_position. The position advances with
+ * the session's commits and DDL. At the levels session and strict it also advances with reads, so
+ * that a client that moves to another replica never goes back in time. Used by the connection's
+ * thread only.
+ */
+final class SessionConsistency {
+  private final Engine engine;
+  private final SessionContext session;
+  private LogPosition position = LogPosition.NONE;
+  private boolean waited;
+
+  SessionConsistency(Engine engine, SessionContext session) {
+    this.engine = engine;
+    this.session = session;
+  }
+
+  LogPosition position() {
+    return position;
+  }
+
+  void position(LogPosition given) {
+    position = given;
+  }
+
+  /** Waits, once per statement, until a new snapshot satisfies the session's level. */
+  void awaitReadable() {
+    Consistency level = session.variable(ReplicationVariables.READ_CONSISTENCY);
+    if (level == Consistency.EVENTUAL || waited) {
+      return;
+    }
+    Duration timeout =
+        Duration.ofSeconds(session.variable(ReplicationVariables.READ_CONSISTENCY_TIMEOUT));
+    if (level == Consistency.STRICT) {
+      engine.awaitLatestCommit(timeout, session::checkInterrupted);
+    } else if (!position.equals(LogPosition.NONE)) {
+      engine.awaitPosition(position, timeout, session::checkInterrupted);
+    }
+    waited = true;
+  }
+
+  /** Records a commit or DDL statement of this session. */
+  void committed() {
+    position = engine.visiblePosition();
+  }
+
+  void statementEnded(boolean failed) {
+    boolean read = waited && !failed;
+    waited = false;
+    if (read) {
+      LogPosition visible = engine.visiblePosition();
+      position = visible.lsn() > position.lsn() ? visible : position;
+    }
+  }
+}
