@@ -34,7 +34,7 @@ import org.apache.calcite.util.ImmutableBitSet;
  * name, and turns those clauses into expressions over the grouped row {groups, aggregates}. One
  * thread.
  */
-final class AggregateScope implements ExpressionBinder.Hook, RowScope.Mapping {
+final class AggregateScope implements ExpressionBinder.Hook {
   private final BindSession bind;
   private final RowScope input;
   private final ExpressionBinder inputBinder;
@@ -83,8 +83,8 @@ final class AggregateScope implements ExpressionBinder.Hook, RowScope.Mapping {
         rollup ? bind.types.createTypeWithNullability(type, true) : type, group);
   }
 
-  @Override
-  public RexNode map(int field) {
+  /** A field of FROM in the grouped row: a grouping key, or else any value of the group. */
+  RexNode map(int field) {
     for (int i = 0; i < groups.size(); i++) {
       if (groups.get(i) instanceof RexInputRef reference && reference.getIndex() == field) {
         return groupRef(i);
@@ -121,8 +121,7 @@ final class AggregateScope implements ExpressionBinder.Hook, RowScope.Mapping {
     boolean concat = written.equals("GROUP_CONCAT");
     String name = canonical(written);
     RelDataType type = bind.validator.typeOf(call);
-    boolean distinct =
-        quantified && !name.equals("MIN") && !name.equals("MAX") && !name.equals("ANY_VALUE");
+    boolean distinct = quantified && !name.equals("MIN") && !name.equals("MAX");
     ColumnType shown = MySqlTypes.columnType(type);
     if (name.equals("AVG") && shown.kind() == TypeKind.DECIMAL) {
       RelDataType whole = MySqlTypes.of(MySqlTypes.average(shown), true);
@@ -191,6 +190,9 @@ final class AggregateScope implements ExpressionBinder.Hook, RowScope.Mapping {
     var builder = bind.types.builder();
     for (int i = 0; i < groups.size(); i++) {
       builder.add("$g" + i, groupRef(i).getType());
+    }
+    for (int i = 0; i < calls.size(); i++) {
+      builder.add("$a" + i, calls.get(i).getType());
     }
     return builder.build();
   }

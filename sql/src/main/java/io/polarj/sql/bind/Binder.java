@@ -21,6 +21,7 @@ import java.util.List;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
@@ -98,18 +99,26 @@ public final class Binder {
       }
       body = inner(body);
     }
-    boolean calcFoundRows =
-        body instanceof SqlSelect select
-            && select.getHints().stream().anyMatch(MySqlOperators::isCalcFoundRows);
+
     return new BoundQuery(
         result.rel(),
         List.copyOf(columns),
         lock,
-        calcFoundRows,
+        calcFoundRows(query),
         statement.targets(),
         bind.parameterCount(),
         bind.tables(),
         bind.cacheable());
+  }
+
+  /** SQL_CALC_FOUND_ROWS in the first SELECT applies to the whole statement. */
+  private static boolean calcFoundRows(SqlNode query) {
+    SqlNode first = query;
+    while (first != null && !(first instanceof SqlSelect)) {
+      first = first.isA(SqlKind.SET_QUERY) ? ((SqlCall) first).operand(0) : inner(first);
+    }
+    return first instanceof SqlSelect select
+        && select.getHints().stream().anyMatch(MySqlOperators::isCalcFoundRows);
   }
 
   /** The query that an ordering, a lock or WITH is around, or null. */

@@ -24,6 +24,7 @@ import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.logical.LogicalValues;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
@@ -62,7 +63,8 @@ final class DmlBinder {
     if (statement.getSource().getKind() == SqlKind.VALUES) {
       rows = rows((SqlCall) statement.getSource(), columns.isEmpty(), def, targets);
     } else {
-      QueryResult result = queries.bindTrimmed(bind.validator.query(statement.getSource()), null);
+      QueryResult result =
+          queries.bindTrimmed(bind.validator.query(statement.getSource()), null, true);
       if (result.fields().size() != targets.size()) {
         throw SqlError.WRONG_VALUE_COUNT_ON_ROW.with(1);
       }
@@ -233,7 +235,12 @@ final class DmlBinder {
           binder.scan(table, statement.rowAlias().getSimple()).sources().get(0).shifted(columns));
     }
     FromResult both = new FromResult(existing.rel(), sources);
-    RowScope scope = new RowScope(bind, null, both, bothRows(table), null);
+    RowScope scope =
+        RowScope.over(
+            bind,
+            null,
+            new FromResult(
+                LogicalValues.createEmpty(bind.cluster, bothRows(table)), both.sources()));
     ExpressionBinder.Hook defaults = defaultsHook(def);
     ExpressionBinder.Hook hook =
         expression -> {

@@ -9,6 +9,7 @@ import io.polarj.sql.type.MySqlType;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.ColumnName;
 import io.polarj.sql.validate.Expressions;
+import io.polarj.sql.validate.OuterExpression;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rex.RexNode;
@@ -89,6 +90,7 @@ final class ExpressionBinder {
       case SqlLiteral e -> bind.rex.constant(Expressions.constant(e));
       case SqlDynamicParam e -> bind.parameter(e.getIndex());
       case SqlIdentifier e -> scope.resolve(ColumnName.of(e));
+      case OuterExpression e -> scope.resolve(e);
       case SqlCase e ->
           functions.caseOf(e, e.getWhenOperands(), e.getThenOperands(), e.getElseOperand());
       case SqlCall e -> call(e);

@@ -6,6 +6,8 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.validate.Expressions;
+import io.polarj.sql.validate.OrderedRows;
 import io.polarj.sql.validate.PolarTable;
 import io.polarj.sql.validate.TableNames;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlWithItem;
 
 /** Binds FROM. */
@@ -27,8 +30,24 @@ final class FromBinder {
   private final BindSession bind;
   private final QueryBinder queries;
   private final RowScope outer;
+  private final SqlSelect select;
 
+  /** Whether the query returns its rows in the order of its only table. */
+  private final boolean inheritsOrder;
+
+  /** For the tables of a DML statement. */
   FromBinder(BindSession bind, QueryBinder queries, RowScope outer) {
+    this(bind, queries, outer, null, false);
+  }
+
+  FromBinder(
+      BindSession bind,
+      QueryBinder queries,
+      RowScope outer,
+      SqlSelect select,
+      boolean inheritsOrder) {
+    this.select = select;
+    this.inheritsOrder = inheritsOrder;
     this.bind = bind;
     this.queries = queries;
     this.outer = outer;
@@ -92,7 +111,7 @@ final class FromBinder {
   }
 
   private FromResult derived(SqlNode query, String alias, List<SqlNode> columns) {
-    QueryResult result = queries.bindTrimmed(query, null);
+    QueryResult result = queries.bindTrimmed(query, outer, inheritsOrder || materialized(query));
     List<String> names = TableNames.simple(columns);
     List<Field> fields = new ArrayList<>();
     for (int i = 0; i < result.fields().size(); i++) {
@@ -115,6 +134,18 @@ final class FromBinder {
     return FromResult.of(result.rel(), new Source("", alias, 0, fields));
   }
 
+  /**
+   * Whether MySQL materializes the derived table, and so honors its ORDER BY in any outer query.
+   */
+  private boolean materialized(SqlNode query) {
+    return !(query instanceof SqlSelect inner)
+        || inner instanceof OrderedRows
+        || inner.isDistinct()
+        || inner.getHaving() != null
+        || bind.validator.grouped(inner)
+        || Expressions.assignsVariable(inner.getSelectList());
+  }
+
   private FromResult join(SqlJoin item) {
     FromResult left = bind(item.getLeft());
     FromResult right = bind(item.getRight());
@@ -130,7 +161,7 @@ final class FromBinder {
     if (item.getCondition() == null) {
       return row;
     }
-    RowScope scope = RowScope.over(bind, outer, row);
+    RowScope scope = new RowScope(bind, outer, select, row, null);
     RexNode condition = new ExpressionBinder(bind, queries, scope).condition(item.getCondition());
     return new FromResult(
         LogicalJoin.create(

@@ -1,9 +1,9 @@
 package io.polarj.sql.bind;
 
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.Expressions;
-import io.polarj.sql.validate.OrderedRows;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelCollations;
@@ -27,6 +27,7 @@ import org.apache.calcite.sql.SqlWith;
 /** Binds query expressions; SELECT itself is {@link SelectBinder}'s. */
 final class QueryBinder {
   private final BindSession bind;
+  private int boundQueries;
 
   QueryBinder(BindSession bind) {
     this.bind = bind;
@@ -43,9 +44,12 @@ final class QueryBinder {
 
   /** {@code top}: its order is that of the result, and fields only ORDER BY needs may remain. */
   QueryResult bind(SqlNode query, RowScope outer, boolean top) {
+    // A common table expression is bound once for each use, which can grow exponentially.
+    if (++boundQueries > StatementLimits.MAX_QUERY_BLOCKS) {
+      throw SqlError.STATEMENT_TOO_LARGE.with(StatementLimits.MAX_QUERY_BLOCKS, "query blocks");
+    }
     return switch (query) {
-      case OrderedRows rows -> ordered(rows, outer, top);
-      case SqlSelect select -> new SelectBinder(bind, this, outer).bind(select, top);
+      case SqlSelect select -> new SelectBinder(bind, this, outer, select).bind(top);
       case SqlWith with -> bind(with.body, outer, top);
       case SqlCall call when call.isA(SqlKind.SET_QUERY) -> setOperation(call, outer);
       default -> throw SqlError.NOT_SUPPORTED_YET.with(query.getKind().name());
@@ -54,7 +58,12 @@ final class QueryBinder {
 
   /** With exactly its columns as fields. */
   QueryResult bindTrimmed(SqlNode query, RowScope outer) {
-    QueryResult result = bind(query, outer, false);
+    return bindTrimmed(query, outer, false);
+  }
+
+  /** {@code ordered}: whether ORDER BY matters even without LIMIT. */
+  QueryResult bindTrimmed(SqlNode query, RowScope outer, boolean ordered) {
+    QueryResult result = bind(query, outer, ordered);
     int columns = result.fields().size();
     if (result.rel().getRowType().getFieldCount() == columns) {
       return result;
@@ -90,17 +99,6 @@ final class QueryBinder {
           default -> LogicalIntersect.create(inputs, all);
         };
     return new QueryResult(rel, fields);
-  }
-
-  private QueryResult ordered(OrderedRows rows, RowScope outer, boolean top) {
-    Ordering ordering = Ordering.of(rows);
-    QueryResult result = bindTrimmed(rows.query(), outer);
-    List<RelFieldCollation> order = new ArrayList<>();
-    if (top || ordering.limited()) {
-      ordering.keys().forEach(key -> order.add(collation(key.ordinal(), key.descending())));
-    }
-    return new QueryResult(
-        sort(result.rel(), order, ordering.limit(), ordering.offset()), result.fields());
   }
 
   private RelNode aligned(QueryResult branch, List<Field> fields) {

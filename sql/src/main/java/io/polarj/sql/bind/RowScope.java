@@ -2,85 +2,90 @@ package io.polarj.sql.bind;
 
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.validate.ColumnName;
+import io.polarj.sql.validate.OuterExpression;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.sql.SqlSelect;
 
 /**
- * The columns that expressions at one place of a query can name: those of a row, and through {@code
- * outer} those of enclosing queries. Subqueries bound in this scope read the row by its correlation
- * variable. A grouped row offers only what {@code mapping} lets through.
+ * The row that expressions read at one place of a query: the row of FROM, or the grouped row.
+ * Subqueries bound in this scope read it through a correlation variable.
  */
 final class RowScope {
-  /** From a field of FROM to an expression over the current row; throws when it is not there. */
-  interface Mapping {
-    RexNode map(int fromField);
-  }
-
-  final RowScope outer;
-  final FromResult from;
   private final BindSession bind;
-  private final RelDataType rowType;
-  private final Mapping mapping;
+  private final RowScope outer;
+  private final SqlSelect query;
+  private final FromResult from;
+  private final AggregateScope grouping;
   private CorrelationId correlation;
 
+  /**
+   * {@code query} is null for the rows of a DML statement, {@code from} without tables, and {@code
+   * grouping} for ungrouped rows.
+   */
   RowScope(
-      BindSession bind, RowScope outer, FromResult from, RelDataType rowType, Mapping mapping) {
+      BindSession bind, RowScope outer, SqlSelect query, FromResult from, AggregateScope grouping) {
     this.bind = bind;
     this.outer = outer;
+    this.query = query;
     this.from = from;
-    this.rowType = rowType;
-    this.mapping = mapping;
+    this.grouping = grouping;
   }
 
-  /** Over the row of FROM itself. */
+  /** The rows of a DML statement. */
   static RowScope over(BindSession bind, RowScope outer, FromResult from) {
-    return new RowScope(bind, outer, from, from == null ? null : from.rel().getRowType(), null);
+    return new RowScope(bind, outer, null, from, null);
   }
 
   RelDataType rowType() {
-    return rowType;
+    return grouping == null ? from.rel().getRowType() : grouping.groupedType();
   }
 
-  /** The variables by which subqueries read this row. */
+  /** The variables through which subqueries read this row. */
   Set<CorrelationId> correlations() {
     return correlation == null ? Set.of() : Set.of(correlation);
   }
 
-  /** The column of a full name. */
+  /** The value of a column of this query, given by its full name. */
   RexNode resolve(ColumnName column) {
     int field = find(column);
-    if (field >= 0) {
-      return local(field);
+    if (field < 0) {
+      throw SqlError.NOT_SUPPORTED_YET.with("reference to the column " + column + " from here");
     }
-    for (RowScope scope = outer; scope != null; scope = scope.outer) {
-      int index = scope.find(column);
-      if (index >= 0) {
-        return scope.correlated(index, column);
-      }
-    }
-    throw SqlError.NOT_SUPPORTED_YET.with("reference to the column " + column + " from here");
+    return grouping == null ? bind.rex.makeInputRef(from.rel(), field) : grouping.map(field);
   }
 
-  private RexNode local(int field) {
-    return mapping == null
-        ? bind.rex.makeInputRef(rowType.getFieldList().get(field).getType(), field)
-        : mapping.map(field);
+  /**
+   * Binds the expression in its owner's scope, and reads its inputs from the owner's current row.
+   */
+  RexNode resolve(OuterExpression reference) {
+    RowScope owner = this;
+    while (!Objects.equals(owner.query, reference.owner())) {
+      owner = owner.outer;
+    }
+    RexNode value =
+        new ExpressionBinder(bind, new QueryBinder(bind), owner, owner.grouping)
+            .bind(reference.expression());
+    return owner == this ? value : owner.correlated(value);
   }
 
-  private RexNode correlated(int field, ColumnName column) {
-    RexNode here = local(field);
-    if (!(here instanceof RexInputRef reference)
-        || reference.getIndex() >= rowType.getFieldCount()) {
-      throw SqlError.NOT_SUPPORTED_YET.with("outer reference to the expression " + column);
-    }
-    if (correlation == null) {
-      correlation = bind.cluster.createCorrel();
-    }
-    return bind.rex.makeFieldAccess(
-        bind.rex.makeCorrel(rowType, correlation), reference.getIndex());
+  private RexNode correlated(RexNode value) {
+    return value.accept(
+        new RexShuttle() {
+          @Override
+          public RexNode visitInputRef(RexInputRef field) {
+            if (correlation == null) {
+              correlation = bind.cluster.createCorrel();
+            }
+            return bind.rex.makeFieldAccess(
+                bind.rex.makeCorrel(rowType(), correlation), field.getIndex());
+          }
+        });
   }
 
   /** The field of FROM, or -1. */

@@ -1,10 +1,13 @@
 package io.polarj.sql.bind;
 
 import com.google.common.collect.ImmutableSet;
+import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.MySqlAggregate;
 import io.polarj.sql.validate.ColumnName;
 import io.polarj.sql.validate.Expressions;
+import io.polarj.sql.validate.OrderedRows;
+import io.polarj.sql.variable.SqlMode;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelCollations;
@@ -16,12 +19,14 @@ import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalValues;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlSelect;
@@ -32,6 +37,7 @@ final class SelectBinder {
   private final BindSession bind;
   private final QueryBinder queries;
   private final RowScope outer;
+  private final SqlSelect select;
   private FromResult from;
   private AggregateScope grouping;
   private RowScope output;
@@ -39,38 +45,44 @@ final class SelectBinder {
   private final List<Field> fields = new ArrayList<>();
   private int firstUnselectedKey;
 
-  SelectBinder(BindSession bind, QueryBinder queries, RowScope outer) {
+  SelectBinder(BindSession bind, QueryBinder queries, RowScope outer, SqlSelect select) {
+    this.select = select;
     this.bind = bind;
     this.queries = queries;
     this.outer = outer;
   }
 
-  QueryResult bind(SqlSelect select, boolean top) {
+  QueryResult bind(boolean top) {
     Ordering ordering = Ordering.of(select);
-    from =
-        select.getFrom() == null
-            ? null
-            : new FromBinder(bind, queries, outer).bind(select.getFrom());
+    boolean sorted = top || ordering.limited();
+    from = from(sorted && ordering.keys().isEmpty());
     RelNode rel = from == null ? LogicalValues.createOneRow(bind.cluster) : from.rel();
     if (select.getWhere() != null) {
-      RowScope scope = inputScope(rel);
+      RowScope scope = inputScope();
       rel =
           filter(
               rel, new ExpressionBinder(bind, queries, scope).condition(select.getWhere()), scope);
     }
-    boolean sorted = top || ordering.limited();
     List<Ordering.Key> orderBy = sorted ? ordering.keys() : List.of();
-    output = inputScope(rel);
-    if (grouped(select, orderBy)) {
-      group(select, rel);
+    output = inputScope();
+    if (bind.validator.grouped(select)) {
+      group();
     }
     ExpressionBinder binder = new ExpressionBinder(bind, queries, output, grouping);
-    select.getSelectList().forEach(item -> bindItem((SqlCall) item, binder));
+    if (select instanceof OrderedRows) {
+      // By position, because the names need not be distinct.
+      projected.addAll(bind.rex.identityProjects(rel.getRowType()));
+      fields.addAll(from.sources().getFirst().fields());
+    } else {
+      select.getSelectList().forEach(item -> bindItem((SqlCall) item, binder));
+    }
     RexNode having = select.getHaving() == null ? null : binder.condition(select.getHaving());
     List<RelFieldCollation> order = new ArrayList<>();
     for (Ordering.Key item : orderBy) {
       int field = orderField(item, binder);
-      if (field >= fields.size() && firstUnselectedKey == 0) {
+      if (field >= fields.size()
+          && firstUnselectedKey == 0
+          && !computedFromSelectList(projected.get(field))) {
         firstUnselectedKey = orderBy.indexOf(item) + 1;
       }
       if (field >= 0) {
@@ -79,6 +91,9 @@ final class SelectBinder {
     }
     rel = grouping == null ? rel : grouping.rel(rel);
     rel = having == null ? rel : filter(rel, having, output);
+    if (assignsAfterSorting(orderBy)) {
+      return new QueryResult(sortThenProject(rel, order, ordering), fields);
+    }
     rel = project(rel);
     if (select.isDistinct()) {
       rel = distinct(rel);
@@ -86,10 +101,67 @@ final class SelectBinder {
     return new QueryResult(queries.sort(rel, order, ordering.limit(), ordering.offset()), fields);
   }
 
-  private RowScope inputScope(RelNode rel) {
-    return from == null
-        ? new RowScope(bind, outer, null, rel.getRowType(), null)
-        : RowScope.over(bind, outer, from);
+  private RowScope inputScope() {
+    return new RowScope(bind, outer, select, from, null);
+  }
+
+  /** {@code orderMatters}: the order of the result is visible, and no ORDER BY decides it. */
+  private FromResult from(boolean orderMatters) {
+    if (select instanceof OrderedRows rows) {
+      QueryResult result = queries.bindTrimmed(rows.query(), outer);
+      return FromResult.of(result.rel(), new Source("", OrderedRows.ALIAS, 0, result.fields()));
+    }
+    if (select.getFrom() == null) {
+      return null;
+    }
+    boolean inheritsOrder =
+        orderMatters
+            && !(select.getFrom() instanceof SqlJoin)
+            && !select.isDistinct()
+            && select.getHaving() == null
+            && !bind.validator.grouped(select);
+    return new FromBinder(bind, queries, outer, select, inheritsOrder).bind(select.getFrom());
+  }
+
+  /** {@code SELECT @n := @n + 1 ... ORDER BY} numbers the rows in their sorted order. */
+  private boolean assignsAfterSorting(List<Ordering.Key> keys) {
+    return !keys.isEmpty()
+        && grouping == null
+        && !select.isDistinct()
+        && Expressions.assignsVariable(select.getSelectList())
+        && keys.stream()
+            .map(key ->
+                key.ordinal() < 0 ? key.expression() : select.getSelectList().get(key.ordinal()))
+            .noneMatch(Expressions::assignsVariable);
+  }
+
+  private RelNode sortThenProject(RelNode rel, List<RelFieldCollation> order, Ordering ordering) {
+    List<RexNode> rowAndKeys = new ArrayList<>(bind.rex.identityProjects(rel.getRowType()));
+    List<RelFieldCollation> keys = new ArrayList<>();
+    for (RelFieldCollation key : order) {
+      keys.add(key.withFieldIndex(rowAndKeys.size()));
+      rowAndKeys.add(projected.get(key.getFieldIndex()));
+    }
+    RelNode keyed =
+        LogicalProject.create(
+            rel, List.of(), rowAndKeys, (List<String>) null, output.correlations());
+    // SQL_CALC_FOUND_ROWS needs the limit at the root of the tree.
+    return select.getHints().stream().anyMatch(MySqlOperators::isCalcFoundRows)
+        ? queries.sort(
+            project(queries.sort(keyed, keys, null, null)),
+            List.of(),
+            ordering.limit(),
+            ordering.offset())
+        : project(queries.sort(keyed, keys, ordering.limit(), ordering.offset()));
+  }
+
+  private boolean computedFromSelectList(RexNode key) {
+    if (projected.subList(0, fields.size()).contains(key)) {
+      return true;
+    }
+    return key instanceof RexCall call
+        ? call.getOperands().stream().allMatch(this::computedFromSelectList)
+        : !(key instanceof RexInputRef);
   }
 
   private static RelNode filter(RelNode rel, RexNode condition, RowScope scope) {
@@ -98,19 +170,8 @@ final class SelectBinder {
     return LogicalFilter.create(rel, flat, ImmutableSet.copyOf(scope.correlations()));
   }
 
-  private static SqlNode expression(SqlNode item) {
-    return ((SqlCall) item).operand(0);
-  }
-
-  private static boolean grouped(SqlSelect select, List<Ordering.Key> orderBy) {
-    return select.getGroup() != null
-        || select.getSelectList().stream().anyMatch(i -> Expressions.hasAggregate(expression(i)))
-        || (select.getHaving() != null && Expressions.hasAggregate(select.getHaving()))
-        || orderBy.stream().anyMatch(o -> Expressions.hasAggregate(o.expression()));
-  }
-
-  private void group(SqlSelect select, RelNode rel) {
-    RowScope input = inputScope(rel);
+  private void group() {
+    RowScope input = inputScope();
     ExpressionBinder binder = new ExpressionBinder(bind, queries, input);
     List<RexNode> groups = new ArrayList<>();
     List<SqlNode> written = select.getGroup() == null ? List.of() : select.getGroup().getList();
@@ -122,7 +183,7 @@ final class SelectBinder {
       }
     }
     grouping = new AggregateScope(bind, input, binder, groups, rollup);
-    output = new RowScope(bind, outer, from, grouping.groupedType(), grouping);
+    output = new RowScope(bind, outer, select, from, grouping);
   }
 
   private void bindItem(SqlCall item, ExpressionBinder binder) {
@@ -179,7 +240,7 @@ final class SelectBinder {
   }
 
   private RelNode distinct(RelNode rel) {
-    if (projected.size() > fields.size() && bind.session.sqlMode("ONLY_FULL_GROUP_BY")) {
+    if (firstUnselectedKey > 0 && bind.session.sqlMode(SqlMode.ONLY_FULL_GROUP_BY)) {
       throw SqlError.FIELD_IN_ORDER_NOT_SELECT.with(firstUnselectedKey);
     }
     // Of the keys that are not selected any value of a distinct row will do.

@@ -19,6 +19,9 @@ public final class StatementLimits {
   /** Tables in one FROM clause. */
   public static final int MAX_JOINED_TABLES = 256;
 
+  /** SELECTs and set operations, after common table expressions are expanded. */
+  public static final int MAX_QUERY_BLOCKS = 50_000;
+
   /** Characters of a numeric literal. Parsing takes quadratic time in this length. */
   public static final int MAX_NUMBER_LENGTH = 10_000;
 

@@ -18,6 +18,7 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.SetOp;
+import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.rules.CoreRules;
@@ -25,6 +26,7 @@ import org.apache.calcite.rel.rules.FilterAggregateTransposeRule;
 import org.apache.calcite.rel.rules.FilterJoinRule;
 import org.apache.calcite.rel.rules.FilterProjectTransposeRule;
 import org.apache.calcite.rel.rules.FilterSetOpTransposeRule;
+import org.apache.calcite.rel.rules.FilterSortTransposeRule;
 import org.apache.calcite.rel.rules.ProjectMergeRule;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
@@ -58,6 +60,7 @@ final class LogicalRewrites {
               List.of(
                   new BelowProject(),
                   new BelowAggregate(),
+                  new BelowSort(),
                   new BelowSetOperation(),
                   new IntoJoin(),
                   new OutOfJoin(),
@@ -169,6 +172,7 @@ final class LogicalRewrites {
       Filter filter = call.rel(0);
       Project project = call.rel(1);
       return moves(filter)
+          && project.getProjects().stream().noneMatch(References::assigns)
           && References.fields(List.of(filter.getCondition()), Set.of()).asList().stream()
               .map(field -> project.getProjects().get(field))
               .allMatch(LogicalRewrites::plain);
@@ -178,6 +182,19 @@ final class LogicalRewrites {
   private static boolean plain(RexNode node) {
     References references = References.of(node, Set.of());
     return references.movable() && !references.hasSubQuery();
+  }
+
+  /** Only below a sort without LIMIT. */
+  private static final class BelowSort extends FilterSortTransposeRule {
+    BelowSort() {
+      super(Config.DEFAULT.withRelBuilderFactory(BUILDERS).as(Config.class));
+    }
+
+    @Override
+    public boolean matches(RelOptRuleCall call) {
+      Sort sort = call.rel(1);
+      return moves(call.rel(0)) && sort.fetch == null && sort.offset == null;
+    }
   }
 
   /** Not below a grouping without keys, which has a row even when nothing comes in. */

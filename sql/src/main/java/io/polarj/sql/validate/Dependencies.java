@@ -1,88 +1,132 @@
 package io.polarj.sql.validate;
 
-import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.sql.validate.FromColumns.Column;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import org.apache.calcite.sql.SqlCall;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.util.Litmus;
 
 /**
- * Which columns of FROM have one value per group: the grouped ones, those that a condition equates
- * to a constant or to such a column, and all of a table whose key is among them.
+ * The columns of FROM that are functionally dependent on some known expressions. Dependencies come
+ * from equalities in WHERE and ON, from unique keys on NOT NULL columns, and from the queries of
+ * derived tables.
  */
 final class Dependencies {
-  private final FromColumns from;
+  private final QueryScope scope;
+  private final List<SqlNode> known;
   private final Set<Column> determined = new HashSet<>();
 
-  Dependencies(FromColumns from, List<SqlNode> groups, List<SqlNode> conditions) {
-    this.from = from;
-    for (SqlNode group : groups) {
-      if (group instanceof SqlIdentifier identifier && from.find(identifier) != null) {
-        determined.add(from.find(identifier));
-      }
-    }
+  /** {@code where} may be null. */
+  Dependencies(QueryScope scope, SqlNode where, List<SqlNode> known) {
+    this.scope = scope;
+    this.known = known;
+    known.stream().map(this::column).filter(Objects::nonNull).forEach(determined::add);
     int before;
     do {
       before = determined.size();
-      conditions.forEach(this::equalities);
-      from.items().forEach(this::keys);
+      if (where != null) {
+        equalities(where, scope.from.items());
+      }
+      scope.from.conditions().forEach(this::join);
+      scope.from.items().forEach(this::table);
     } while (determined.size() > before);
   }
 
-  boolean determined(Column column) {
-    return determined.contains(column);
+  boolean determined(SqlNode expression) {
+    return undetermined(expression).isEmpty();
   }
 
-  private void equalities(SqlNode condition) {
-    if (condition.getKind() == SqlKind.AND) {
-      ((SqlCall) condition).getOperandList().forEach(this::equalities);
-    } else if (condition.getKind() == SqlKind.EQUALS) {
-      SqlCall call = (SqlCall) condition;
-      equality(call.operand(0), call.operand(1));
-      equality(call.operand(1), call.operand(0));
+  /** The columns outside of aggregates that can give the expression several values. */
+  List<Column> undetermined(SqlNode expression) {
+    if (Expressions.isAggregate(expression)
+        || known.stream()
+            .anyMatch(k -> k.equals(expression) || k.equalsDeep(expression, Litmus.IGNORE))) {
+      return List.of();
+    }
+    Column column = column(expression);
+    if (column != null) {
+      return determined.contains(column) ? List.of() : List.of(column);
+    }
+    List<Column> columns = new ArrayList<>();
+    for (SqlNode input : scope.inputs(expression)) {
+      columns.addAll(undetermined(input));
+    }
+    return columns;
+  }
+
+  private Column column(SqlNode expression) {
+    return expression instanceof SqlIdentifier id ? scope.from.find(id) : null;
+  }
+
+  /**
+   * The equalities of an outer join hold only for matched rows. They apply once the columns that
+   * the condition reads from the preserved side are determined, because all rows then match or none
+   * does.
+   */
+  private void join(FromColumns.JoinCondition join) {
+    if (undetermined(join.condition()).stream()
+        .allMatch(column -> join.filtered().contains(column.item()))) {
+      equalities(join.condition(), join.filtered());
+      join.nested().forEach(this::join);
     }
   }
 
-  private void equality(SqlNode left, SqlNode right) {
-    Column target = left instanceof SqlIdentifier identifier ? from.find(identifier) : null;
-    if (target != null && constant(right)) {
-      determined.add(target);
-    }
-  }
-
-  private boolean constant(SqlNode node) {
-    if (node instanceof SqlIdentifier identifier) {
-      Column column = from.find(identifier);
-      return column == null || determined.contains(column);
-    }
-    return !Expressions.hasSubQuery(node) && !Expressions.hasColumn(node);
-  }
-
-  private void keys(FromColumns.Item item) {
-    if (item.table() == null) {
-      return;
-    }
-    for (IndexDef index : item.table().def().indexes()) {
-      if (index.unique() && !index.columns().isEmpty() && covers(item, index)) {
-        determined.addAll(FromColumns.of(item).star());
+  private void equalities(SqlNode condition, List<FromColumns.Item> filtered) {
+    List<SqlNode> operands = Expressions.children(condition);
+    switch (condition.getKind()) {
+      case AND -> operands.forEach(operand -> equalities(operand, filtered));
+      case EQUALS -> equal(operands.get(0), operands.get(1), filtered);
+      case IN -> {
+        if (operands.get(1) instanceof SqlNodeList list && list.size() == 1) {
+          equal(operands.get(0), list.get(0), filtered);
+        }
       }
+      default -> {}
     }
   }
 
-  private boolean covers(FromColumns.Item item, IndexDef index) {
-    for (IndexColumn part : index.columns()) {
-      boolean nullable = item.table().def().columns().get(part.column()).nullable();
-      if (nullable
-          || part.prefixLength() > 0
-          || !determined.contains(new Column(item, part.column()))) {
-        return false;
+  private void equal(SqlNode left, SqlNode right, List<FromColumns.Item> filtered) {
+    if (left.getKind() == SqlKind.ROW && right.getKind() == SqlKind.ROW) {
+      List<SqlNode> a = Expressions.children(left);
+      List<SqlNode> b = Expressions.children(right);
+      for (int i = 0; i < Math.min(a.size(), b.size()); i++) {
+        equal(a.get(i), b.get(i), filtered);
       }
+    } else if (determined(left) || determined(right)) {
+      Stream.of(column(left), column(right))
+          .filter(column -> column != null && filtered.contains(column.item()))
+          .forEach(determined::add);
     }
-    return true;
+  }
+
+  private void table(FromColumns.Item item) {
+    if (item.query() != null) {
+      List<Integer> given =
+          determined.stream()
+              .filter(column -> column.item().equals(item))
+              .map(Column::ordinal)
+              .toList();
+      item.query().determinedColumns(given).forEach(i -> determined.add(new Column(item, i)));
+    } else if (item.table() != null
+        && item.table().def().indexes().stream().anyMatch(index -> identifiesRow(item, index))) {
+      determined.addAll(FromColumns.of(item).star());
+    }
+  }
+
+  private boolean identifiesRow(FromColumns.Item item, IndexDef index) {
+    return index.unique()
+        && !index.columns().isEmpty()
+        && index.columns().stream()
+            .allMatch(part ->
+                !item.table().def().columns().get(part.column()).nullable()
+                    && determined.contains(new Column(item, part.column())));
   }
 }

@@ -33,8 +33,7 @@ public final class Expressions {
           "STDDEV_SAMP",
           "VARIANCE",
           "VAR_POP",
-          "VAR_SAMP",
-          "ANY_VALUE");
+          "VAR_SAMP");
 
   private Expressions() {}
 
@@ -83,13 +82,8 @@ public final class Expressions {
     return isQuery(node) || children(node).stream().anyMatch(Expressions::hasSubQuery);
   }
 
-  /** Whether a column is named in it. */
-  static boolean hasColumn(SqlNode node) {
-    return node instanceof SqlIdentifier
-        || children(node).stream().anyMatch(Expressions::hasColumn);
-  }
-
-  private static List<SqlNode> children(SqlNode node) {
+  /** The operands of an expression. A subquery has none. */
+  static List<SqlNode> children(SqlNode node) {
     if (isQuery(node)) {
       return List.of();
     }
@@ -121,5 +115,12 @@ public final class Expressions {
 
   public static String text(SqlNode literal) {
     return (String) constant((SqlLiteral) literal);
+  }
+
+  /** Whether the expression contains {@code @name := value}. */
+  public static boolean assignsVariable(SqlNode node) {
+    return (node instanceof SqlCall call
+            && call.getOperator().equals(MySqlOperators.ASSIGN_VARIABLE))
+        || children(node).stream().anyMatch(Expressions::assignsVariable);
   }
 }

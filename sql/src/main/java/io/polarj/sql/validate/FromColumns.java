@@ -10,21 +10,35 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
-import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
- * The columns that FROM, or a join in it, offers. {@code star}: those that a star stands for, in
- * order; {@code merged}: by lower-case name the column that an unqualified name means because USING
- * or NATURAL merged two; {@code conditions}: what inner joins require. Immutable.
+ * The columns of FROM, or of one join in it. Immutable.
+ *
+ * @param star the columns that {@code *} and unqualified names see, after USING and NATURAL
+ * @param preferred by lower-case name, the columns that win over others of the same name
  */
 record FromColumns(
-    List<Item> items, List<Column> star, Map<String, Column> merged, List<SqlNode> conditions) {
+    List<Item> items,
+    List<Column> star,
+    Map<String, Column> preferred,
+    List<JoinCondition> conditions) {
+  static final FromColumns NONE = new FromColumns(List.of(), List.of(), Map.of(), List.of());
 
-  /** A table or derived table under its alias. {@code table} null for a derived one. */
-  record Item(String schema, String alias, RelDataType rowType, PolarTable table) {
+  /**
+   * An ON condition. It restricts the rows of the {@code filtered} tables, among which the {@code
+   * nested} conditions hold.
+   */
+  record JoinCondition(SqlNode condition, List<Item> filtered, List<JoinCondition> nested) {}
+
+  /**
+   * A table under its alias. A derived table has no {@code table}; it has a {@code query} unless it
+   * is a set operation.
+   */
+  record Item(
+      String schema, String alias, RelDataType rowType, PolarTable table, SelectValidation query) {
     boolean named(ColumnName column) {
       return alias.equals(column.table())
           && (column.schema() == null || column.schema().equals(schema));
@@ -57,35 +71,37 @@ record FromColumns(
 
   /** Of which the first item's columns need no qualifier whatever the others have. */
   FromColumns preferringFirst() {
-    Map<String, Column> preferred = new TreeMap<>(merged);
+    Map<String, Column> preferred = new TreeMap<>();
     for (Column column : of(items.get(0)).star()) {
       preferred.put(column.name().toLowerCase(Locale.ROOT), column);
     }
     return new FromColumns(items, star, preferred, conditions);
   }
 
-  FromColumns requiring(List<SqlNode> required) {
-    return new FromColumns(items, star, merged, required);
+  /** Adds the condition, which may be null, to the result of {@link #join}. */
+  FromColumns on(SqlNode condition, FromColumns first, FromColumns second, boolean outer) {
+    List<JoinCondition> all = new ArrayList<>(first.conditions);
+    if (condition == null) {
+      all.addAll(second.conditions);
+    } else {
+      all.add(new JoinCondition(condition, outer ? second.items : items, second.conditions));
+    }
+    return new FromColumns(items, star, preferred, all);
   }
 
-  /** The row of both; of {@code common} pairs one column stands for two. */
-  static FromColumns join(
-      FromColumns left, FromColumns right, List<Column[]> common, JoinType type) {
-    List<Item> items = new ArrayList<>(left.items);
-    items.addAll(right.items);
-    Map<String, Column> merged = new TreeMap<>(right.merged);
-    merged.putAll(left.merged);
+  /**
+   * The {@code common} columns in the order of the first side, then the other columns of each side.
+   */
+  static FromColumns join(FromColumns first, FromColumns second, List<String> common) {
+    List<Item> items = new ArrayList<>(first.items);
+    items.addAll(second.items);
+    List<Column> kept = common.stream().map(first::joined).toList();
+    List<Column> hidden = common.stream().map(second::joined).toList();
     List<Column> star = new ArrayList<>();
-    List<Column> covered = new ArrayList<>();
-    for (Column[] pair : common) {
-      Column kept = type == JoinType.RIGHT ? pair[1] : pair[0];
-      star.add(kept);
-      covered.addAll(List.of(pair));
-      merged.put(kept.name().toLowerCase(Locale.ROOT), kept);
-    }
-    left.star.stream().filter(c -> !covered.contains(c)).forEach(star::add);
-    right.star.stream().filter(c -> !covered.contains(c)).forEach(star::add);
-    return new FromColumns(items, star, merged, List.of());
+    first.star.stream().filter(kept::contains).forEach(star::add);
+    first.star.stream().filter(c -> !kept.contains(c)).forEach(star::add);
+    second.star.stream().filter(c -> !hidden.contains(c)).forEach(star::add);
+    return new FromColumns(items, star, Map.of(), List.of());
   }
 
   /** The names that both offer unqualified. */
@@ -107,7 +123,7 @@ record FromColumns(
   /** The columns that a name may mean. */
   List<Column> candidates(ColumnName name) {
     if (name.table() == null) {
-      Column one = merged.get(name.name().toLowerCase(Locale.ROOT));
+      Column one = preferred.get(name.name().toLowerCase(Locale.ROOT));
       return one != null
           ? List.of(one)
           : star.stream().filter(c -> c.name().equalsIgnoreCase(name.name())).toList();
@@ -117,13 +133,6 @@ record FromColumns(
         .flatMap(item -> of(item).star().stream())
         .filter(c -> c.name().equalsIgnoreCase(name.name()))
         .toList();
-  }
-
-  /**
-   * Whether tables of two databases have the same name, which Calcite's scopes do not tell apart.
-   */
-  boolean sharesAliases() {
-    return items.stream().map(Item::alias).distinct().count() < items.size();
   }
 
   /** The column of a full name, or null when it is not here. */

@@ -34,6 +34,7 @@ final class FunctionTable implements SqlOperatorTable {
     bound("IFNULL", 2, 2);
     bound("COALESCE", 1, -1);
     bound("NULLIF", 2, 2);
+    bound("ANY_VALUE", 1, 1);
     bound("ISNULL", 1, 1);
     bound("MOD", 2, 2);
     bound("DATE_ADD", 2, 2);

@@ -3,54 +3,50 @@ package io.polarj.sql.validate;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.validate.FromColumns.Column;
 import java.util.List;
-import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.util.Litmus;
+import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
  * ONLY_FULL_GROUP_BY: outside of aggregates a grouped query names only what its groups determine.
  */
 final class GroupCheck {
-  private final FromColumns from;
-  private final List<SqlNode> groups;
+  private final QueryScope scope;
   private final Dependencies dependencies;
 
-  /** {@code conditions}: what holds of every row of FROM. */
-  GroupCheck(FromColumns from, List<SqlNode> groups, List<SqlNode> conditions) {
-    this.from = from;
-    this.groups = groups;
-    this.dependencies = new Dependencies(from, groups, conditions);
+  private GroupCheck(QueryScope scope, Dependencies dependencies) {
+    this.scope = scope;
+    this.dependencies = dependencies;
   }
 
-  /** {@code number}: the expression's in its {@code clause}. */
-  void check(SqlNode node, int number, String clause) {
-    if (node == null
-        || Expressions.isAggregate(node)
-        || Expressions.isQuery(node)
-        || groups.stream().anyMatch(group -> group.equalsDeep(node, Litmus.IGNORE))) {
-      return;
+  static void check(SqlSelect select, QueryScope scope, Dependencies dependencies) {
+    GroupCheck check = new GroupCheck(scope, dependencies);
+    check.clause(
+        scope.selectList.items().stream().map(SelectList.Item::expression).toList(), "SELECT list");
+    if (select.getOrderList() != null) {
+      check.clause(select.getOrderList(), "ORDER BY clause");
     }
-    switch (node) {
-      case SqlIdentifier identifier -> {
-        Column column = from.find(identifier);
-        if (column != null && !dependencies.determined(column)) {
-          throw notGrouped(column, number, clause);
-        }
+    if (select.getHaving() != null) {
+      List<Column> columns = dependencies.undetermined(select.getHaving());
+      if (!columns.isEmpty()) {
+        throw SqlError.BAD_FIELD.with(columns.getFirst().name(), Clause.HAVING);
       }
-      case SqlCall call -> call.getOperandList().forEach(o -> check(o, number, clause));
-      case SqlNodeList list -> list.forEach(o -> check(o, number, clause));
-      default -> {
-        // literals and parameters have no columns
+    }
+  }
+
+  private void clause(List<SqlNode> expressions, String clause) {
+    for (int i = 0; i < expressions.size(); i++) {
+      List<Column> columns = dependencies.undetermined(expressions.get(i));
+      if (!columns.isEmpty()) {
+        throw notGrouped(columns.getFirst(), i + 1, clause);
       }
     }
   }
 
   private RuntimeException notGrouped(Column column, int number, String clause) {
-    String name = column.item().schema() + "." + column.item().alias() + "." + column.name();
+    String name = String.join(".", column.identifier(SqlParserPos.ZERO).names);
     String rest = "; this is incompatible with sql_mode=only_full_group_by";
-    if (groups.isEmpty()) {
+    if (scope.groups.isEmpty()) {
       return SqlError.MIX_OF_GROUP_FUNC_AND_FIELDS.with(
           "In aggregated query without GROUP BY, expression #"
               + number

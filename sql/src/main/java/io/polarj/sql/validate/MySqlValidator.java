@@ -6,6 +6,7 @@ import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.MySqlTypeFactory;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.FromColumns.Column;
+import io.polarj.sql.variable.SqlMode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -28,6 +29,7 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -42,7 +44,7 @@ import org.apache.calcite.sql.validate.SqlValidatorScope;
 
 /**
  * Calcite's validator with MySQL's rules. Calcite keeps the scopes and namespaces of queries,
- * joins, derived tables, WITH and set operations, and finds tables and columns in them; {@link
+ * joins, derived tables, WITH and set operations, and finds tables in them; {@link
  * SelectValidation} goes through the clauses. Changes of rows are validated as the SELECTs that
  * feed them. One statement's, one thread.
  */
@@ -60,6 +62,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
   private final ExpressionTypes types;
   private final Map<SqlNode, FromColumns> columns = new IdentityHashMap<>();
   private final Map<SqlNode, Boolean> feeds = new IdentityHashMap<>();
+  private final IdentityHashMap<SqlNode, SelectValidation> selects = new IdentityHashMap<>();
   private SelectValidation current;
 
   /** {@code parameterClasses}: as many as are known; {@code Void} for NULL. */
@@ -138,7 +141,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
   }
 
   boolean onlyFullGroupBy() {
-    return session.sqlMode("ONLY_FULL_GROUP_BY");
+    return session.sqlMode(SqlMode.ONLY_FULL_GROUP_BY);
   }
 
   // What the validated tree means
@@ -156,6 +159,14 @@ public final class MySqlValidator extends SqlValidatorImpl {
   /** The table that a name in FROM means, or null for one of WITH. */
   public PolarTable table(SqlIdentifier name) {
     return (PolarTable) getNamespace(name).getTable();
+  }
+
+  /**
+   * Whether a validated SELECT has GROUP BY or computes an aggregate, even one written in a
+   * subquery.
+   */
+  public boolean grouped(SqlSelect select) {
+    return selects.get(select).grouped();
   }
 
   /** The table of WITH that a name in FROM means. */
@@ -176,6 +187,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
             case SqlLiteral literal ->
                 MySqlTypes.ofConstant(Expressions.constant(literal), typeFactory);
             case SqlDynamicParam parameter -> parameterType(parameter.getIndex());
+            case OuterExpression outer -> typeOf(outer.expression());
             case SqlCall call -> types.of(call);
             default -> untyped();
           };
@@ -210,9 +222,12 @@ public final class MySqlValidator extends SqlValidatorImpl {
     return FunctionTable.INSTANCE.resolved(function, session.currentSchema());
   }
 
-  void setType(SqlIdentifier column, Column meant) {
+  /** The column's full name, with its type recorded. */
+  SqlIdentifier identifier(Column column) {
+    SqlIdentifier id = column.identifier(SqlParserPos.ZERO);
     setValidatedNodeType(
-        column, meant.item().rowType().getFieldList().get(meant.ordinal()).getType());
+        id, column.item().rowType().getFieldList().get(column.ordinal()).getType());
+    return id;
   }
 
   // How Calcite's validator is led
@@ -233,6 +248,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
   protected void validateSelect(SqlSelect select, RelDataType targetRowType) {
     SelectValidation enclosing = current;
     current = new SelectValidation(this, select, enclosing);
+    selects.put(select, current);
     try {
       getNamespace(select).unwrap(SelectNamespace.class).setType(current.run());
     } finally {
@@ -252,19 +268,19 @@ public final class MySqlValidator extends SqlValidatorImpl {
     FromColumns left = columns(join.getLeft());
     FromColumns right = columns(join.getRight());
     JoinType type = join.getJoinType();
-    List<Column[]> common = new ArrayList<>();
-    for (String name : commonNames(join, left, right)) {
-      common.add(new Column[] {left.joined(name), right.joined(name)});
-    }
-    FromColumns both = FromColumns.join(left, right, common, type);
+    List<String> common = commonNames(join, left, right);
+    boolean rightFirst = type == JoinType.RIGHT && join.getConditionType() != JoinConditionType.ON;
+    FromColumns both =
+        rightFirst ? FromColumns.join(right, left, common) : FromColumns.join(left, right, common);
     SqlParserPos pos = join.getParserPosition();
     SqlNode condition =
         join.getConditionType() == JoinConditionType.ON
             ? current.joinCondition(join.getCondition(), joinScope, both)
             : null;
-    for (Column[] pair : common) {
+    for (String name : common) {
       SqlNode equal =
-          SqlStdOperatorTable.EQUALS.createCall(pos, typed(pair[0], pos), typed(pair[1], pos));
+          SqlStdOperatorTable.EQUALS.createCall(
+              pos, identifier(left.joined(name)), identifier(right.joined(name)));
       condition =
           condition == null ? equal : SqlStdOperatorTable.AND.createCall(pos, condition, equal);
     }
@@ -272,23 +288,11 @@ public final class MySqlValidator extends SqlValidatorImpl {
     join.setOperand(
         4, (condition == null ? JoinConditionType.NONE : JoinConditionType.ON).symbol(pos));
     join.setOperand(5, condition);
-    List<SqlNode> required = new ArrayList<>();
-    if (type != JoinType.RIGHT) {
-      required.addAll(left.conditions());
-    }
-    if (type != JoinType.LEFT && type != JoinType.RIGHT) {
-      required.addAll(right.conditions());
-      if (condition != null) {
-        required.add(condition);
-      }
-    }
-    columns.put(join, both.requiring(required));
-  }
-
-  private SqlIdentifier typed(Column column, SqlParserPos pos) {
-    SqlIdentifier identifier = column.identifier(pos);
-    setType(identifier, column);
-    return identifier;
+    columns.put(
+        join,
+        type == JoinType.RIGHT
+            ? both.on(condition, right, left, true)
+            : both.on(condition, left, right, type == JoinType.LEFT));
   }
 
   private static List<String> commonNames(SqlJoin join, FromColumns left, FromColumns right) {
@@ -315,7 +319,18 @@ public final class MySqlValidator extends SqlValidatorImpl {
       requireDistinctNames(rowType);
     }
     String schema = table == null ? "" : table.def().schema();
-    return FromColumns.of(new FromColumns.Item(schema, alias, rowType, table));
+    return FromColumns.of(
+        new FromColumns.Item(
+            schema, alias, rowType, table, table == null ? definition(named.operand(0)) : null));
+  }
+
+  /** The SELECT of a derived table or common table expression; null for a set operation. */
+  private SelectValidation definition(SqlNode source) {
+    return switch (source) {
+      case SqlIdentifier name -> definition(commonTable(name).query);
+      case SqlWith with -> definition(with.body);
+      default -> selects.get(source);
+    };
   }
 
   private static void requireDistinctNames(RelDataType rowType) {
@@ -336,9 +351,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
   }
 
   private static RuntimeException differentColumnCounts() {
-    return SqlError.UNKNOWN.with(
-        "In definition of view, derived table or common table expression, SELECT list and column"
-            + " names list have different column counts");
+    return SqlError.VIEW_WRONG_LIST.with();
   }
 
   @Override
@@ -386,6 +399,9 @@ public final class MySqlValidator extends SqlValidatorImpl {
     if (message.startsWith("List of column aliases must have same degree")) {
       throw differentColumnCounts();
     }
-    return super.newValidationError(node, error);
+    if (message.startsWith("Duplicate name")) {
+      throw SqlError.DUP_FIELDNAME.with(node);
+    }
+    throw SqlError.PARSE.with(message);
   }
 }

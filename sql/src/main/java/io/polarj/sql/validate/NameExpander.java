@@ -2,58 +2,32 @@ package io.polarj.sql.validate;
 
 import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.error.SqlError;
-import java.util.Locale;
-import java.util.Map;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.util.SqlShuttle;
 import org.apache.calcite.sql.validate.SqlValidatorScope;
 
-/** Gives the names in one clause in full, and validates its subqueries. */
+/** Copies an expression with its names and functions resolved, and validates its subqueries. */
 final class NameExpander extends SqlShuttle {
-  /** How a clause may name columns of the select list. */
-  enum Aliases {
-    NONE,
-    /** Where FROM has no such column. */
-    AFTER_COLUMNS,
-    BEFORE_COLUMNS
-  }
+  private final MySqlValidator validator;
+  private final QueryScope scope;
+  private final SqlValidatorScope place;
 
-  private final SelectValidation select;
-  private final SqlValidatorScope scope;
-  private final Aliases use;
-  private final Map<String, SqlNode> aliases;
-  private final boolean aggregates;
-
-  /** {@code aliases}: by lower-case name; {@code aggregates}: whether they may stand here. */
-  NameExpander(
-      SelectValidation select,
-      SqlValidatorScope scope,
-      Aliases use,
-      Map<String, SqlNode> aliases,
-      boolean aggregates) {
-    this.select = select;
+  NameExpander(MySqlValidator validator, QueryScope scope, SqlValidatorScope place) {
+    this.validator = validator;
     this.scope = scope;
-    this.use = use;
-    this.aliases = aliases;
-    this.aggregates = aggregates;
+    this.place = place;
   }
 
   @Override
   public SqlNode visit(SqlIdentifier id) {
     if (id.isStar()) {
-      return id;
+      throw SqlError.PARSE.with("* is allowed only in the select list and in COUNT(*)");
     }
-    SqlNode aliased =
-        id.isSimple() && use != Aliases.NONE
-            ? aliases.get(id.getSimple().toLowerCase(Locale.ROOT))
-            : null;
-    if (aliased != null && (use == Aliases.BEFORE_COLUMNS || !select.offers(id))) {
-      return aliased;
-    }
-    return select.resolve(id, scope);
+    return scope.resolve(id);
   }
 
   @Override
@@ -63,27 +37,39 @@ final class NameExpander extends SqlShuttle {
       return call;
     }
     if (call.getKind() == SqlKind.SCALAR_QUERY) {
-      // Calcite marks scalar subqueries so; where a query stands tells as much.
-      return call.operand(0).accept(this);
+      return call.operand(0).accept(this); // Calcite's marker; the binder goes by position
     }
     if (Expressions.isQuery(call)) {
-      select.validateSubQuery(call, scope);
+      scope.validateSubQuery(call, place);
       return call;
     }
     if (Expressions.isAggregate(call)) {
-      if (!aggregates) {
-        throw SqlError.INVALID_GROUP_FUNC_USE.with();
-      }
-      NameExpander argument = new NameExpander(select, scope, Aliases.NONE, Map.of(), false);
-      return argument.operands(call);
+      return scope.aggregate(() -> isCountStar(call) ? validator.resolved(call) : operands(call));
     }
-    return operands(call);
+    SqlCall expanded = operands(call);
+    return "ANY_VALUE".equals(Expressions.function(call)) ? anyValue(expanded) : expanded;
   }
 
-  private SqlNode operands(SqlCall call) {
+  private static boolean isCountStar(SqlCall call) {
+    return Expressions.function(call).equals("COUNT")
+        && call.operandCount() == 1
+        && Expressions.isStar(call.operand(0));
+  }
+
+  /** ANY_VALUE is not an aggregate. It returns its argument, as COALESCE of one value does. */
+  private SqlNode anyValue(SqlCall call) {
+    SqlCall value =
+        validator.resolved(
+            SqlStdOperatorTable.COALESCE.createCall(
+                call.getParserPosition(), call.getOperandList()));
+    scope.exempt(value);
+    return value;
+  }
+
+  private SqlCall operands(SqlCall call) {
     CallCopyingArgHandler copy = new CallCopyingArgHandler(call, false);
     call.getOperator().acceptCall(this, call, false, copy);
     SqlCall result = (SqlCall) copy.result();
-    return Expressions.function(result) == null ? result : select.resolved(result);
+    return Expressions.function(result) == null ? result : validator.resolved(result);
   }
 }

@@ -7,8 +7,11 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
-/** All rows of a set operation, by an order of its columns; once validated by their ordinals. */
+/** ORDER BY and LIMIT applied to the result of a set operation or of a parenthesized query. */
 public final class OrderedRows extends SqlSelect {
+  /** The table name under which ORDER BY sees the result's columns. */
+  public static final String ALIAS = "$rows";
+
   OrderedRows(SqlParserPos pos, SqlNode query, SqlNodeList order, SqlNode offset, SqlNode fetch) {
     super(
         pos,
@@ -25,7 +28,7 @@ public final class OrderedRows extends SqlSelect {
         null);
   }
 
-  /** The set operation. */
+  /** The query whose rows are ordered. */
   public SqlNode query() {
     SqlNode from = getFrom();
     return Expressions.isQuery(from) ? from : ((SqlCall) from).operand(0);

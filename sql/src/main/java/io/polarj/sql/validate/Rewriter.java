@@ -150,23 +150,15 @@ final class Rewriter extends SqlShuttle {
       return new OrderedRows(pos, query, keys, offset, fetch);
     }
     SqlNodeList own = select.getOrderList();
-    boolean ordered = own != null && !own.isEmpty();
+
     boolean limited = select.getFetch() != null || select.getOffset() != null;
-    if (!limited && (!ordered || keys.isEmpty())) {
-      select.setOrderBy(ordered ? own : keys);
+    if (!limited) {
+      select.setOrderBy(keys.isEmpty() ? own : keys);
       select.setOffset(offset);
       select.setFetch(fetch);
       return select;
     }
-    // A parenthesis with an ordering or limit of its own gives its rows as a table does.
-    SqlNode table =
-        SqlStdOperatorTable.AS.createCall(pos, select, new SqlIdentifier("derived", pos));
-    SqlNodeList star = SqlNodeList.of(SqlIdentifier.star(pos));
-    SqlSelect all = select(pos, star, table);
-    all.setOrderBy(keys);
-    all.setOffset(offset);
-    all.setFetch(fetch);
-    return all;
+    return new OrderedRows(pos, select, keys, offset, fetch);
   }
 
   static SqlSelect select(SqlParserPos pos, SqlNodeList items, SqlNode from) {

@@ -2,15 +2,10 @@ package io.polarj.sql.validate;
 
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.validate.FromColumns.Column;
-import io.polarj.sql.validate.NameExpander.Aliases;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
-import org.apache.calcite.runtime.CalciteContextException;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -23,360 +18,174 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.validate.SqlValidatorScope;
 
 /**
- * The clauses of one SELECT in MySQL's order and by MySQL's rules. When it is done every item of
- * the select list has a name ({@code AS}), every column its full name, and ORDER BY and GROUP BY
- * name no aliases: ORDER BY has ordinals of items in their place. One use.
+ * Validates the clauses of one SELECT in place. Afterwards every select item has a name, every
+ * column has its full name, aliases are replaced by their expressions, and ORDER BY refers to
+ * select items by position. Single use.
  */
 final class SelectValidation {
-  /** A column that a subquery in the numbered item names. */
-  private record Named(SqlIdentifier column, int item) {}
-
   private final MySqlValidator validator;
   private final SqlSelect select;
-  private final SelectValidation enclosing;
-  private final SqlValidatorScope scope;
-  private FromColumns from;
-  private String clause = "from clause";
-  private final List<Named> namedBySubQueries = new ArrayList<>();
-  private final List<SqlNode> items = new ArrayList<>();
-
-  /** The items that have a name of their own, by it in lower case; and plain columns too. */
-  private final Map<String, SqlNode> aliases = new HashMap<>();
-
-  private final Map<String, SqlNode> named = new HashMap<>();
+  private final QueryScope scope;
+  private final SelectList items;
+  private final NameExpander expander;
 
   SelectValidation(MySqlValidator validator, SqlSelect select, SelectValidation enclosing) {
     this.validator = validator;
     this.select = select;
-    this.enclosing = enclosing;
-    this.scope = validator.getRawSelectScope(select);
+    this.scope = new QueryScope(validator, select, enclosing == null ? null : enclosing.scope);
+    this.items = scope.selectList;
+    this.expander = new NameExpander(validator, scope, validator.getRawSelectScope(select));
   }
 
-  /** The type of the result's row. */
+  /** Returns the row type of the result. */
   RelDataType run() {
     if (select.getFrom() != null) {
-      validator.validateFrom(select.getFrom(), scope);
-      if (select instanceof OrderedRows rows) {
-        return orderedRows(rows);
-      }
-      from = validator.columns(select.getFrom());
-      from.requireDistinctAliases();
+      from();
     }
-    if (validator.prefersFirst(select)) {
-      from = from.preferringFirst();
+    scope.clause = Clause.SELECT;
+    select.getSelectList().forEach(this::item);
+    select.setSelectList(items.toNodes());
+    scope.clause = Clause.WHERE;
+    select.setWhere(expand(select.getWhere()));
+    scope.clause = Clause.GROUP;
+    if (select.getGroup() != null) {
+      group();
     }
-    clause = "where clause";
-    if (select.getWhere() != null) {
-      select.setWhere(expand(select.getWhere(), Aliases.NONE, Map.of(), false));
-    }
-    namedBySubQueries.clear();
-    clause = "field list";
-    boolean feed = validator.isFeed(select);
-    select.getSelectList().forEach(item -> item(item, !feed));
-    select.setSelectList(new SqlNodeList(items, select.getSelectList().getParserPosition()));
-    clause = "group statement";
-    group();
-    clause = "having clause";
-    if (select.getHaving() != null) {
-      select.setHaving(expand(select.getHaving(), Aliases.BEFORE_COLUMNS, named, true));
-    }
-    clause = "order clause";
+    scope.clause = Clause.HAVING;
+    select.setHaving(expand(select.getHaving()));
+    scope.clause = Clause.ORDER;
     if (select.getOrderList() != null) {
-      order(feed);
+      order();
     }
-    if (validator.onlyFullGroupBy() && from != null && grouped()) {
-      checkGroups();
+    if (grouped() && validator.onlyFullGroupBy()) {
+      GroupCheck.check(select, scope, dependencies(scope.groups));
     }
-    return rowType();
-  }
-
-  private RelDataType rowType() {
     RelDataTypeFactory.Builder type = validator.getTypeFactory().builder();
-    for (SqlNode item : items) {
-      type.add(name(item), validator.typeOf(expression(item)));
-    }
+    items.items().forEach(item -> type.add(item.name(), validator.typeOf(item.expression())));
     return type.build();
   }
 
-  private static SqlNode expression(SqlNode item) {
-    return ((SqlCall) item).operand(0);
+  boolean grouped() {
+    return scope.grouped();
   }
 
-  private static String name(SqlNode item) {
-    return ((SqlIdentifier) ((SqlCall) item).operand(1)).getSimple();
+  private SqlNode expand(SqlNode expression) {
+    return expression == null ? null : expression.accept(expander);
   }
 
-  // Names
-
-  /** Whether FROM itself has that column. */
-  boolean offers(SqlIdentifier id) {
-    return from != null
-        && from.star().stream().anyMatch(c -> c.name().equalsIgnoreCase(id.getSimple()));
+  private void from() {
+    validator.validateFrom(select.getFrom(), validator.getRawSelectScope(select));
+    FromColumns from =
+        select instanceof OrderedRows rows
+            ? FromColumns.of(
+                new FromColumns.Item(
+                    "", OrderedRows.ALIAS, validator.rowType(rows.query()), null, null))
+            : validator.columns(select.getFrom());
+    from.requireDistinctAliases();
+    scope.from = validator.prefersFirst(select) ? from.preferringFirst() : from;
   }
 
-  /** The column's full name. */
-  SqlIdentifier resolve(SqlIdentifier id, SqlValidatorScope place) {
-    ColumnName name = ColumnName.of(id);
-    if (from != null && name.table() == null) {
-      Column merged = from.merged().get(name.name().toLowerCase(Locale.ROOT));
-      if (merged != null) {
-        return column(merged, id);
-      }
-    }
-    if (name.schema() == null && (from == null || !from.sharesAliases())) {
-      try {
-        name = ColumnName.of(place.fullyQualify(id).identifier);
-      } catch (CalciteContextException e) {
-        // Calcite does not see a column of an enclosing query that USING merged, or whose table has
-        // the same alias as one in here.
-        if (!id.isSimple()) {
-          throw SqlError.BAD_FIELD.with(name.toString(), clause);
-        }
-      }
-    }
-    return nearest(name, id);
-  }
-
-  private SqlIdentifier nearest(ColumnName name, SqlIdentifier written) {
-    for (SelectValidation owner = this; owner != null; owner = owner.enclosing) {
-      List<Column> found = owner.from == null ? List.of() : owner.from.candidates(name);
-      if (found.size() > 1) {
-        throw SqlError.NON_UNIQ.with(ColumnName.of(written).toString(), clause);
-      }
-      if (!found.isEmpty()) {
-        SqlIdentifier full = column(found.get(0), written);
-        if (owner != this) {
-          owner.namedBySubQueries.add(new Named(full, owner.items.size() + 1));
-        }
-        return full;
-      }
-    }
-    throw SqlError.BAD_FIELD.with(ColumnName.of(written).toString(), clause);
-  }
-
-  private SqlIdentifier column(Column column, SqlIdentifier written) {
-    SqlIdentifier full = column.identifier(written.getParserPosition());
-    validator.setType(full, column);
-    return full;
-  }
-
-  void validateSubQuery(SqlNode query, SqlValidatorScope place) {
-    validator.validateQuery(query, place, validator.getUnknownType());
-  }
-
-  SqlCall resolved(SqlCall function) {
-    return validator.resolved(function);
-  }
-
-  private SqlNode expand(
-      SqlNode expression, Aliases use, Map<String, SqlNode> names, boolean aggregates) {
-    return expand(expression, scope, use, names, aggregates);
-  }
-
-  private SqlNode expand(
-      SqlNode expression,
-      SqlValidatorScope place,
-      Aliases use,
-      Map<String, SqlNode> names,
-      boolean aggregates) {
-    return expression.accept(new NameExpander(this, place, use, names, aggregates));
-  }
-
-  /** The condition of a join whose sides offer {@code columns}. */
+  /** Validates an ON condition, which sees only the {@code columns} of its join. */
   SqlNode joinCondition(SqlNode condition, SqlValidatorScope place, FromColumns columns) {
-    FromColumns before = from;
-    String within = clause;
-    from = columns;
-    clause = "on clause";
-    SqlNode expanded = expand(condition, place, Aliases.NONE, Map.of(), false);
-    from = before;
-    clause = within;
+    scope.from = columns;
+    scope.clause = Clause.ON;
+    SqlNode expanded = condition.accept(new NameExpander(validator, scope, place));
+    scope.from = FromColumns.NONE;
+    scope.clause = Clause.FROM;
     return expanded;
   }
 
-  // The select list
-
-  private void item(SqlNode item, boolean aggregates) {
-    SqlParserPos pos = item.getParserPosition();
-    if (item instanceof SqlIdentifier id && id.isStar()) {
-      for (Column column : star(ColumnName.of(id))) {
-        items.add(as(column(column, id), column.name(), pos));
-      }
+  private void item(SqlNode item) {
+    if (item instanceof SqlCall as) {
+      items.add(as.<SqlIdentifier>operand(1).getSimple(), expand(as.operand(0)));
       return;
     }
-    boolean plain = item instanceof SqlIdentifier;
-    SqlNode written = plain ? item : expression(item);
-    String name = plain ? ColumnName.of((SqlIdentifier) item).name() : name(item);
-    SqlNode expanded = expand(written, Aliases.NONE, Map.of(), aggregates);
-    items.add(as(expanded, name, pos));
-    String key = name.toLowerCase(Locale.ROOT);
-    if (!plain) {
-      aliases.putIfAbsent(key, expanded);
-      named.put(key, aliases.get(key));
-    } else {
-      named.putIfAbsent(key, expanded);
-    }
-  }
-
-  private static SqlNode as(SqlNode expression, String name, SqlParserPos pos) {
-    return SqlStdOperatorTable.AS.createCall(pos, expression, new SqlIdentifier(name, pos));
-  }
-
-  /** The star is the identifier's last, empty name: what stands before it is a table's. */
-  private List<Column> star(ColumnName qualifier) {
-    if (from == null) {
+    ColumnName name = ColumnName.of((SqlIdentifier) item);
+    if (!Expressions.isStar(item)) {
+      items.add(name.name(), expand(item));
+    } else if (select.getFrom() == null) {
       throw SqlError.NO_TABLES_USED.with();
+    } else {
+      for (Column column : name.table() == null ? scope.from.star() : scope.from.starOf(name)) {
+        items.add(column.name(), validator.identifier(column));
+      }
     }
-    return qualifier.table() == null ? from.star() : from.starOf(qualifier);
   }
-
-  // Grouping
 
   private void group() {
-    SqlNodeList group = select.getGroup();
-    if (group == null) {
-      return;
-    }
-    if (group.size() == 1 && group.get(0).getKind() == SqlKind.ROLLUP) {
-      SqlCall rollup = (SqlCall) group.get(0);
-      for (int i = 0; i < rollup.operandCount(); i++) {
-        rollup.setOperand(i, groupItem(rollup.operand(i)));
-      }
-      return;
-    }
-    List<SqlNode> expanded = new ArrayList<>();
-    group.forEach(item -> expanded.add(groupItem(item)));
-    select.setGroupBy(new SqlNodeList(expanded, group.getParserPosition()));
+    SqlNodeList written = select.getGroup();
+    SqlParserPos pos = written.getParserPosition();
+    boolean rollup = written.get(0).getKind() == SqlKind.ROLLUP;
+    List<SqlNode> keys = rollup ? ((SqlCall) written.get(0)).getOperandList() : written;
+    keys.forEach(key -> scope.groups.add(groupKey(key)));
+    select.setGroupBy(
+        rollup
+            ? SqlNodeList.of(SqlStdOperatorTable.ROLLUP.createCall(pos, scope.groups))
+            : new SqlNodeList(scope.groups, pos));
   }
 
-  private SqlNode groupItem(SqlNode item) {
-    int ordinal = ordinal(item, items.size(), clause);
-    SqlNode expanded =
-        ordinal >= 0
-            ? expression(items.get(ordinal))
-            : expand(item, Aliases.AFTER_COLUMNS, aliases, false);
-    if (Expressions.hasAggregate(expanded)) {
-      throw SqlError.INVALID_GROUP_FUNC_USE.with();
+  /** A bare name means the column of FROM if there is exactly one, and otherwise a select item. */
+  private SqlNode groupKey(SqlNode key) {
+    boolean column =
+        key instanceof SqlIdentifier id && scope.from.candidates(ColumnName.of(id)).size() == 1;
+    int index = column ? -1 : selectedItem(key);
+    if (index < 0) {
+      return expand(key);
     }
-    return expanded;
+    if (scope.containsAggregate(items.expression(index))) {
+      throw SqlError.WRONG_GROUP_FIELD.with(items.items().get(index).name());
+    }
+    return items.expression(index);
   }
 
-  private boolean grouped() {
-    return select.getGroup() != null
-        || items.stream().anyMatch(item -> Expressions.hasAggregate(expression(item)))
-        || (select.getHaving() != null && Expressions.hasAggregate(select.getHaving()))
-        || (select.getOrderList() != null && Expressions.hasAggregate(select.getOrderList()));
+  /** The select item that a key refers to by name or position, or -1. */
+  private int selectedItem(SqlNode key) {
+    return key instanceof SqlIdentifier id && id.isSimple()
+        ? items.find(id.getSimple(), scope.clause)
+        : items.position(key, scope.clause);
   }
 
-  private void checkGroups() {
-    List<SqlNode> groups = new ArrayList<>();
-    if (select.getGroup() != null) {
-      for (SqlNode group : select.getGroup()) {
-        if (group.getKind() == SqlKind.ROLLUP) {
-          groups.addAll(((SqlCall) group).getOperandList());
-        } else {
-          groups.add(group);
-        }
-      }
-    }
-    List<SqlNode> conditions = new ArrayList<>(from.conditions());
-    if (select.getWhere() != null) {
-      conditions.add(select.getWhere());
-    }
-    GroupCheck check = new GroupCheck(from, groups, conditions);
-    for (int i = 0; i < items.size(); i++) {
-      check.check(expression(items.get(i)), i + 1, "SELECT list");
-    }
-    check.check(select.getHaving(), 1, "HAVING");
-    if (select.getOrderList() != null) {
-      for (int i = 0; i < select.getOrderList().size(); i++) {
-        check.check(select.getOrderList().get(i), i + 1, "ORDER BY");
-      }
-    }
-    namedBySubQueries.forEach(n -> check.check(n.column(), n.item(), "SELECT list"));
-  }
-
-  // Order
-
-  private void order(boolean feed) {
-    List<SqlNode> keys = new ArrayList<>();
+  private void order() {
+    boolean wasGrouped = grouped();
+    SqlParserPos pos = select.getOrderList().getParserPosition();
+    SqlNodeList keys = new SqlNodeList(pos);
     for (SqlNode item : select.getOrderList()) {
       boolean descending = item.getKind() == SqlKind.DESCENDING;
-      SqlNode key = descending ? ((SqlCall) item).operand(0) : item;
-      SqlNode expanded = feed ? expand(key, Aliases.NONE, Map.of(), false) : orderKey(key);
-      keys.add(
-          descending
-              ? SqlStdOperatorTable.DESC.createCall(item.getParserPosition(), expanded)
-              : expanded);
+      SqlNode key = orderKey(descending ? ((SqlCall) item).operand(0) : item);
+      keys.add(descending ? SqlStdOperatorTable.DESC.createCall(pos, key) : key);
+      if (grouped() && !wasGrouped) {
+        throw (select instanceof OrderedRows
+                ? SqlError.AGGREGATE_ORDER_FOR_UNION
+                : SqlError.AGGREGATE_ORDER_NON_AGG_QUERY)
+            .with(keys.size());
+      }
     }
-    select.setOrderBy(new SqlNodeList(keys, select.getOrderList().getParserPosition()));
+    boolean singleRow = grouped() && scope.groups.isEmpty();
+    select.setOrderBy(singleRow ? null : keys);
   }
 
   private SqlNode orderKey(SqlNode key) {
-    if (ordinal(key, items.size(), clause) >= 0) {
-      return key;
-    }
-    if (key instanceof SqlIdentifier id && id.isSimple()) {
-      for (int i = 0; i < items.size(); i++) {
-        SqlNode item = items.get(i);
-        boolean nameable = named.containsKey(id.getSimple().toLowerCase(Locale.ROOT));
-        if (nameable && name(item).equalsIgnoreCase(id.getSimple())) {
-          return SqlLiteral.createExactNumeric(String.valueOf(i + 1), key.getParserPosition());
-        }
-      }
-    }
-    return expand(key, Aliases.BEFORE_COLUMNS, named, true);
+    boolean byName = select instanceof OrderedRows && key instanceof SqlIdentifier;
+    int index = byName || validator.isFeed(select) ? -1 : selectedItem(key);
+    return index < 0
+        ? expand(key)
+        : SqlLiteral.createExactNumeric(String.valueOf(index + 1), key.getParserPosition());
   }
 
-  private RelDataType orderedRows(OrderedRows rows) {
-    RelDataType type = validator.getNamespace(rows.query()).getRowType();
-    List<SqlNode> keys = new ArrayList<>();
-    for (SqlNode item : rows.getOrderList()) {
-      boolean descending = item.getKind() == SqlKind.DESCENDING;
-      SqlNode key = descending ? ((SqlCall) item).operand(0) : item;
-      SqlNode number = rowsKey(key, type);
-      keys.add(
-          descending
-              ? SqlStdOperatorTable.DESC.createCall(item.getParserPosition(), number)
-              : number);
-    }
-    rows.setOrderBy(new SqlNodeList(keys, rows.getOrderList().getParserPosition()));
-    return type;
+  private Dependencies dependencies(List<SqlNode> known) {
+    return new Dependencies(scope, select.getWhere(), known);
   }
 
-  private static SqlNode rowsKey(SqlNode key, RelDataType type) {
-    String clause = "order clause";
-    if (ordinal(key, type.getFieldCount(), clause) >= 0) {
-      return key;
-    }
-    if (!(key instanceof SqlIdentifier id)) {
-      throw SqlError.NOT_SUPPORTED_YET.with("ORDER BY an expression of a UNION");
-    }
-    String name = ColumnName.of(id).toString();
-    int found = -1;
-    for (int i = 0; i < type.getFieldCount(); i++) {
-      if (type.getFieldNames().get(i).equalsIgnoreCase(name)) {
-        if (found >= 0) {
-          throw SqlError.NON_UNIQ.with(name, clause);
-        }
-        found = i;
-      }
-    }
-    if (found < 0) {
-      throw SqlError.BAD_FIELD.with(name, clause);
-    }
-    return SqlLiteral.createExactNumeric(String.valueOf(found + 1), key.getParserPosition());
-  }
-
-  /** The item that an integer literal in GROUP BY or ORDER BY means, or -1. */
-  private static int ordinal(SqlNode expression, int columns, String clause) {
-    if (!(expression instanceof SqlLiteral literal)
-        || !(Expressions.constant(literal) instanceof Long number)) {
-      return -1;
-    }
-    if (number < 1 || number > columns) {
-      throw SqlError.BAD_FIELD.with(number, clause);
-    }
-    return (int) (number - 1);
+  /** For a derived table: the result columns that are functionally dependent on the given ones. */
+  List<Integer> determinedColumns(List<Integer> known) {
+    Dependencies dependencies = dependencies(known.stream().map(items::expression).toList());
+    boolean singleGroup = grouped() && scope.groups.stream().allMatch(dependencies::determined);
+    return IntStream.range(0, items.items().size())
+        .filter(i ->
+            singleGroup
+                || (!scope.containsAggregate(items.expression(i))
+                    && dependencies.determined(items.expression(i))))
+        .boxed()
+        .toList();
   }
 }

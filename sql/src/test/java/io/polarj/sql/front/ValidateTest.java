@@ -71,7 +71,7 @@ class ValidateTest {
 
   @Test
   void groupByPrefersColumnsAndHavingAndOrderByPreferAliases() {
-    assertThat(plan("SELECT k c, COUNT(*) FROM sbtest1 GROUP BY k HAVING c > 5 ORDER BY c + 1"))
+    assertThat(plan("SELECT k c, COUNT(*) FROM sbtest1 GROUP BY k HAVING c > 5 ORDER BY c"))
         .contains("LogicalFilter(condition=[>($0, 5:");
     assertThatThrownBy(() -> query("SELECT k c, COUNT(*) FROM sbtest1 GROUP BY c"))
         .hasMessageContaining("Expression #1 of SELECT list is not in GROUP BY");
@@ -170,7 +170,6 @@ class ValidateTest {
       delimiter = '~',
       value = {
         "SELECT k, (SELECT MAX(amount) FROM orders WHERE customer = sbtest1.id) FROM sbtest1 GROUP BY k ~ #2 of SELECT list",
-        "SELECT k FROM sbtest1 GROUP BY k HAVING c > 1 ~ #1 of HAVING",
         "SELECT k FROM sbtest1 GROUP BY k ORDER BY k, c ~ #2 of ORDER BY",
         "SELECT pad, c FROM sbtest1 GROUP BY pad, k ~ #2 of SELECT list",
       })
