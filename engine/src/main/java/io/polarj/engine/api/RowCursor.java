@@ -8,6 +8,13 @@ public interface RowCursor extends AutoCloseable {
   Row next();
 
   /**
+   * Makes a locking scan skip the rows that its transaction has written since the savepoint, so
+   * that an UPDATE does not meet a row again after moving it. A cursor that never sees such rows
+   * needs no override.
+   */
+  default void skipRowsWrittenSince(Savepoint savepoint) {}
+
+  /**
    * Allows a locking scan to skip a locked row, instead of waiting, if the row's last committed
    * version does not match. As in InnoDB, only scans of the clustered index below REPEATABLE READ
    * do so.

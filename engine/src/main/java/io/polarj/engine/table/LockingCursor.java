@@ -5,6 +5,7 @@ import io.polarj.engine.api.LockWait;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
+import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.btree.LatchedLeaf;
 import io.polarj.engine.lock.RowLockMode;
 import io.polarj.engine.trx.EngineTransaction;
@@ -43,6 +44,7 @@ final class LockingCursor implements RowCursor {
   /** The scan continues at this key, or below it in reverse. Null is the edge of the index. */
   private byte[] position;
 
+  private Savepoint skipWrittenSince;
   private byte[] key;
   private byte[] value;
   private boolean ended;
@@ -75,13 +77,25 @@ final class LockingCursor implements RowCursor {
   }
 
   @Override
+  public void skipRowsWrittenSince(Savepoint savepoint) {
+    skipWrittenSince = savepoint;
+  }
+
+  private boolean alreadyWritten(Row row) {
+    return skipWrittenSince != null
+        && row instanceof VersionedRow stored
+        && transaction.wroteSince(
+            skipWrittenSince, Version.trx(stored.version()), Version.pointer(stored.version()));
+  }
+
+  @Override
   public Row next() {
     while (!ended) {
       transaction.requireActive();
       int locksBefore = transaction.rowLocks();
       if (lockNextRecord()) {
         Row row = currentRow();
-        if (row != null) {
+        if (row != null && !alreadyWritten(row)) {
           reads.increment();
           return row;
         }

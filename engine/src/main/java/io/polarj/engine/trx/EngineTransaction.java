@@ -285,6 +285,13 @@ public final class EngineTransaction implements Transaction {
     }
   }
 
+  /** Whether this transaction wrote the row version with that header after the savepoint. */
+  public boolean wroteSince(Savepoint savepoint, long trxId, long rollPointer) {
+    return lease != null
+        && trxId == id
+        && lease.order(rollPointer) >= lease.order(((Point) savepoint).position);
+  }
+
   public TransactionLocks locks() {
     if (locks == null) {
       locks = new TransactionLocks(this, shared.rowLocks(), lockHolder);
@@ -354,7 +361,7 @@ public final class EngineTransaction implements Transaction {
   /** Writes an undo record; returns the roll pointer for the version that the change makes. */
   public long writeUndo(UndoRecord record) {
     long position = shared.undoLog().append(lease.segment(), record);
-    lease.added();
+    lease.added(position);
     return position;
   }
 }

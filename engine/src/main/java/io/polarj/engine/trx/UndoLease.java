@@ -1,9 +1,16 @@
 package io.polarj.engine.trx;
 
+import java.util.HashMap;
+import java.util.Map;
+
 /** A transaction's hold on a rollback segment. The transaction's thread. */
 final class UndoLease {
   private final UndoSegment segment;
   private final long start;
+
+  /** The pages after the first, numbered in stream order. */
+  private final Map<Integer, Integer> laterPages = new HashMap<>();
+
   private int records;
   private boolean undone;
 
@@ -25,8 +32,17 @@ final class UndoLease {
     return records;
   }
 
-  void added() {
+  void added(long position) {
     records++;
+    if (UndoLayout.page(position) != UndoLayout.page(start)) {
+      laterPages.putIfAbsent(UndoLayout.page(position), laterPages.size() + 1);
+    }
+  }
+
+  /** Maps this transaction's undo positions to numbers that increase in stream order. */
+  long order(long position) {
+    return UndoLayout.position(
+        laterPages.getOrDefault(UndoLayout.page(position), 0), UndoLayout.offset(position));
   }
 
   boolean undone() {
