@@ -4,10 +4,12 @@ import io.polarj.bench.BenchCommand;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.command.CheckCommand;
 import io.polarj.server.command.DownCommand;
+import io.polarj.server.command.ReaderCommand;
 import io.polarj.server.command.RoleCommand;
 import io.polarj.server.command.SettingsCommand;
 import io.polarj.server.command.SimulationCommand;
 import io.polarj.server.command.StatusCommand;
+import io.polarj.server.command.SwitchoverCommand;
 import io.polarj.server.command.UpCommand;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.SupportedPlatform;
@@ -38,6 +40,8 @@ import picocli.CommandLine.Command;
       UpCommand.class,
       DownCommand.class,
       StatusCommand.class,
+      SwitchoverCommand.class,
+      ReaderCommand.class,
       SqlCommand.class,
       CtlCommand.class,
       CheckCommand.class,

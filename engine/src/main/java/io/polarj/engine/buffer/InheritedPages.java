@@ -54,6 +54,10 @@ public final class InheritedPages implements AutoCloseable {
     }
   }
 
+  public synchronized boolean closed() {
+    return closed;
+  }
+
   @Override
   public synchronized void close() {
     if (!closed) {

@@ -59,9 +59,18 @@ public final class TopologyClient implements AutoCloseable {
     return refusal;
   }
 
+  /** Requests a view now instead of at the next poll. */
+  public void refresh() {
+    loop.execute(this::watch);
+  }
+
+  private void watch() {
+    link.send(new WatchTopology(volume, clientId, loop.clock().nanoTime()));
+  }
+
   private void poll() {
     if (!closed) {
-      link.send(new WatchTopology(volume, clientId, loop.clock().nanoTime()));
+      watch();
       pending.values().forEach(request -> link.send(request.command()));
       loop.schedule(RESEND_NANOS, this::poll);
     }

@@ -41,7 +41,7 @@ public final class TopologyCodec implements MessageCodec {
     return switch ((TopologyMessage) message) {
       case MemberHeartbeat m -> {
         putMember(out.putString(m.volume()), m.member());
-        out.putLong(m.sentNanos()).putByte(m.state().ordinal()).putLong(m.term());
+        out.putLong(m.sentNanos()).putString(m.state().name()).putLong(m.term());
         out.putLong(m.servedEpoch()).putLong(m.appliedLsn()).putBoolean(m.promotable());
         out.putInt(m.timeoutTicks()).putBoolean(m.heardPrimary()).putBoolean(m.stalled());
         yield HEARTBEAT;
@@ -54,11 +54,11 @@ public final class TopologyCodec implements MessageCodec {
         putTopology(out.putLong(m.echoNanos()).putLong(m.version()), m.topology());
         out.putLong(m.volumeEpoch()).putLong(m.stoppedEpoch()).putBoolean(m.handOver());
         out.putInt(m.states().size());
-        m.states().forEach((name, state) -> out.putString(name).putByte(state.ordinal()));
+        m.states().forEach((name, state) -> out.putString(name).putString(state.name()));
         yield VIEW;
       }
       case TopologyCommand m -> {
-        out.putString(m.volume()).putLong(m.requestId()).putByte(m.action().ordinal());
+        out.putString(m.volume()).putLong(m.requestId()).putString(m.action().name());
         out.putString(m.node()).putLong(m.guard());
         yield COMMAND;
       }
@@ -127,7 +127,7 @@ public final class TopologyCodec implements MessageCodec {
   }
 
   private static void putMember(MessageWriter out, Member member) {
-    out.putString(member.name()).putByte(member.phase().ordinal());
+    out.putString(member.name()).putString(member.phase().name());
     out.putLong(member.incarnation()).putLong(member.pid());
     out.putString(member.sqlAddress().host()).putInt(member.sqlAddress().port());
     out.putString(member.replicationAddress().host()).putInt(member.replicationAddress().port());
@@ -151,11 +151,13 @@ public final class TopologyCodec implements MessageCodec {
     return states;
   }
 
-  private static <T> T constant(MessageReader in, T[] values) {
-    int code = in.getByte();
-    if (code >= values.length) {
-      throw new MalformedMessageException("unknown code " + code + " in a topology message");
+  private static <T extends Enum<T>> T constant(MessageReader in, T[] values) {
+    String name = in.getString();
+    for (T value : values) {
+      if (value.name().equals(name)) {
+        return value;
+      }
     }
-    return values[code];
+    throw new MalformedMessageException("unknown constant in a topology message");
   }
 }

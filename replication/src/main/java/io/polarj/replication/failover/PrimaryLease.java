@@ -2,6 +2,7 @@ package io.polarj.replication.failover;
 
 import io.polarj.engine.error.EngineException;
 import io.polarj.platform.clock.Clock;
+import io.polarj.platform.net.MessageHandler;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -51,6 +52,15 @@ public final class PrimaryLease {
       Thread.currentThread().interrupt();
       return false;
     }
+  }
+
+  /** Wraps a handler so that messages arriving without the lease are dropped. */
+  public MessageHandler guard(MessageHandler handler) {
+    return (from, message) -> {
+      if (held()) {
+        handler.onMessage(from, message);
+      }
+    };
   }
 
   long remainingNanos() {

@@ -4,16 +4,19 @@ import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.node.NodeRole;
 import io.polarj.server.role.ChunkServerRole;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.PolarCtrlRole;
-import io.polarj.server.role.PrimaryRole;
-import io.polarj.server.role.ReplicaRole;
 import io.polarj.server.role.Role;
+import io.polarj.server.route.ClientAcceptor;
+import io.polarj.server.route.Handoff;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -60,31 +63,25 @@ public final class EmbeddedCluster implements Cluster {
     ThreadLoop storageLoop = sharedLoop(settings, "storage");
     progress.accept("chunkservers");
     startStorage(dataDirectory, cluster, settings, networks, storageLoop).forEach(this::started);
-    progress.accept("volume, primary");
-    started(
-        PrimaryRole.start(
+    Map<String, ClientAcceptor> acceptors = new ConcurrentHashMap<>();
+    NodeSupervisor nodes =
+        new NodeSupervisor(
             cluster,
-            settings,
             networks,
-            storageLoop,
-            ports.primary(),
-            ports.readOnlyPrimary(),
-            false));
-    if (ports.readers() > 0) {
-      progress.accept(ports.readers() == 1 ? "replica 1" : "replicas 1 to " + ports.readers());
-      startTogether(
-              ports.readers(),
-              number ->
-                  ReplicaRole.start(
-                      cluster,
-                      settings,
-                      networks,
-                      storageLoop,
-                      number,
-                      ports.replica(number),
-                      ports.primary()))
-          .forEach(this::started);
-    }
+            ports,
+            Handoff.inProcess(acceptors::get),
+            (spec, _) ->
+                new NodeRole(
+                        dataDirectory,
+                        cluster,
+                        settings,
+                        networks,
+                        storageLoop,
+                        spec,
+                        ports.readOnlyPrimary())
+                    .start(node -> acceptors.put(spec.name(), node)));
+    running.push(nodes);
+    endpoints.addAll(nodes.start(progress));
   }
 
   static List<ChunkServerRole> startStorage(
@@ -105,7 +102,7 @@ public final class EmbeddedCluster implements Cluster {
    * Roles 1 to {@code count} in that order, started at the same time: each reads what it has
    * stored, and that is mostly waiting. When one can't start, those that have are closed.
    */
-  private static <R extends Role> List<R> startTogether(int count, IntFunction<R> start) {
+  static <R extends Role> List<R> startTogether(int count, IntFunction<R> start) {
     List<Future<R>> starts;
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       starts =

@@ -35,10 +35,30 @@ public record Ports(String host, int primary, int readers) {
     }
   }
 
-  static void checkFree(String host, int port, String wayOut) {
+  /** The lowest free port above the primary's, for an added replica. */
+  int firstFree() {
+    IOException refusal = null;
+    for (int port = primary + 1; port <= Math.min(primary + 99, 65535); port++) {
+      try {
+        bind(host, port);
+        return port;
+      } catch (IOException e) {
+        refusal = e;
+      }
+    }
+    throw new StartException("the 99 ports after " + primary + " are all taken", refusal);
+  }
+
+  private static void bind(String host, int port) throws IOException {
     try (ServerSocket socket = new ServerSocket()) {
       socket.setReuseAddress(true);
       socket.bind(new InetSocketAddress(InetAddress.getByName(host), port));
+    }
+  }
+
+  static void checkFree(String host, int port, String wayOut) {
+    try {
+      bind(host, port);
     } catch (IOException e) {
       throw new StartException(
           "port " + port + " on " + host + " is taken (" + e.getMessage() + "); " + wayOut, e);

@@ -4,6 +4,10 @@ import io.polarj.pfs.polarswitch.ring.SwitchDaemon;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.node.NodeSpec;
+import io.polarj.server.role.Networks;
+import io.polarj.server.role.Role;
+import io.polarj.server.route.DescriptorHandoff;
 import io.polarj.storage.store.DiskOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * Every role in a process of its own, with real sockets between them; this process keeps them
@@ -27,6 +32,7 @@ final class ProcessCluster implements Cluster {
   private final Path logs;
   private final Settings settings;
   private HangWatch switchWatch;
+  private NodeSupervisor nodes;
 
   private ProcessCluster(Path data, Settings settings) throws IOException {
     this.data = data;
@@ -76,46 +82,52 @@ final class ProcessCluster implements Cluster {
       Path socket = settings.switchSocket(data);
       switchWatch = HangWatch.start("polarswitch", daemon, () -> SwitchDaemon.alive(socket));
     }
-    progress.accept("volume, primary");
-    String port = String.valueOf(ports.primary());
-    await(
-        role(
-            "primary",
-            STATEMENT_HEAP_BYTES,
-            settings.primaryEngine().bufferPoolBytes(),
-            List.of(
-                "primary",
-                "--port",
-                port,
-                "--read-only-port",
-                String.valueOf(ports.readOnlyPrimary()))));
-    List<RoleProcess> replicas = new ArrayList<>();
-    for (int number = 1; number <= ports.readers(); number++) {
-      progress.accept("replica " + number);
-      replicas.add(
-          role(
-              "replica-" + number,
-              STATEMENT_HEAP_BYTES,
-              settings.replicaEngine().bufferPoolBytes(),
-              List.of(
-                  "replica",
-                  "--node",
-                  String.valueOf(number),
-                  "--port",
-                  port,
-                  "--own-port",
-                  String.valueOf(ports.replica(number)))));
+    nodes =
+        new NodeSupervisor(
+            cluster,
+            Networks.separate(cluster, settings),
+            ports,
+            new DescriptorHandoff(cluster.polarCtrl()),
+            (spec, onExit) -> launchNode(spec, ports, onExit));
+    endpoints.addAll(nodes.start(progress));
+  }
+
+  private Role launchNode(NodeSpec spec, Ports ports, LongConsumer onExit) {
+    List<String> arguments =
+        new ArrayList<>(
+            spec.number() == 0
+                ? List.of("primary")
+                : List.of("replica", "--node", "" + spec.number(), "--own-port", "" + spec.port()));
+    arguments.addAll(
+        List.of("--port", "" + ports.primary(), "--read-only-port", "" + ports.readOnlyPrimary()));
+    arguments.addAll(List.of("--supervised", "true"));
+    long poolBytes =
+        settings.primaryEngine().bufferPoolBytes() + settings.replicaEngine().bufferPoolBytes();
+    RoleProcess process =
+        new RoleProcess(
+            spec.name(), command(STATEMENT_HEAP_BYTES, poolBytes, arguments), logs, onExit);
+    try {
+      process.awaitReady();
+      return process;
+    } catch (RuntimeException e) {
+      process.close();
+      throw e;
     }
-    replicas.forEach(this::await);
+  }
+
+  private RoleProcess role(String name, long dataHeap, long poolBytes, List<String> arguments) {
+    RoleProcess started = new RoleProcess(name, command(dataHeap, poolBytes, arguments), logs);
+    running.push(started);
+    return started;
   }
 
   /**
-   * Starts a role's process.
+   * The command line of a role's process.
    *
    * @param dataHeap what its data may take of the heap, beside what every role has
    * @param poolBytes its buffer pool, outside of the heap
    */
-  private RoleProcess role(String name, long dataHeap, long poolBytes, List<String> arguments) {
+  private List<String> command(long dataHeap, long poolBytes, List<String> arguments) {
     List<String> all = new ArrayList<>(List.of("role"));
     all.addAll(arguments);
     all.addAll(List.of("--data", data.toString()));
@@ -127,9 +139,7 @@ final class ProcessCluster implements Cluster {
             "-XX:+UseSerialGC",
             "-XX:MaxDirectMemorySize=" + ((poolBytes + heap + (512L << 20)) >> 20) + "m",
             "-Dpolarj.log.dir=" + logs);
-    RoleProcess process = new RoleProcess(name, JavaCommand.of(options, all), logs);
-    running.push(process);
-    return process;
+    return JavaCommand.of(options, all);
   }
 
   private void await(RoleProcess process) {
@@ -143,6 +153,9 @@ final class ProcessCluster implements Cluster {
 
   @Override
   public void close() {
+    if (nodes != null) {
+      nodes.close();
+    }
     if (switchWatch != null) {
       switchWatch.close();
     }

@@ -1,6 +1,7 @@
 package io.polarj.server.cluster;
 
 import io.polarj.server.config.StartException;
+import io.polarj.server.role.Role;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,10 +24,13 @@ import org.slf4j.LoggerFactory;
  * One role's process, kept running: when it dies without being told to, it is started again, after
  * what {@link RestartPause} says. What it prints goes to its log file.
  */
-final class RoleProcess implements AutoCloseable {
+final class RoleProcess implements Role {
   private static final Logger LOG = LoggerFactory.getLogger(RoleProcess.class);
   private static final long READY_LIMIT_SECONDS = 300;
   private static final String READY = "ready ";
+
+  /** Leaves the processors to a database node's successor before the node restarts. */
+  private static final long FAILOVER_PAUSE_MILLIS = 1_000;
 
   private final String name;
   private final List<String> command;
@@ -33,12 +38,20 @@ final class RoleProcess implements AutoCloseable {
   private final CompletableFuture<String> firstReady = new CompletableFuture<>();
   private final RestartPause pause = new RestartPause();
   private final Thread keeper;
+  private final LongConsumer onExit;
+  private boolean becameReady;
   private volatile Process process;
   private volatile boolean closing;
   private volatile boolean serving;
   private volatile String lastLine = "";
 
   RoleProcess(String name, List<String> command, Path logDirectory) {
+    this(name, command, logDirectory, null);
+  }
+
+  /** For a database node: {@code onExit} gets the pid of each process that exits unexpectedly. */
+  RoleProcess(String name, List<String> command, Path logDirectory, LongConsumer onExit) {
+    this.onExit = onExit;
     this.name = name;
     this.command = command;
     this.log = logDirectory.resolve(name + ".log");
@@ -59,6 +72,11 @@ final class RoleProcess implements AutoCloseable {
     }
   }
 
+  @Override
+  public String describe() {
+    return awaitReady();
+  }
+
   /** Whether its process runs and has said that it is ready. */
   boolean serving() {
     return serving;
@@ -76,6 +94,7 @@ final class RoleProcess implements AutoCloseable {
     try {
       while (!closing) {
         long began = System.nanoTime();
+        becameReady = false;
         String end = runOnce();
         if (closing) {
           return;
@@ -84,9 +103,14 @@ final class RoleProcess implements AutoCloseable {
           firstReady.completeExceptionally(new IOException(lastLine.isEmpty() ? end : lastLine));
           return;
         }
+        if (onExit != null) {
+          process.waitFor();
+          onExit.accept(process.pid());
+        }
         LOG.warn("{} ended: {}; it is started again", name, end);
         long livedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
-        TimeUnit.MILLISECONDS.sleep(pause.millisAfter(livedMillis));
+        TimeUnit.MILLISECONDS.sleep(
+            onExit != null && becameReady ? FAILOVER_PAUSE_MILLIS : pause.millisAfter(livedMillis));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -131,6 +155,7 @@ final class RoleProcess implements AutoCloseable {
       out.println(line);
       if (line.startsWith(READY)) {
         serving = true;
+        becameReady = true;
         firstReady.complete(line.substring(READY.length()));
       } else if (!line.isBlank()) {
         lastLine = line;

@@ -4,6 +4,7 @@ import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Network;
 import io.polarj.polarctrl.client.BlockingPolarCtrl;
 import io.polarj.polarctrl.client.PolarCtrlClient;
+import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
@@ -33,6 +34,12 @@ public final class RemoteCtrl implements AutoCloseable {
   /** Connects to the cluster of a data directory; says so when none runs there. */
   public static RemoteCtrl open(Path data) {
     return new RemoteCtrl(running(data), Settings.read(data));
+  }
+
+  /** Connects to the database topology of the cluster that runs in the directory. */
+  public static TopologyConnection topology(Path data) {
+    ClusterIdentity cluster = running(data);
+    return new TopologyConnection(cluster, Networks.separate(cluster, Settings.read(data)));
   }
 
   /** The identity of the cluster that runs in the directory. */

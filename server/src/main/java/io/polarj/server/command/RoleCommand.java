@@ -3,12 +3,12 @@ package io.polarj.server.command;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.node.NodeRole;
+import io.polarj.server.node.NodeSpec;
 import io.polarj.server.role.ChunkServerRole;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.PolarCtrlRole;
 import io.polarj.server.role.PolarSwitchRole;
-import io.polarj.server.role.PrimaryRole;
-import io.polarj.server.role.ReplicaRole;
 import io.polarj.server.role.Role;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,6 +60,12 @@ public final class RoleCommand implements Callable<Integer> {
   private int readOnlyPort;
 
   @Option(
+      names = "--supervised",
+      arity = "1",
+      description = "Receive clients from `polarj up` instead of listening on the ports.")
+  private boolean supervised;
+
+  @Option(
       names = "--wal",
       description = "chunkserver: device or file of its disk's log; else disk.wal.directory says.")
   private Path wal;
@@ -82,6 +88,7 @@ public final class RoleCommand implements Callable<Integer> {
           case "--data" -> command.data.set(Path.of(value));
           case "--node" -> command.node = Integer.parseInt(value);
           case "--port" -> command.port = Integer.parseInt(value);
+          case "--supervised" -> command.supervised = Boolean.parseBoolean(value);
           case "--own-port" -> command.ownPort = Integer.parseInt(value);
           case "--read-only-port" -> command.readOnlyPort = Integer.parseInt(value);
           default -> {
@@ -120,15 +127,22 @@ public final class RoleCommand implements Callable<Integer> {
                   settings,
                   networks);
           case polarswitch -> PolarSwitchRole.start(data.path(), cluster, settings, networks);
-          case primary ->
-              PrimaryRole.start(cluster, settings, volumes, null, port, readOnlyPort, true);
-          case replica -> ReplicaRole.start(cluster, settings, volumes, null, node, ownPort, port);
+          case primary -> startNode(cluster, settings, volumes, new NodeSpec(0, port, port, true));
+          case replica ->
+              startNode(cluster, settings, volumes, new NodeSpec(node, ownPort, port, supervised));
         };
     Runtime.getRuntime().addShutdownHook(new Thread(role::close, "stop"));
     System.out.println("ready " + role.describe());
     System.out.flush();
     input.join();
     return 0;
+  }
+
+  private Role startNode(
+      ClusterIdentity cluster, Settings settings, Networks networks, NodeSpec spec) {
+    NodeRole role =
+        new NodeRole(data.path(), cluster, settings, networks, null, spec, readOnlyPort);
+    return supervised ? role.startRouted() : role.startStandalone();
   }
 
   private static void endWithInput() {

@@ -1,49 +1,90 @@
 package io.polarj.server.command;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.polarj.polarctrl.protocol.NodeStatus;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.polarctrl.protocol.ServiceStatus;
 import io.polarj.polarctrl.protocol.StatusReply;
 import io.polarj.polarctrl.protocol.VolumeInfo;
+import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.config.ByteSize;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code polarj status}: roles, ports, LSNs and lag of a running cluster. */
 @Command(
     name = "status",
     mixinStandardHelpOptions = true,
-    description = "Show the roles of a running cluster, their ports, LSNs and lag.")
+    description = "Show a cluster's nodes, roles and lag. Exits with 1 if no node takes writes.")
 public final class StatusCommand implements Callable<Integer> {
   @Mixin private DataOption data;
+
+  @Option(names = "--json", description = "Print one JSON object.")
+  private boolean json;
 
   @Override
   public Integer call() {
     if (!DataDirectory.inUse(data.path())) {
-      System.out.println("stopped: nothing runs in " + data.path());
-      return 0;
+      System.out.println(
+          json ? toJson(false, List.of(), List.of()) : "stopped: nothing runs in " + data.path());
+      return 1;
     }
-    try (RemoteCtrl remote = RemoteCtrl.open(data.path())) {
+    try (RemoteCtrl remote = RemoteCtrl.open(data.path());
+        TopologyConnection topology = RemoteCtrl.topology(data.path())) {
       StatusReply status = remote.ctrl().status();
-      System.out.printf("polarctrl      %-22s live%n", remote.cluster().polarCtrl());
-      status.nodes().forEach(StatusCommand::print);
-      status.volumes().forEach(StatusCommand::print);
-      services(status.services());
-      return 0;
+      List<NodeRow> nodes = NodeRow.of(topology.view(), status.services());
+      if (json) {
+        System.out.println(toJson(true, nodes, status.nodes()));
+      } else {
+        System.out.printf("polarctrl      %-22s live%n", remote.cluster().polarCtrl());
+        status.nodes().forEach(StatusCommand::print);
+        status.volumes().forEach(StatusCommand::print);
+        status.services().stream()
+            .filter(service -> service.service().kind() == ServiceKind.POLARSWITCH)
+            .forEach(StatusCommand::print);
+        nodes.forEach(node -> System.out.println(node.text()));
+        if (!writable(nodes)) {
+          System.out.println("no node takes writes");
+        }
+      }
+      return writable(nodes) ? 0 : 1;
     } catch (IOException e) {
       throw new StartException(
-          "polarctrl does not answer ("
-              + e.getMessage()
-              + "); the data path may be well without it",
+          "polarctrl does not answer (" + e.getMessage() + "); the database may still be serving",
           e);
     }
+  }
+
+  private static boolean writable(List<NodeRow> nodes) {
+    return nodes.stream().anyMatch(NodeRow::takesWrites);
+  }
+
+  private static String toJson(
+      boolean running, List<NodeRow> nodes, List<NodeStatus> chunkServers) {
+    ObjectNode root = JsonNodeFactory.instance.objectNode();
+    ArrayNode list =
+        root.put("running", running).put("writable", writable(nodes)).putArray("nodes");
+    nodes.forEach(node -> node.addTo(list));
+    ArrayNode storage = root.putArray("chunkservers");
+    for (NodeStatus server : chunkServers) {
+      storage
+          .addObject()
+          .put("node", server.node())
+          .put("address", server.address().toString())
+          .put("live", server.live())
+          .put("disk", server.disk().name())
+          .put("free_bytes", server.freeBlocks() << 16);
+    }
+    return root.toPrettyString();
   }
 
   private static void print(NodeStatus node) {
@@ -71,37 +112,10 @@ public final class StatusCommand implements Callable<Integer> {
         volume.epoch());
   }
 
-  private static void services(List<ServiceStatus> services) {
-    long newest =
-        services.stream()
-            .filter(s -> s.service().kind() == ServiceKind.PRIMARY)
-            .mapToLong(s -> s.service().durableLsn())
-            .max()
-            .orElse(0);
-    services.stream()
-        .sorted(
-            Comparator.comparing((ServiceStatus s) -> s.service().kind())
-                .thenComparing(s -> s.service().name()))
-        .forEach(status -> print(status, newest));
-  }
-
-  private static void print(ServiceStatus status, long newest) {
-    ServiceInfo service = status.service();
-    String state = status.live() ? service.state() : "DOWN for " + status.ageMillis() + " ms";
-    if (service.kind() == ServiceKind.POLARSWITCH) {
-      System.out.printf("%-14s %-22s %s%n", service.name(), service.address().host(), state);
-    } else if (service.kind() == ServiceKind.PRIMARY) {
-      System.out.printf(
-          "%-14s %-22s %s, durable LSN %d, newest LSN %d%n",
-          service.name(), service.address(), state, service.durableLsn(), service.appliedLsn());
-    } else {
-      System.out.printf(
-          "%-14s %-22s %s, applied LSN %d, lag %d bytes%n",
-          service.name(),
-          service.address(),
-          state,
-          service.appliedLsn(),
-          Math.max(0, newest - service.appliedLsn()));
-    }
+  private static void print(ServiceStatus polarSwitch) {
+    ServiceInfo service = polarSwitch.service();
+    String state =
+        polarSwitch.live() ? service.state() : "DOWN for " + polarSwitch.ageMillis() + " ms";
+    System.out.printf("%-14s %-22s %s%n", service.name(), service.address().host(), state);
   }
 }

@@ -75,8 +75,13 @@ public record ClusterIdentity(long clusterId, String host, int basePort, int chu
     return basePort + 81;
   }
 
-  /** Where replicas attach to the primary. */
+  /** The replication address of database node 0. */
   public Address announcer() {
     return new Address(host, basePort + 80);
+  }
+
+  /** The replication address of a database node. Nodes are numbered from 0. */
+  public Address databaseNode(int number) {
+    return number == 0 ? announcer() : new Address(host, adminPort() + number);
   }
 }

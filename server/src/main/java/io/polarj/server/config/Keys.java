@@ -84,6 +84,30 @@ public final class Keys {
           "How long a transaction waits for a row lock: the default of"
               + " innodb_lock_wait_timeout.");
 
+  // Failover
+
+  public static final Setting<Duration> FAILOVER_TIMEOUT =
+      declare(
+          "failover.timeout",
+          duration(SECONDS, "0", "1h")
+              .where(time -> time.isZero() || time.toSeconds() >= 1, "0 or at least 1s"),
+          "3s",
+          "Time without any message from the primary before a replica replaces it. 0 disables the"
+              + " timeout; a primary whose process exits is always replaced at once.");
+  public static final Setting<Duration> FAILOVER_READ_WAIT =
+      declare(
+          "failover.read.wait",
+          duration(SECONDS, "1s", "1h"),
+          "10s",
+          "Time that a statement waits for its node to regain a lease before it fails.");
+  public static final Setting<Duration> DRAIN_TIMEOUT =
+      declare(
+          "drain.timeout",
+          duration(SECONDS, "0", "1h"),
+          "3s",
+          "Time that open transactions get to finish during a switchover or when a replica"
+              + " stops. They are rolled back after it.");
+
   // Volume and disks
 
   public static final Setting<Long> VOLUME_SIZE =

@@ -9,10 +9,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Waiting for what a loop does, with errors that say what was waited for. */
-final class Await {
+public final class Await {
   private Await() {}
 
-  static <T> T done(String what, CompletableFuture<? extends T> future, Duration limit) {
+  public static <T> T done(String what, CompletableFuture<? extends T> future, Duration limit) {
     try {
       return future.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {

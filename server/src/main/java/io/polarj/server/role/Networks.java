@@ -18,6 +18,8 @@ import io.polarj.platform.net.rdma.RdmaSettings;
 import io.polarj.platform.net.rdma.RdmaUnavailableException;
 import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.protocol.CtrlCodec;
+import io.polarj.polarctrl.topology.Topology;
+import io.polarj.polarctrl.topology.TopologyCodec;
 import io.polarj.replication.protocol.ReplicationCodec;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
@@ -69,7 +71,9 @@ public final class Networks {
   public static Networks together(ClusterIdentity cluster, Settings settings) {
     Networks networks = new Networks(cluster, settings, new InProcessHub(), null);
     networks.members.add(cluster.polarCtrl());
-    networks.members.add(cluster.announcer());
+    for (int node = 0; node <= Topology.MAX_MEMBERS; node++) {
+      networks.members.add(cluster.databaseNode(node));
+    }
     for (int node = 1; node <= cluster.chunkServers(); node++) {
       networks.members.add(cluster.chunkServer(node));
     }
@@ -119,6 +123,7 @@ public final class Networks {
         new RaftCodec(),
         new PeerCodec(),
         new CtrlCodec(),
+        new TopologyCodec(),
         new ReplicationCodec());
   }
 }

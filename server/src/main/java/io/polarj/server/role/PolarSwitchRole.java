@@ -13,6 +13,7 @@ import io.polarj.server.config.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 
 /** The PolarSwitch daemon of a host: the way to the volumes for all processes on it. */
 public final class PolarSwitchRole implements Role {
@@ -54,7 +55,7 @@ public final class PolarSwitchRole implements Role {
             loop,
             client,
             cluster.clusterId(),
-            () -> info(daemon, new Address(cluster.host(), 0), incarnation));
+            () -> List.of(info(daemon, new Address(cluster.host(), 0), incarnation)));
     return new PolarSwitchRole(loop, network, daemon, reporter, socket);
   }
 

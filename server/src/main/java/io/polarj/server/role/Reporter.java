@@ -4,6 +4,8 @@ import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.loop.Timer;
 import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.protocol.ServiceInfo;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -13,17 +15,18 @@ import org.slf4j.LoggerFactory;
  * Tells PolarCtrl regularly how a database node is, for {@code polarj status}. Silence of PolarCtrl
  * changes nothing for the node.
  */
-final class Reporter implements AutoCloseable {
+public final class Reporter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Reporter.class);
   private static final long EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
   private final EventLoop loop;
   private final PolarCtrlClient client;
   private final long clusterId;
-  private final Supplier<ServiceInfo> state;
+  private final Supplier<List<ServiceInfo>> state;
   private volatile boolean closed;
   private volatile Timer timer;
 
-  Reporter(EventLoop loop, PolarCtrlClient client, long clusterId, Supplier<ServiceInfo> state) {
+  public Reporter(
+      EventLoop loop, PolarCtrlClient client, long clusterId, Supplier<List<ServiceInfo>> state) {
     this.loop = loop;
     this.client = client;
     this.clusterId = clusterId;
@@ -37,7 +40,12 @@ final class Reporter implements AutoCloseable {
       return;
     }
     try {
-      client.heartbeat(clusterId, state.get()).whenComplete((reply, error) -> again(EVERY_NANOS));
+      var _ =
+          CompletableFuture.allOf(
+                  state.get().stream()
+                      .map(service -> client.heartbeat(clusterId, service))
+                      .toArray(CompletableFuture<?>[]::new))
+              .whenComplete((reply, error) -> again(EVERY_NANOS));
     } catch (Throwable e) { // a node that can't tell its state now may be able to later
       LOG.warn("PolarCtrl isn't told how this node is: {}", e.toString());
       again(EVERY_NANOS);

@@ -27,6 +27,7 @@ import io.polarj.server.config.StartException;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.function.Function;
 
 /**
  * A node's way to the shared volume: PolarSwitch, its own or the host's, a loop, the writer's lease
@@ -68,7 +69,7 @@ public final class VolumeAccess implements AutoCloseable {
   /** The cluster's volume mounted for reading alone. */
   public static VolumeAccess readOnly(
       String name, ClusterIdentity cluster, Networks networks, ThreadLoop shared) {
-    return open(name, cluster, networks, shared, false, 0, 0, () -> {});
+    return open(name, cluster, networks, shared, VolumeAccess::find, (_, _, _) -> null, () -> {});
   }
 
   /**
@@ -83,7 +84,29 @@ public final class VolumeAccess implements AutoCloseable {
       long volumeBytes,
       long chunkBytes,
       Runnable onLost) {
-    return open(name, cluster, networks, shared, true, volumeBytes, chunkBytes, onLost);
+    return open(
+        name,
+        cluster,
+        networks,
+        shared,
+        client -> findOrCreate(client, true, volumeBytes, chunkBytes),
+        (loop, client, volume) ->
+            Await.done(
+                "becoming the writer of volume " + volume.name(),
+                WriterLease.acquire(loop, client, volume.id(), name, true, onLost),
+                LIMIT),
+        onLost);
+  }
+
+  /** Mounts the volume read-write under an epoch that the caller has just been granted. */
+  public static VolumeAccess readWrite(
+      String name, ClusterIdentity cluster, Networks networks, ThreadLoop loop, WriterLease lease) {
+    return open(name, cluster, networks, loop, VolumeAccess::find, (_, _, _) -> lease, () -> {});
+  }
+
+  /** Supplies the writer's lease, or null for a read-only mount. */
+  private interface LeaseSource {
+    WriterLease acquire(ThreadLoop loop, PolarCtrlClient client, VolumeInfo volume);
   }
 
   private static VolumeAccess open(
@@ -91,25 +114,19 @@ public final class VolumeAccess implements AutoCloseable {
       ClusterIdentity cluster,
       Networks networks,
       ThreadLoop shared,
-      boolean writer,
-      long volumeBytes,
-      long chunkBytes,
+      Function<PolarCtrlClient, VolumeInfo> lookup,
+      LeaseSource leases,
       Runnable onLost) {
     ThreadLoop loop = shared == null ? networks.startLoop("polarswitch-" + name) : shared;
     Network network = networks.forNode(loop);
     PolarCtrlClient client =
         new PolarCtrlClient(loop, network, cluster.polarCtrl(), RANDOM.nextLong() >>> 1);
-    VolumeInfo volume = findOrCreate(client, writer, volumeBytes, chunkBytes);
-    WriterLease lease = null;
-    if (writer) {
-      lease =
-          Await.done(
-              "becoming the writer of volume " + volume.name(),
-              WriterLease.acquire(loop, client, volume.id(), name, true, onLost),
-              LIMIT);
-    }
-    FencedDevice device = openDevice(name, networks, loop, network, client, volume, lease);
+    FencedDevice device = null;
     try {
+      VolumeInfo volume = lookup.apply(client);
+      WriterLease lease = leases.acquire(loop, client, volume);
+      boolean writer = lease != null;
+      device = openDevice(name, networks, loop, network, client, volume, lease);
       if (writer && !Mkfs.formatted(device)) {
         Mkfs.run(
             device,
@@ -123,8 +140,18 @@ public final class VolumeAccess implements AutoCloseable {
               : PfsVolume.mountReadOnly(device, SystemClock.INSTANCE);
       device.waitForStorage();
       return new VolumeAccess(loop, shared == null, network, client, volume, lease, device, mount);
-    } catch (IOException e) {
-      throw new StartException("mounting volume " + volume.name() + ": " + e.getMessage(), e);
+    } catch (IOException | StartException e) {
+      if (device != null) {
+        device.close();
+      }
+      network.close();
+      if (shared == null) {
+        loop.close();
+      }
+      throw e instanceof StartException refusal
+          ? refusal
+          : new StartException(
+              "mounting volume " + ClusterIdentity.VOLUME + ": " + e.getMessage(), e);
     }
   }
 
@@ -172,7 +199,12 @@ public final class VolumeAccess implements AutoCloseable {
         LIMIT);
   }
 
-  private static VolumeInfo findOrCreate(
+  private static VolumeInfo find(PolarCtrlClient client) {
+    return findOrCreate(client, false, 0, 0);
+  }
+
+  /** Looks up the cluster's volume; with {@code create}, creates it if it is missing. */
+  public static VolumeInfo findOrCreate(
       PolarCtrlClient client, boolean create, long volumeBytes, long chunkBytes) {
     BlockingPolarCtrl blocking = new BlockingPolarCtrl(client);
     try {
@@ -228,12 +260,11 @@ public final class VolumeAccess implements AutoCloseable {
     } catch (IOException e) {
       throw new StartException("unmounting: " + e.getMessage(), e);
     } finally {
-      if (lease != null) {
-        Await.done("giving the volume back", lease.release(), Duration.ofSeconds(15));
-      }
-      network.close();
-      if (ownsLoop) {
-        loop.close();
+      try (ThreadLoop _ = ownsLoop ? loop : null;
+          network) {
+        if (lease != null) {
+          Await.done("releasing the volume", lease.release(), Duration.ofSeconds(15));
+        }
       }
     }
   }

@@ -12,6 +12,7 @@ import io.polarj.polarctrl.protocol.ServiceHeartbeat;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,7 @@ final class ReporterTest {
                 if (silent.getAndSet(false)) {
                   throw new IllegalStateException("the node's loop does not answer");
                 }
-                return STATE;
+                return List.of(STATE);
               })) {
         assertThat(told).succeedsWithin(Duration.ofSeconds(60)).isEqualTo(STATE);
       }

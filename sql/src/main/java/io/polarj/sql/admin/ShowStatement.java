@@ -69,7 +69,7 @@ final class ShowStatement {
       }
       case "CHARSET" -> characterSets(sink);
       case "GRANTS" -> grants(sink);
-      case "REPLICA", "SLAVE" -> replica(sink);
+      case "REPLICA", "SLAVE" -> replica(what.equals("SLAVE"), sink);
       default -> rest(what, sink);
     }
   }
@@ -437,10 +437,10 @@ final class ShowStatement {
   /**
    * Replication here has no binary log; how far a replica is stands in SHOW STATUS LIKE 'Polarj%'.
    */
-  private void replica(ResultSink sink) {
+  private void replica(boolean legacyNames, ResultSink sink) {
     words.expect("STATUS");
     words.expectEnd();
-    new ShowTable().text("Replica_IO_State", "Source_Host").send(sink, row -> true);
+    ShowReplicaStatus.table(engine.server().source(), legacyNames).send(sink, row -> true);
   }
 
   /** Things that there are none of. */

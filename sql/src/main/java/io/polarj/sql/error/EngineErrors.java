@@ -1,6 +1,8 @@
 package io.polarj.sql.error;
 
 import io.polarj.engine.error.EngineException;
+import io.polarj.pfs.file.Errno;
+import io.polarj.pfs.file.PfsException;
 
 /** The engine's errors as MySQL clients know them. */
 public final class EngineErrors {
@@ -71,6 +73,13 @@ public final class EngineErrors {
               e);
       case EngineException.Corruption corruption ->
           new SqlException(SqlError.CRASHED_TABLE, corruption.getMessage(), e);
+      case EngineException.StorageFailure failure when fenced(failure) ->
+          new SqlException(
+              SqlError.SERVER_SHUTDOWN,
+              "08S01",
+              "This node has lost access to the volume, and the outcome of the transaction is"
+                  + " unknown. Reconnect to reach the new primary.",
+              e);
       case EngineException.StorageFailure failure ->
           new SqlException(SqlError.INTERNAL, "Storage failure: " + failure.getMessage(), e);
       case EngineException.NotServing silent ->
@@ -78,7 +87,9 @@ public final class EngineErrors {
           new SqlException(
               SqlError.SERVER_SHUTDOWN,
               "08S01",
-              "This node does not answer now: " + silent.getMessage() + "; use another node",
+              "This node cannot serve the request: "
+                  + silent.getMessage()
+                  + ". Reconnect and retry.",
               e);
       case EngineException.NotSupported unsupported ->
           error(e, SqlError.NOT_SUPPORTED_YET, unsupported.getMessage());
@@ -102,5 +113,15 @@ public final class EngineErrors {
   private static SqlException explained(
       EngineException cause, SqlError error, String summary, String remedy) {
     return new SqlException(error, summary + ": " + cause.getMessage() + ". " + remedy, cause);
+  }
+
+  /** Whether a storage failure was caused by a change of the primary. */
+  private static boolean fenced(Throwable failure) {
+    return switch (failure) {
+      case null -> false;
+      case EngineException.NotServing _ -> true;
+      case PfsException refused when refused.errno() == Errno.ESTALE -> true;
+      default -> fenced(failure.getCause());
+    };
   }
 }

@@ -2,6 +2,7 @@ package io.polarj.sql.exec;
 
 import io.polarj.sql.session.ProcessInfo;
 import java.util.List;
+import java.util.Optional;
 
 /** What statements are told of the server around them. Any thread. */
 public interface ServerInfo {
@@ -24,4 +25,12 @@ public interface ServerInfo {
 
   /** {@code host:port} of the primary as far as this node knows, or empty. Named in error 1290. */
   String primaryAddress();
+
+  /** Waits until this node is known not to have been replaced. Throws {@code NotServing}. */
+  default void requireCurrent() {}
+
+  /** The node that this node replicates from; empty on a primary. */
+  default Optional<ReplicationSource> source() {
+    return Optional.empty();
+  }
 }

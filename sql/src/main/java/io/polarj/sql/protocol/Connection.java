@@ -23,27 +23,36 @@ final class Connection implements Runnable {
   private final Channel accepted;
   private final IoHandlerFactory ioHandlers;
   private final ServerContext server;
-  private final Listener listener;
+  private final boolean readOnly;
+  private final Session session;
+  private volatile boolean draining;
+  private volatile boolean closed;
   private volatile PacketChannel channel;
 
   Connection(
-      Channel accepted, IoHandlerFactory ioHandlers, ServerContext server, Listener listener) {
+      Channel accepted, IoHandlerFactory ioHandlers, ServerContext server, boolean readOnly) {
     this.accepted = accepted;
     this.ioHandlers = ioHandlers;
     this.server = server;
-    this.listener = listener;
+    this.readOnly = readOnly;
+    this.session =
+        new Session(server.services().sessions().newConnectionId(), server.services(), readOnly);
   }
 
   @Override
   public void run() {
     SessionRegistry sessions = server.services().sessions();
-    Session session =
-        new Session(sessions.newConnectionId(), server.services(), listener.readOnly());
+
     PacketChannel packets = new PacketChannel(accepted, ioHandlers, HANDSHAKE_LIMIT_BYTES);
     channel = packets;
     sessions.add(session, packets::close);
     try {
-      serve(packets, session);
+      if (draining) {
+        drain();
+      }
+      if (!closed) {
+        serve(packets);
+      }
     } catch (PacketChannel.Closed e) {
       if (e.getCause() != null) {
         LOG.info("connection {} broke: {}", session.connectionId(), e.getMessage());
@@ -63,8 +72,8 @@ final class Connection implements Runnable {
     }
   }
 
-  private void serve(PacketChannel packets, Session session) throws PacketChannel.Closed {
-    SqlException refusal = refusal(session);
+  private void serve(PacketChannel packets) throws PacketChannel.Closed {
+    SqlException refusal = refusal();
     if (refusal != null) {
       Handshake.refuse(packets, refusal);
       return;
@@ -90,11 +99,11 @@ final class Connection implements Runnable {
    * Why this connection can't be served, or null. SQLSTATE 08004 makes drivers go to their next
    * host.
    */
-  private SqlException refusal(Session session) {
+  private SqlException refusal() {
     if (server.services().sessions().size() > session.variable(Variables.MAX_CONNECTIONS)) {
       return SqlError.CON_COUNT.with();
     }
-    if (!listener.readOnly() && server.services().engine().readOnly()) {
+    if (!readOnly && server.services().engine().readOnly()) {
       return new SqlException(
           SqlError.OPTION_PREVENTS_STATEMENT,
           "08004",
@@ -112,11 +121,22 @@ final class Connection implements Runnable {
     return "localhost";
   }
 
-  /** Any thread: ends the connection. */
-  void close() {
+  /** Ends the connection as soon as it is outside a transaction. Thread-safe. */
+  void drain() {
+    draining = true;
     PacketChannel packets = channel;
     if (packets != null) {
-      packets.close();
+      packets.closeWhen(() -> !session.transactions().open());
+    }
+  }
+
+  /** Interrupts the running statement and ends the connection. Thread-safe. */
+  void close() {
+    closed = true;
+    try {
+      server.services().sessions().kill(session.connectionId(), true);
+    } catch (SqlException e) {
+      LOG.debug("connection {} has not started or has already ended", session.connectionId());
     }
   }
 }

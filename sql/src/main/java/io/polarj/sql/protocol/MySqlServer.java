@@ -12,14 +12,13 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.StatementLimits;
-import io.polarj.sql.session.ProcessInfo;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,6 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class MySqlServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MySqlServer.class);
   private static final int BACKLOG = 512;
+  private static final Duration CLOSE_LIMIT = Duration.ofSeconds(10);
 
   private final ServerContext context;
   private final boolean epoll = Epoll.isAvailable();
@@ -41,8 +41,7 @@ public final class MySqlServer implements AutoCloseable {
   private final MultiThreadIoEventLoopGroup acceptLoop =
       new MultiThreadIoEventLoopGroup(1, ioHandlers);
   private final List<Channel> listening = new ArrayList<>();
-  private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
-  private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+  private final Map<Connection, Thread> connections = new ConcurrentHashMap<>();
   private final AtomicLong threadNumber = new AtomicLong();
   private volatile boolean closing;
 
@@ -68,30 +67,87 @@ public final class MySqlServer implements AutoCloseable {
     return ((InetSocketAddress) server.localAddress()).getPort();
   }
 
+  /**
+   * Serves an unregistered channel that was accepted elsewhere. Runs {@code onClose} at its end.
+   */
+  public void adopt(Channel accepted, boolean readOnly, Runnable onClose) {
+    serve(accepted, readOnly || context.services().engine().readOnly(), onClose);
+  }
+
+  private synchronized void serve(Channel accepted, boolean readOnly, Runnable onClose) {
+    if (closing) {
+      accepted.unsafe().closeForcibly();
+      onClose.run();
+      return;
+    }
+    accepted.config().setOption(ChannelOption.TCP_NODELAY, true);
+    accepted.config().setOption(ChannelOption.SO_KEEPALIVE, true);
+    Connection connection = new Connection(accepted, ioHandlers, context, readOnly);
+    Thread thread =
+        Thread.ofPlatform()
+            .name("mysql-" + threadNumber.incrementAndGet())
+            .daemon(true)
+            .stackSize(StatementLimits.STACK_BYTES)
+            .unstarted(() -> run(connection, onClose));
+    connections.put(connection, thread);
+    thread.start();
+  }
+
+  private void run(Connection connection, Runnable onClose) {
+    try {
+      connection.run();
+    } finally {
+      connections.remove(connection);
+      onClose.run();
+    }
+  }
+
+  /** Whether no client is connected. */
+  public boolean idle() {
+    return connections.isEmpty();
+  }
+
+  /**
+   * Refuses new clients and closes each connection once it is outside a transaction. Returns
+   * whether all have ended within the limit.
+   */
+  public boolean drain(Duration limit) {
+    refuseNewClients();
+    connections.keySet().forEach(Connection::drain);
+    return awaitIdle(limit);
+  }
+
+  /** Refuses new clients and interrupts all connections, without waiting for them. */
+  public void disconnect() {
+    refuseNewClients();
+    connections.keySet().forEach(Connection::close);
+  }
+
+  private synchronized void refuseNewClients() {
+    closing = true;
+  }
+
+  private boolean awaitIdle(Duration limit) {
+    long start = System.nanoTime();
+    try {
+      for (Thread thread : connections.values()) {
+        thread.join(limit.minusNanos(System.nanoTime() - start));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return idle();
+  }
+
   /** Stops listening, ends all connections and waits for their threads. */
   @Override
   public void close() {
-    closing = true;
     listening.forEach(server -> server.close().awaitUninterruptibly());
-    context.services().sessions().processes().forEach(this::end);
-    connections.forEach(Connection::close);
-    for (Thread thread : threads) {
-      try {
-        thread.join(TimeUnit.SECONDS.toMillis(10));
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        break;
-      }
+    disconnect();
+    if (!awaitIdle(CLOSE_LIMIT)) {
+      LOG.warn("{} connections did not end in time", connections.size());
     }
     acceptLoop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
-  }
-
-  private void end(ProcessInfo process) {
-    try {
-      context.services().sessions().kill(process.id(), true);
-    } catch (SqlException e) {
-      LOG.debug("connection {} has ended by itself", process.id());
-    }
   }
 
   private final class Acceptor extends ChannelInboundHandlerAdapter {
@@ -103,34 +159,7 @@ public final class MySqlServer implements AutoCloseable {
 
     @Override
     public void channelRead(ChannelHandlerContext handlerContext, Object message) {
-      Channel accepted = (Channel) message;
-      accepted.config().setOption(ChannelOption.TCP_NODELAY, true);
-      accepted.config().setOption(ChannelOption.SO_KEEPALIVE, true);
-      Connection connection = new Connection(accepted, ioHandlers, context, listener);
-      Thread thread =
-          Thread.ofPlatform()
-              .name("mysql-" + threadNumber.incrementAndGet())
-              .daemon(true)
-              .stackSize(StatementLimits.STACK_BYTES)
-              .unstarted(() -> run(connection));
-      connections.add(connection);
-      threads.add(thread);
-      if (closing) {
-        connections.remove(connection);
-        threads.remove(thread);
-        accepted.unsafe().closeForcibly();
-        return;
-      }
-      thread.start();
-    }
-
-    private void run(Connection connection) {
-      try {
-        connection.run();
-      } finally {
-        connections.remove(connection);
-        threads.remove(Thread.currentThread());
-      }
+      serve((Channel) message, listener.readOnly(), () -> {});
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +45,7 @@ final class PacketChannel {
   private LongSupplier writeTimeoutSeconds = () -> 60;
   private Throwable failure;
   private boolean ended;
+  private volatile BooleanSupplier drained = () -> false;
 
   /**
    * Takes over an accepted channel that is not registered yet. The calling thread becomes the
@@ -81,6 +83,9 @@ final class PacketChannel {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(idleSeconds);
     long partialBytes = 0;
     while (true) {
+      if (drained.getAsBoolean()) {
+        throw new Closed("the server is draining", null);
+      }
       PacketFramer.Packet packet = inbox.poll();
       if (packet != null) {
         return packet;
@@ -192,5 +197,11 @@ final class PacketChannel {
       ended = true;
       context.close();
     }
+  }
+
+  /** Makes {@link #read} end the connection once the condition holds. Thread-safe. */
+  void closeWhen(BooleanSupplier condition) {
+    drained = condition;
+    loop.wakeup();
   }
 }

@@ -87,7 +87,10 @@ final class StatementRunner {
     session.beginStatement(sql, SessionStatements.keepsWarnings(sql));
     try {
       session.checkInterrupted();
+      engine.server().requireCurrent();
       body.run();
+      // A primary that was replaced meanwhile may have read its successor's pages.
+      engine.server().requireCurrent();
       failed = false;
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       throw toSql(sql, e);

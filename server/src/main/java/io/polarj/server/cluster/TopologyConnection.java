@@ -1,0 +1,115 @@
+package io.polarj.server.cluster;
+
+import io.polarj.platform.loop.IdleMode;
+import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.platform.net.Network;
+import io.polarj.polarctrl.client.TopologyClient;
+import io.polarj.polarctrl.topology.Member;
+import io.polarj.polarctrl.topology.TopologyAction;
+import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.StartException;
+import io.polarj.server.role.Await;
+import io.polarj.server.role.Networks;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** A blocking connection to the topology that PolarCtrl keeps. Thread-safe. */
+public final class TopologyConnection implements AutoCloseable {
+  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
+
+  private final ThreadLoop loop = ThreadLoop.start("topology", IdleMode.BLOCK);
+  private final Network network;
+  private final TopologyClient client;
+  private Consumer<TopologyView> observer = _ -> {};
+  private TopologyView view;
+
+  public TopologyConnection(ClusterIdentity cluster, Networks networks) {
+    network = networks.forNode(loop);
+    client =
+        new TopologyClient(
+            loop,
+            network,
+            cluster.polarCtrl(),
+            ClusterIdentity.VOLUME,
+            new SecureRandom().nextLong(),
+            this::received);
+  }
+
+  private synchronized void received(TopologyView next) {
+    view = next;
+    observer.accept(next);
+    notifyAll();
+  }
+
+  /** The observer gets every later view and must not block. */
+  synchronized void observe(Consumer<TopologyView> next) {
+    observer = next;
+  }
+
+  /** The most recent view. */
+  public TopologyView view() {
+    return await(_ -> true, ANSWER_LIMIT, "PolarCtrl did not answer");
+  }
+
+  /** Waits for a matching view. Throws {@code StartException} with {@code failure} on timeout. */
+  public synchronized TopologyView await(
+      Predicate<TopologyView> condition, Duration limit, String failure) {
+    long deadline = System.nanoTime() + limit.toNanos();
+    try {
+      while (view == null || !condition.test(view)) {
+        long left = deadline - System.nanoTime();
+        if (left <= 0) {
+          throw new StartException(
+              failure + " within " + limit.toSeconds() + " s; see the cluster's log");
+        }
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+      }
+      return view;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StartException("interrupted while waiting for PolarCtrl", e);
+    }
+  }
+
+  /** Runs a command and returns a view taken after it. Throws {@code StartException} if refused. */
+  public TopologyView execute(TopologyAction action, String node, long guard) {
+    String refusal = Await.done("PolarCtrl", client.send(action, node, guard), ANSWER_LIMIT);
+    if (!refusal.isEmpty()) {
+      throw new StartException(refusal);
+    }
+    long done = loop.clock().nanoTime();
+    client.refresh();
+    return await(next -> next.echoNanos() - done >= 0, ANSWER_LIMIT, "PolarCtrl did not answer");
+  }
+
+  /** Reports a process exit in the background, for as long as it takes. */
+  void reportExit(String node, long pid) {
+    var _ = client.send(TopologyAction.EXITED, node, pid);
+  }
+
+  /**
+   * Hands over to the node, or to the best replica if the name is empty; returns the new primary.
+   */
+  public Member switchOver(String node, Duration limit) {
+    long term = view().topology().appointment().term();
+    execute(TopologyAction.SWITCHOVER, node, term);
+    return await(
+            next ->
+                next.topology().appointment().term() > term && next.servingPrimary().isPresent(),
+            limit,
+            "no node took over")
+        .servingPrimary()
+        .orElseThrow();
+  }
+
+  @Override
+  public void close() {
+    client.close();
+    network.close();
+    loop.close();
+  }
+}

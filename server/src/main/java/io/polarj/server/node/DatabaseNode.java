@@ -1,0 +1,343 @@
+package io.polarj.server.node;
+
+import io.netty.channel.Channel;
+import io.polarj.platform.net.Address;
+import io.polarj.platform.net.Network;
+import io.polarj.polarctrl.client.PolarCtrlClient;
+import io.polarj.polarctrl.client.WriterLease;
+import io.polarj.polarctrl.protocol.ServiceInfo;
+import io.polarj.polarctrl.topology.Member;
+import io.polarj.replication.failover.NodeAgent;
+import io.polarj.replication.failover.NodeHost;
+import io.polarj.replication.failover.PrimaryLease;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Keys;
+import io.polarj.server.config.Settings;
+import io.polarj.server.role.Await;
+import io.polarj.server.role.Reporter;
+import io.polarj.server.role.VolumeAccess;
+import io.polarj.server.route.ClientAcceptor;
+import io.polarj.server.route.Endpoint;
+import io.polarj.sql.protocol.MySqlServer;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A database node. It starts as a follower, and its {@link NodeAgent} promotes and demotes it as
+ * PolarCtrl directs. The agent runs on the node's loop; the blocking steps run in order on one
+ * worker thread.
+ */
+public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(DatabaseNode.class);
+  private static final Duration START_LIMIT = Duration.ofMinutes(5);
+  private static final long MAINTENANCE_MILLIS = 500;
+
+  private final NodeEnvironment node;
+  private final String name;
+  private final Network network;
+  private final PolarCtrlClient polarCtrl;
+  private final long volumeId;
+  private final ReplicationPort port;
+  private final SqlFront front;
+  private final LocalReplica replica;
+  private final NodeAgent agent;
+  private final Reporter reporter;
+  private final ScheduledExecutorService worker;
+  private final CompletableFuture<Void> ready = new CompletableFuture<>();
+  private volatile WriterTerm term;
+  private volatile boolean following;
+  private volatile boolean closed;
+
+  /** The epoch of the promotion in progress, until its mount takes it over. */
+  private volatile WriterLease granted;
+
+  private DatabaseNode(NodeEnvironment node, Network network) {
+    this.node = node;
+    this.network = network;
+    name = node.spec().name();
+    ClusterIdentity cluster = node.cluster();
+    Settings settings = node.settings();
+    polarCtrl =
+        new PolarCtrlClient(
+            node.loop(), network, cluster.polarCtrl(), new SecureRandom().nextLong() >>> 1);
+    volumeId =
+        VolumeAccess.findOrCreate(
+                polarCtrl, node.spec().number() == 0, settings.volumeBytes(), settings.chunkBytes())
+            .id();
+    port = new ReplicationPort(network, node.replicationAddress());
+    front = new SqlFront(node);
+    replica = new LocalReplica(node, front);
+    Member self =
+        new Member(
+            name,
+            Member.Phase.RUNNING,
+            System.currentTimeMillis(),
+            ProcessHandle.current().pid(),
+            node.sqlAddress(),
+            node.replicationAddress());
+    agent =
+        new NodeAgent(
+            node.loop(),
+            network,
+            cluster.polarCtrl(),
+            new NodeAgent.Candidacy(
+                ClusterIdentity.VOLUME,
+                self,
+                node.spec().promotable(),
+                settings.get(Keys.FAILOVER_TIMEOUT).toMillis()),
+            node.replication(),
+            new Host());
+    worker =
+        Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("node-" + name).factory());
+    reporter = new Reporter(node.loop(), polarCtrl, cluster.clusterId(), this::report);
+  }
+
+  /** Creates a node, and the volume if this is node 0 of a new cluster. */
+  public static DatabaseNode create(NodeEnvironment node) {
+    Network network = node.networks().forNode(node.loop());
+    try {
+      return new DatabaseNode(node, network);
+    } catch (RuntimeException e) {
+      network.close();
+      throw e;
+    }
+  }
+
+  /** Joins the cluster and waits until the node serves in either role. */
+  public void join() {
+    node.loop().execute(agent::start);
+    var _ =
+        worker.scheduleWithFixedDelay(
+            this::maintain, MAINTENANCE_MILLIS, MAINTENANCE_MILLIS, TimeUnit.MILLISECONDS);
+    Await.done("starting " + name, ready, START_LIMIT);
+  }
+
+  Address sqlAddress() {
+    return agent.self().sqlAddress();
+  }
+
+  @Override
+  public boolean accepts(Endpoint endpoint) {
+    return server(endpoint) != null
+        && (endpoint != Endpoint.REPLICA || server(Endpoint.PRIMARY) == null);
+  }
+
+  @Override
+  public void accept(Endpoint endpoint, Channel client, Runnable onClose) {
+    MySqlServer server = server(endpoint);
+    if (server == null) {
+      client.unsafe().closeForcibly();
+      onClose.run();
+    } else {
+      server.adopt(client, endpoint != Endpoint.PRIMARY, onClose);
+    }
+  }
+
+  private MySqlServer server(Endpoint endpoint) {
+    if (endpoint == Endpoint.REPLICA) {
+      return replica.server();
+    }
+    WriterTerm now = term;
+    return now == null ? null : now.server();
+  }
+
+  private List<ServiceInfo> report() {
+    WriterTerm now = term;
+    if (now == null) {
+      return List.of(replica.report().of(agent.self(), volumeId));
+    }
+    List<ServiceInfo> services = new ArrayList<>(now.service().remoteServices());
+    services.add(now.report().of(agent.self(), volumeId));
+    return services;
+  }
+
+  /** Starts or stops the replica to match the role, and resigns if the writer has failed. */
+  private void maintain() {
+    if (closed) {
+      return;
+    }
+    try {
+      if (term == null && following) {
+        replica.start();
+      } else if (term != null && !term.service().healthy()) {
+        resign(term.lease(), false, "it can no longer write to the volume");
+      } else if (term != null && term.server() != null) {
+        replica.stopIfUnused();
+      }
+    } catch (RuntimeException e) {
+      LOG.warn("{} cannot start or stop its replica and will retry: {}", name, e.toString());
+    }
+  }
+
+  private void resign(PrimaryLease lease, boolean drain, String reason) {
+    node.loop().execute(() -> agent.resign(lease, drain, reason));
+  }
+
+  private void beginTerm(PrimaryLease lease) {
+    VolumeAccess access =
+        VolumeAccess.readWrite(name, node.cluster(), node.networks(), node.loop(), granted);
+    granted = null;
+    try {
+      term =
+          new WriterTerm(
+              new WriterContext(
+                  node,
+                  access,
+                  port.forTerm(lease),
+                  lease,
+                  replica,
+                  () -> resign(lease, true, "its role is changing")),
+              front);
+    } catch (RuntimeException e) {
+      try (access) {
+        throw e;
+      }
+    }
+  }
+
+  /** Completes {@code halted} before the cleanup, which the successor need not wait for. */
+  private void endTerm(boolean drain, CompletableFuture<Void> halted) {
+    WriterTerm old = term;
+    if (granted != null) {
+      var _ = granted.release();
+      granted = null;
+    }
+    if (old != null) {
+      attempt("stop writing", () -> old.halt(drain));
+    }
+    term = null;
+    halted.complete(null);
+    if (old != null) {
+      attempt("release the volume", old::abandon);
+    }
+    replica.termEnded();
+    maintain();
+  }
+
+  /** Fencing protects the data if a step of a demotion fails, so the remaining steps still run. */
+  private void attempt(String step, Runnable action) {
+    try {
+      action.run();
+    } catch (RuntimeException e) {
+      LOG.warn("{} could not {} cleanly: {}", name, step, e.toString());
+    }
+  }
+
+  private final class Host implements NodeHost {
+    @Override
+    public Progress progress() {
+      Progress progress = replica.progress();
+      if (progress.serving() && following) {
+        ready.complete(null);
+      }
+      return progress;
+    }
+
+    @Override
+    public void follow(Member primary) {
+      front.port(agent.self().sqlAddress().port());
+      replica.follow(primary);
+      following = !primary.name().equals(name);
+      if (following) {
+        worker.execute(DatabaseNode.this::maintain);
+      }
+    }
+
+    @Override
+    public CompletableFuture<Long> fence(long afterEpoch) {
+      if (closed) {
+        return CompletableFuture.failedFuture(new IllegalStateException("the node is stopping"));
+      }
+      return WriterLease.acquire(node.loop(), polarCtrl, volumeId, name, true, afterEpoch, () -> {})
+          .thenApply(lease -> {
+            granted = lease;
+            return lease.epoch();
+          });
+    }
+
+    @Override
+    public CompletableFuture<Void> recover(PrimaryLease lease) {
+      return CompletableFuture.runAsync(
+              () -> {
+                if (closed) {
+                  throw new IllegalStateException("the node is stopping");
+                }
+                beginTerm(lease);
+              },
+              worker)
+          .whenComplete((_, error) -> {
+            if (error != null) {
+              ready.completeExceptionally(error);
+            }
+          });
+    }
+
+    @Override
+    public void serve(Set<String> leaseHolders) {
+      Set<String> holders = new TreeSet<>(leaseHolders);
+      if (!replica.started()) {
+        holders.remove(name);
+      }
+      term.serve(holders);
+      ready.complete(null);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> probe() {
+      WriterTerm now = term;
+      return CompletableFuture.supplyAsync(
+          () -> now != null && now.probe(), Thread::startVirtualThread);
+    }
+
+    @Override
+    public CompletableFuture<Void> stepDown(boolean drain) {
+      CompletableFuture<Void> halted = new CompletableFuture<>();
+      worker.execute(() -> {
+        if (!closed) {
+          endTerm(drain, halted);
+        }
+      });
+      return halted;
+    }
+  }
+
+  /** The agent runs until the end: flushing needs the lease to hear the replicas. */
+  @Override
+  public void close() {
+    closed = true;
+    reporter.close();
+    replica.stopWaitingForStorage();
+    WriterTerm now = term;
+    if (now != null) {
+      now.stopWaitingForStorage();
+    }
+    try {
+      CompletableFuture.runAsync(this::stopServices, worker).join();
+    } finally {
+      CompletableFuture.runAsync(agent::stop, node.loop()::execute).join();
+      worker.shutdown();
+      network.close();
+    }
+  }
+
+  private void stopServices() {
+    if (term != null) {
+      term.closeClients();
+    }
+    attempt("stop its replica", replica::stop);
+    if (term != null) {
+      term.close();
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package io.polarj.server.node;
+
+import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.platform.net.Address;
+import io.polarj.replication.ReplicationSettings;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Keys;
+import io.polarj.server.config.Settings;
+import io.polarj.server.role.Networks;
+import java.nio.file.Path;
+import java.util.UUID;
+
+/**
+ * What all parts of a database node share.
+ *
+ * @param loop runs the node's PolarSwitch, replication and election
+ */
+public record NodeEnvironment(
+    Path dataDirectory,
+    ClusterIdentity cluster,
+    Settings settings,
+    Networks networks,
+    ThreadLoop loop,
+    NodeSpec spec) {
+  Address sqlAddress() {
+    return new Address(settings.get(Keys.MYSQL_HOST), spec.port());
+  }
+
+  public Address primarySqlAddress() {
+    return new Address(settings.get(Keys.MYSQL_HOST), spec.primaryPort());
+  }
+
+  public Address replicationAddress() {
+    return cluster.databaseNode(spec.number());
+  }
+
+  public ReplicationSettings replication() {
+    return ReplicationSettings.defaults();
+  }
+
+  /** A node's {@code server_id}: stable, and derived from the cluster so that standbys differ. */
+  long serverId(int number) {
+    return (cluster.clusterId() >>> 44) * 100 + number + 1;
+  }
+
+  String serverUuid(int number) {
+    return new UUID(cluster.clusterId(), number).toString();
+  }
+}

@@ -1,0 +1,113 @@
+package io.polarj.server.node;
+
+import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.platform.net.Address;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Settings;
+import io.polarj.server.role.Networks;
+import io.polarj.server.role.Role;
+import io.polarj.server.route.ClientAcceptor;
+import io.polarj.server.route.ClientRouter;
+import io.polarj.server.route.DescriptorReceiver;
+import io.polarj.server.route.Destination;
+import io.polarj.server.route.Endpoint;
+import io.polarj.server.route.Handoff;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** A {@link DatabaseNode} with its loop and the entry point of its clients. */
+public final class NodeRole implements Role {
+  private final ArrayDeque<Runnable> cleanup = new ArrayDeque<>();
+  private final NodeEnvironment environment;
+  private final int readOnlyPort;
+  private DatabaseNode node;
+
+  /** {@code shared} is the loop to run on, or null for a loop of the node's own. */
+  public NodeRole(
+      Path dataDirectory,
+      ClusterIdentity cluster,
+      Settings settings,
+      Networks networks,
+      ThreadLoop shared,
+      NodeSpec spec,
+      int readOnlyPort) {
+    ThreadLoop loop = shared;
+    if (loop == null) {
+      loop = ThreadLoop.start("polarswitch-" + spec.name(), settings.idleMode());
+      cleanup.push(loop::close);
+    }
+    environment = new NodeEnvironment(dataDirectory, cluster, settings, networks, loop, spec);
+    this.readOnlyPort = readOnlyPort;
+  }
+
+  /** Starts the node and waits until it serves. {@code connect} attaches it to a router first. */
+  public NodeRole start(Consumer<ClientAcceptor> connect) {
+    try {
+      node = DatabaseNode.create(environment);
+      cleanup.push(node::close);
+      connect.accept(node);
+      node.join();
+      return this;
+    } catch (RuntimeException e) {
+      try (NodeRole _ = this) {
+        throw e;
+      }
+    }
+  }
+
+  /** Starts a node that receives its clients from the supervisor's process. */
+  public NodeRole startRouted() {
+    // The receiver closes last, because ending sessions still use it.
+    return start(_ ->
+        cleanup.addLast(
+            new DescriptorReceiver(
+                    environment.cluster().polarCtrl(), environment.spec().name(), node)
+                ::close));
+  }
+
+  /** Starts a node without a supervisor, on ports of its own. */
+  public NodeRole startStandalone() {
+    return start(_ -> listen());
+  }
+
+  private void listen() {
+    NodeSpec spec = environment.spec();
+    ClientRouter router =
+        new ClientRouter(environment.sqlAddress().host(), Handoff.inProcess(_ -> node));
+    cleanup.push(router::close);
+    Endpoint own = spec.number() == 0 ? Endpoint.PRIMARY : Endpoint.REPLICA;
+    router.route(
+        port ->
+            List.of(
+                new Destination(
+                    spec.name(), port == spec.port() ? own : Endpoint.PRIMARY_READ_ONLY)),
+        false);
+    router.listen(spec.port());
+    if (spec.number() == 0) {
+      router.listen(readOnlyPort);
+    }
+  }
+
+  @Override
+  public String describe() {
+    Address address = node.sqlAddress();
+    String note =
+        address.equals(environment.primarySqlAddress())
+            ? "read-only: jdbc:mysql://" + address.host() + ":" + readOnlyPort + "/"
+            : "(read-only)";
+    return "%-20s jdbc:mysql://%s/   %s".formatted(environment.spec().name(), address, note);
+  }
+
+  @Override
+  public void close() {
+    if (!cleanup.isEmpty()) {
+      try {
+        cleanup.pop().run();
+      } finally {
+        close();
+      }
+    }
+  }
+}

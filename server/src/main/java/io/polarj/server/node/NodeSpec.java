@@ -1,0 +1,25 @@
+package io.polarj.server.node;
+
+/**
+ * The fixed identity of a database node. Node 0 is named {@code primary} and node N {@code
+ * replica-N}, after the roles they start in. A node keeps its name when its role changes.
+ *
+ * @param port the client port that leads to the node at first
+ * @param primaryPort the client port that always leads to the primary
+ * @param promotable whether clients could reach this node if it became the primary
+ */
+public record NodeSpec(int number, int port, int primaryPort, boolean promotable) {
+  private static final String REPLICA = "replica-";
+
+  public String name() {
+    return name(number);
+  }
+
+  public static String name(int number) {
+    return number == 0 ? "primary" : REPLICA + number;
+  }
+
+  public static int numberOf(String name) {
+    return name.startsWith(REPLICA) ? Integer.parseInt(name.substring(REPLICA.length())) : 0;
+  }
+}

@@ -1,0 +1,93 @@
+package io.polarj.server.node;
+
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.EngineStatus;
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.instance.EngineConfig;
+import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.pfs.file.FileSystem;
+import io.polarj.polarctrl.protocol.ServiceKind;
+import io.polarj.replication.primary.PrimaryReplication;
+import io.polarj.server.config.StartException;
+import java.util.Map;
+import java.util.Set;
+
+/** The read-write engine and the announcer that its replicas follow. */
+final class PrimaryService implements WriterService {
+  private final PrimaryEngine engine;
+  private final PrimaryReplication replication;
+  private final long epoch;
+
+  PrimaryService(WriterContext context) {
+    NodeEnvironment node = context.node();
+    boolean fresh = !PrimaryEngine.exists(context.access().fileSystem());
+    epoch = context.access().epoch();
+    engine = openEngine(context, fresh);
+    replication =
+        PrimaryReplication.start(
+            engine,
+            context.network(),
+            node.loop(),
+            node.replicationAddress(),
+            node.primarySqlAddress().toString(),
+            !fresh,
+            node.replication());
+  }
+
+  private static PrimaryEngine openEngine(WriterContext context, boolean fresh) {
+    FileSystem volume = context.access().fileSystem();
+    EngineConfig config = context.node().settings().primaryEngine();
+    try {
+      return fresh
+          ? PrimaryEngine.create(volume, config)
+          : PrimaryEngine.openHeld(volume, config, context.replica().warmStart());
+    } catch (EngineException e) {
+      throw new StartException("the database can't be opened: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public Engine engine() {
+    return engine;
+  }
+
+  @Override
+  public void inheritLeases(Set<String> holders) {
+    replication.inheritLeases(holders);
+  }
+
+  @Override
+  public boolean healthy() {
+    return engine.kernel().healthy();
+  }
+
+  @Override
+  public NodeReport report() {
+    EngineStatus status = engine.status();
+    return new NodeReport(
+        ServiceKind.PRIMARY, status.durableLsn(), status.newestLsn(), epoch, "running", Map.of());
+  }
+
+  @Override
+  public void halt(boolean idle) {
+    try {
+      engine.halt(idle);
+    } finally {
+      replication.close();
+    }
+  }
+
+  @Override
+  public void abandon() {
+    engine.abandon();
+  }
+
+  @Override
+  public void close() {
+    try {
+      engine.close();
+    } finally {
+      replication.close();
+    }
+  }
+}

@@ -1,0 +1,109 @@
+package io.polarj.server.node;
+
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.polarj.engine.api.Engine;
+import io.polarj.platform.clock.SystemClock;
+import io.polarj.server.config.Keys;
+import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
+import io.polarj.sql.exec.ReplicationSource;
+import io.polarj.sql.exec.ServerInfo;
+import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.expr.StatementMemory;
+import io.polarj.sql.protocol.MySqlServer;
+import io.polarj.sql.protocol.ServerContext;
+import io.polarj.sql.protocol.auth.Accounts;
+import io.polarj.sql.session.ProcessInfo;
+import io.polarj.sql.session.SessionRegistry;
+import io.polarj.sql.session.SessionServices;
+import io.polarj.sql.variable.GlobalVariables;
+import java.io.File;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
+
+/**
+ * The SQL state that a node keeps across role changes: accounts, global variables and the process
+ * list. Each engine gets its own {@link MySqlServer} and plan cache, so a connection uses one
+ * engine for its whole life.
+ */
+final class SqlFront {
+  private final NodeEnvironment node;
+  private final SessionRegistry sessions = new SessionRegistry();
+  private final GlobalVariables globals = new GlobalVariables();
+  private final StatementMemory.Budget memory = StatementMemory.Budget.ofHeap();
+  private final long startedMillis = SystemClock.INSTANCE.wallMillis();
+  private final Accounts accounts;
+  private final SslContext tls;
+
+  SqlFront(NodeEnvironment node) {
+    this.node = node;
+    Settings settings = node.settings();
+    accounts = Accounts.of(settings.users());
+    tls = tls(settings);
+    port(node.spec().port());
+    globals.define("server_id", node.serverId(node.spec().number()));
+    globals.define("server_uuid", node.serverUuid(node.spec().number()));
+    globals.define("max_connections", (long) settings.maxConnections());
+    globals.define("innodb_lock_wait_timeout", (long) settings.primaryEngine().lockWaitSeconds());
+    globals.define("default_authentication_plugin", settings.text("authentication"));
+    if (tls != null) {
+      globals.define("have_ssl", "YES");
+      globals.define("have_openssl", "YES");
+    }
+  }
+
+  void port(int port) {
+    globals.define("port", (long) port);
+  }
+
+  /** Creates the server of an engine. See {@link ServerInfo} for the other parameters. */
+  MySqlServer serve(
+      Engine engine, Runnable requireCurrent, Supplier<Optional<ReplicationSource>> source) {
+    ServerInfo info =
+        new ServerInfo() {
+          @Override
+          public List<ProcessInfo> processes() {
+            return sessions.processes();
+          }
+
+          @Override
+          public String primaryAddress() {
+            return node.primarySqlAddress().toString();
+          }
+
+          @Override
+          public void requireCurrent() {
+            requireCurrent.run();
+          }
+
+          @Override
+          public Optional<ReplicationSource> source() {
+            return source.get();
+          }
+        };
+    return new MySqlServer(
+        new ServerContext(
+            new SessionServices(engine, globals, sessions, SystemClock.INSTANCE, startedMillis),
+            new SqlEngine(engine, info, memory),
+            accounts,
+            node.settings().get(Keys.AUTHENTICATION),
+            tls));
+  }
+
+  private static SslContext tls(Settings settings) {
+    String certificate = settings.get(Keys.TLS_CERTIFICATE);
+    if (certificate.isEmpty()) {
+      return null;
+    }
+    try {
+      return SslContextBuilder.forServer(
+              new File(certificate), new File(settings.get(Keys.TLS_KEY)))
+          .build();
+    } catch (SSLException | IllegalArgumentException e) {
+      throw new StartException("settings tls.certificate and tls.key: " + e.getMessage(), e);
+    }
+  }
+}

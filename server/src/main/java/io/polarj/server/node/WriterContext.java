@@ -1,0 +1,20 @@
+package io.polarj.server.node;
+
+import io.polarj.platform.net.Network;
+import io.polarj.replication.failover.PrimaryLease;
+import io.polarj.server.role.VolumeAccess;
+
+/**
+ * What a {@link WriterService} gets from its node.
+ *
+ * @param access the read-write mount
+ * @param network its listener receives the replicas' messages, but only while the lease is held
+ * @param resign drains the clients and ends the term, which causes a new election
+ */
+public record WriterContext(
+    NodeEnvironment node,
+    VolumeAccess access,
+    Network network,
+    PrimaryLease lease,
+    LocalReplica replica,
+    Runnable resign) {}

@@ -1,0 +1,45 @@
+package io.polarj.server.node;
+
+import io.polarj.engine.api.Engine;
+import io.polarj.polarctrl.protocol.ServiceInfo;
+import io.polarj.sql.exec.ReplicationSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What the elected node runs on its read-write mount. It ends either with {@link #close}, or with
+ * {@link #halt} followed by {@link #abandon}.
+ */
+public interface WriterService extends AutoCloseable {
+  /** The engine behind the primary's ports. */
+  Engine engine();
+
+  /** The row of SHOW REPLICA STATUS on those ports. */
+  default Optional<ReplicationSource> source() {
+    return Optional.empty();
+  }
+
+  /** Names the only nodes that can hold replica leases from earlier writers. Must not block. */
+  void inheritLeases(Set<String> holders);
+
+  /** False after a permanent failure; the node then resigns. */
+  boolean healthy();
+
+  NodeReport report();
+
+  /** Services outside this cluster that {@code polarj status} lists, such as standbys. */
+  default List<ServiceInfo> remoteServices() {
+    return List.of();
+  }
+
+  /** Stops writing. {@code idle}: this is a planned handover, and all sessions have ended. */
+  void halt(boolean idle);
+
+  /** Releases all resources without writing, once the sessions have ended. */
+  void abandon();
+
+  /** Shuts down cleanly, once the sessions have ended. */
+  @Override
+  void close();
+}

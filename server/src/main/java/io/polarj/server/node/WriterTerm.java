@@ -1,0 +1,124 @@
+package io.polarj.server.node;
+
+import io.polarj.pfs.device.VolumeDevice;
+import io.polarj.pfs.file.Errno;
+import io.polarj.pfs.file.OpenMode;
+import io.polarj.pfs.file.PfsException;
+import io.polarj.pfs.file.PolarFile;
+import io.polarj.platform.net.Network;
+import io.polarj.replication.failover.PrimaryLease;
+import io.polarj.server.config.Keys;
+import io.polarj.server.role.VolumeAccess;
+import io.polarj.sql.protocol.MySqlServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** The resources of one term as the volume's writer: the mount, the service and its clients. */
+final class WriterTerm {
+  /** The target of lease probes. Its content has no meaning. */
+  private static final String PROBE_FILE = "/primary.lease";
+
+  private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final WriterContext context;
+  private final WriterService service;
+  private final MySqlServer server;
+  private final MemorySegment probeBlock =
+      Arena.ofAuto().allocate(VolumeDevice.ALIGNMENT, VolumeDevice.ALIGNMENT);
+  private volatile boolean serving;
+  private volatile Long probeStartNanos;
+
+  WriterTerm(WriterContext context, SqlFront front) {
+    this.context = context;
+    service = openService(context);
+    long waitNanos = context.node().settings().get(Keys.FAILOVER_READ_WAIT).toNanos();
+    server = front.serve(service.engine(), () -> context.lease().await(waitNanos), service::source);
+  }
+
+  private static WriterService openService(WriterContext context) {
+    return new PrimaryService(context);
+  }
+
+  WriterService service() {
+    return service;
+  }
+
+  PrimaryLease lease() {
+    return context.lease();
+  }
+
+  void serve(Set<String> leaseHolders) {
+    service.inheritLeases(leaseHolders);
+    serving = true;
+  }
+
+  /** The server for new clients; null before the promotion has ended and after a demotion. */
+  MySqlServer server() {
+    return serving ? server : null;
+  }
+
+  /** Writes one block under this term's epoch. Returns false if storage has fenced it. */
+  boolean probe() {
+    probeStartNanos = System.nanoTime();
+    try (PolarFile file =
+        context.access().fileSystem().open(PROBE_FILE, Set.of(OpenMode.WRITE, OpenMode.CREATE))) {
+      file.write(0, probeBlock);
+      file.sync();
+      return true;
+    } catch (IOException e) {
+      if (e instanceof PfsException refused && refused.errno() == Errno.ESTALE) {
+        return false;
+      }
+      throw new UncheckedIOException(e);
+    } finally {
+      probeStartNanos = null;
+    }
+  }
+
+  NodeReport report() {
+    NodeReport report = service.report();
+    Long since = probeStartNanos;
+    return since != null && System.nanoTime() - since > STALL_NANOS
+        ? report.waitingForStorage()
+        : report;
+  }
+
+  /** Disconnects the clients and stops writing. Call {@link #abandon} next. */
+  void halt(boolean drain) {
+    serving = false;
+    boolean idle = drain && server.drain(context.node().settings().get(Keys.DRAIN_TIMEOUT));
+    server.disconnect();
+    stopWaitingForStorage();
+    service.halt(idle);
+  }
+
+  void stopWaitingForStorage() {
+    context.access().waitNoLonger();
+  }
+
+  void abandon() {
+    end(service::abandon);
+  }
+
+  void close() {
+    end(service::close);
+  }
+
+  /** Ends the sessions at shutdown, while the engines that they use are still open. */
+  void closeClients() {
+    serving = false;
+    server.close();
+  }
+
+  private void end(Runnable stopService) {
+    try (VolumeAccess _ = context.access();
+        Network _ = context.network()) {
+      closeClients();
+      stopService.run();
+    }
+  }
+}

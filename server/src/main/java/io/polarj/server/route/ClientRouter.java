@@ -1,0 +1,162 @@
+package io.polarj.server.route;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.polarj.server.config.StartException;
+import io.polarj.sql.error.SqlError;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Listens on the client ports and offers each connection to the port's destinations in order. While
+ * none accepts, as during a failover, the client waits for its greeting instead of being refused.
+ * Thread-safe.
+ */
+public final class ClientRouter implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ClientRouter.class);
+  private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(15);
+  private static final long RETRY_MILLIS = 250;
+  private static final int MAX_WAITING = 4096;
+
+  private record Client(Channel channel, int port, long deadlineNanos) {}
+
+  private final EventLoopGroup group =
+      new MultiThreadIoEventLoopGroup(
+          1,
+          new DefaultThreadFactory("client-router", true),
+          Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+  private final EventLoop loop = group.next();
+  private final String host;
+  private final Handoff handoff;
+  private final Map<Integer, Channel> listeners = new ConcurrentHashMap<>();
+
+  // Confined to the loop.
+  private final List<Client> waiting = new ArrayList<>();
+  private IntFunction<List<Destination>> routes = _ -> List.of();
+
+  public ClientRouter(String host, Handoff handoff) {
+    this.host = host;
+    this.handoff = handoff;
+    var _ =
+        loop.scheduleWithFixedDelay(this::retry, RETRY_MILLIS, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Opens a port. Throws {@code StartException} if it is taken. */
+  public void listen(int port) {
+    Channel server =
+        Epoll.isAvailable() ? new EpollServerSocketChannel() : new NioServerSocketChannel();
+    server.config().setOption(ChannelOption.SO_REUSEADDR, true);
+    server.pipeline().addLast(new Acceptor(port));
+    loop.register(server).awaitUninterruptibly();
+    ChannelFuture bound = server.bind(new InetSocketAddress(host, port)).awaitUninterruptibly();
+    if (!bound.isSuccess()) {
+      server.close().awaitUninterruptibly();
+      throw new StartException(
+          "cannot listen on %s:%d (%s); choose another port with --port"
+              .formatted(host, port, bound.cause().getMessage()),
+          bound.cause());
+    }
+    listeners.put(port, server);
+  }
+
+  public void stopListening(int port) {
+    Channel server = listeners.remove(port);
+    if (server != null) {
+      server.close().awaitUninterruptibly();
+    }
+  }
+
+  /** Replaces the destinations of all ports. */
+  public void route(IntFunction<List<Destination>> next, boolean primaryChanged) {
+    loop.execute(() -> {
+      routes = next;
+      if (primaryChanged) {
+        handoff.disconnectPrimaryClients();
+      }
+      retry();
+    });
+  }
+
+  private void retry() {
+    List<Client> clients = List.copyOf(waiting);
+    waiting.clear();
+    clients.forEach(client -> offer(client, 0));
+  }
+
+  private void offer(Client client, int choice) {
+    List<Destination> destinations = routes.apply(client.port());
+    if (group.isShuttingDown()) {
+      client.channel().unsafe().closeForcibly();
+    } else if (choice < destinations.size()) {
+      handoff.offer(
+          loop, client.channel(), destinations.get(choice), () -> offer(client, choice + 1));
+    } else if (System.nanoTime() - client.deadlineNanos() < 0 && waiting.size() < MAX_WAITING) {
+      waiting.add(client);
+    } else {
+      refuse(client.channel());
+    }
+  }
+
+  /** Sends MySQL error 1053 in place of the greeting. */
+  private void refuse(Channel client) {
+    byte[] text =
+        "No database node can serve this port now. Retry, or check `polarj status`."
+            .getBytes(StandardCharsets.US_ASCII);
+    ByteBuf packet = Unpooled.buffer().writeMediumLE(3 + text.length).writeByte(0);
+    packet.writeByte(0xff).writeShortLE(SqlError.SERVER_SHUTDOWN.code()).writeBytes(text);
+    var _ =
+        loop.register(client)
+            .addListener(_ -> {
+              var _ = client.writeAndFlush(packet).addListener(ChannelFutureListener.CLOSE);
+            });
+  }
+
+  private final class Acceptor extends ChannelInboundHandlerAdapter {
+    private final int port;
+
+    Acceptor(int port) {
+      this.port = port;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object accepted) {
+      offer(new Client((Channel) accepted, port, System.nanoTime() + WAIT_NANOS), 0);
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      LOG.error("cannot accept a connection on port {}", port, cause);
+    }
+  }
+
+  /** Closes the ports. Connections that nodes have taken over stay open. */
+  @Override
+  public void close() {
+    listeners.keySet().forEach(this::stopListening);
+    group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    retry();
+  }
+}
