@@ -235,13 +235,18 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
   }
 
   private void take(Attachment attachment) {
+    boolean newWriter = current != null && current.epoch() != attachment.epoch();
     current = attachment;
     boolean usable =
-        instance != null && (attachment.goesOn() || applied.lsn() >= attachment.checkpointLsn());
+        instance != null
+            && (attachment.goesOn() || applied.lsn() >= attachment.checkpointLsn())
+            && (!newWriter || instance.engine().kernel().matchesVolume());
     if (!usable) {
       if (instance != null) {
         rejoins = rejoins + 1;
-        LOG.warn("redo from LSN {} on is gone; starting again from the checkpoint", applied.lsn());
+        LOG.warn(
+            "redo from LSN {} on is gone or was replaced; starting again from the checkpoint",
+            applied.lsn());
         retire();
       }
       ReplicaEngine engine = ReplicaEngine.open(fileSystem, config);

@@ -16,4 +16,10 @@ public record AttachedStandby(
     long receivedLsn,
     long lagBytes,
     long lagMillis,
-    long purgeLsn) {}
+    long purgeLsn) {
+  static final String STREAMING = "streaming";
+
+  public boolean streaming() {
+    return state.equals(STREAMING);
+  }
+}

@@ -77,7 +77,7 @@ public final class RedoReceiver {
   private void request() {
     if (hasLog && store.backlogged()) {
       receiveLagMillis += BATCH_NANOS / 1_000_000L;
-      publish(ReceiverStatus.State.STREAMING, "");
+      publishProgress();
       timer = loop.schedule(BATCH_NANOS, this::request);
       return;
     }
@@ -130,7 +130,7 @@ public final class RedoReceiver {
   private long begin(CopyPlan plan) throws IOException {
     store.beginCopy();
     copy = new CopyCursor(plan);
-    publish(ReceiverStatus.State.COPYING, "");
+    publishProgress();
     return 0;
   }
 
@@ -141,7 +141,7 @@ public final class RedoReceiver {
       store.beginLog(copy.checkpoint());
       hasLog = true;
     }
-    publish(ReceiverStatus.State.COPYING, "");
+    publishProgress();
     return 0;
   }
 
@@ -165,7 +165,7 @@ public final class RedoReceiver {
     if (redo.complete()) {
       caughtUp++;
     }
-    publish(store.consistent() ? ReceiverStatus.State.STREAMING : ReceiverStatus.State.COPYING, "");
+    publishProgress();
     return redo.complete() && redo.mode() == CommitMode.ASYNCHRONOUS ? BATCH_NANOS : 0;
   }
 
@@ -189,6 +189,10 @@ public final class RedoReceiver {
 
   private long lagMillis() {
     return receiveLagMillis + store.readerLagMillis();
+  }
+
+  private void publishProgress() {
+    publish(store.consistent() ? ReceiverStatus.State.STREAMING : ReceiverStatus.State.COPYING, "");
   }
 
   private void publish(ReceiverStatus.State state, String error) {

@@ -154,7 +154,8 @@ public final class RedoShipper {
           waiting.add(new Waiting(from, fetch));
         }
       }
-      default -> from.send(new SourceInfo(id, log.commitLsn(), log.writable()));
+      default ->
+          from.send(new SourceInfo(id, settings.clusterId(), log.commitLsn(), log.writable()));
     }
   }
 

@@ -75,6 +75,7 @@ public final class ShippingCodec implements MessageCodec {
         yield INQUIRE;
       }
       case SourceInfo m -> {
+        out.putLong(m.sourceId());
         out.putLong(m.commitLsn());
         out.putBoolean(m.writable());
         yield SOURCE_INFO;
@@ -144,7 +145,7 @@ public final class ShippingCodec implements MessageCodec {
     long id = in.getLong();
     return switch (typeId) {
       case INQUIRE -> new Inquire(id, position(in));
-      case SOURCE_INFO -> new SourceInfo(id, in.getLong(), in.getBoolean());
+      case SOURCE_INFO -> new SourceInfo(id, in.getLong(), in.getLong(), in.getBoolean());
       case BEGIN_COPY -> new BeginCopy(id, standby(in));
       case COPY_PLAN ->
           new CopyPlan(

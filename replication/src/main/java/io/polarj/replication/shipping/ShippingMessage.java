@@ -30,7 +30,8 @@ public sealed interface ShippingMessage extends Message {
   record Inquire(long requestId, LogPosition position) implements ShippingMessage {}
 
   /** Answers {@link Inquire}. A source is writable unless it is a standby itself. */
-  record SourceInfo(long requestId, long commitLsn, boolean writable) implements ShippingMessage {}
+  record SourceInfo(long requestId, long sourceId, long commitLsn, boolean writable)
+      implements ShippingMessage {}
 
   /** Begins a base copy. The source holds the redo for it before it replies. */
   record BeginCopy(long requestId, Standby standby) implements ShippingMessage {}

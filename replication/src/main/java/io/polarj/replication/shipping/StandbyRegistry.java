@@ -118,7 +118,7 @@ final class StandbyRegistry {
     entry.purgeLsn = fetch.purgeLsn();
     entry.lagMillis = fetch.lagMillis();
     entry.heardNanos = clock.nanoTime();
-    entry.state = "streaming";
+    entry.state = AttachedStandby.STREAMING;
     publish();
   }
 

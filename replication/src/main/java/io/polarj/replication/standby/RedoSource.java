@@ -19,13 +19,15 @@ import io.polarj.replication.shipping.ShippingMessage;
 import io.polarj.replication.shipping.ShippingSettings;
 import io.polarj.replication.shipping.SourceLog;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +41,7 @@ public final class RedoSource implements AutoCloseable {
   private final SourceVolume volume;
   private final RedoShipper shipper;
   private final AtomicBoolean waking = new AtomicBoolean();
-  private final Set<CompletableFuture<?>> calls = ConcurrentHashMap.newKeySet();
+  private final Map<Thread, CompletableFuture<?>> calls = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
   private record PrimarySource(PrimaryEngine engine) implements SourceLog {
@@ -171,7 +173,7 @@ public final class RedoSource implements AutoCloseable {
 
   private <T> T call(Consumer<CompletableFuture<T>> action) throws IOException {
     CompletableFuture<T> result = new CompletableFuture<>();
-    calls.add(result);
+    calls.put(Thread.currentThread(), result);
     try {
       if (closed) {
         throw stopped();
@@ -181,7 +183,7 @@ public final class RedoSource implements AutoCloseable {
     } catch (CompletionException e) {
       throw new IOException(e.getCause().getMessage(), e);
     } finally {
-      calls.remove(result);
+      calls.remove(Thread.currentThread());
     }
   }
 
@@ -191,6 +193,19 @@ public final class RedoSource implements AutoCloseable {
 
   public List<AttachedStandby> standbys() {
     return volume.standbys();
+  }
+
+  /**
+   * Waits, at most for the timeout, until every streaming standby has received the redo up to the
+   * LSN.
+   */
+  public void awaitShipped(long lsn, Duration timeout) {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    while (standbys().stream()
+            .anyMatch(standby -> standby.streaming() && standby.receivedLsn() < lsn)
+        && System.nanoTime() - deadline < 0) {
+      LockSupport.parkNanos(5_000_000L);
+    }
   }
 
   long retainedLsn() {
@@ -208,7 +223,7 @@ public final class RedoSource implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    calls.forEach(call -> call.completeExceptionally(stopped()));
+    calls.values().forEach(call -> call.completeExceptionally(stopped()));
     loop.close();
     try {
       volume.close();

@@ -1,10 +1,13 @@
 package io.polarj.replication.standby;
 
 import io.polarj.platform.net.MalformedMessageException;
+import io.polarj.replication.shipping.LogPosition;
 import io.polarj.replication.shipping.ShippingCodec;
 import io.polarj.replication.shipping.ShippingMessage;
 import io.polarj.replication.shipping.ShippingMessage.Cause;
+import io.polarj.replication.shipping.ShippingMessage.Inquire;
 import io.polarj.replication.shipping.ShippingMessage.Refused;
+import io.polarj.replication.shipping.ShippingMessage.SourceInfo;
 import java.io.IOException;
 
 /**
@@ -32,7 +35,18 @@ public interface SourceConnection extends AutoCloseable {
       return new Refused(request.requestId(), Cause.REJECTED, e.getMessage());
     } catch (IOException e) {
       return new Refused(request.requestId(), Cause.UNAVAILABLE, e.getMessage());
+    } catch (RuntimeException e) {
+      return new Refused(request.requestId(), Cause.UNAVAILABLE, e.toString());
     }
+  }
+
+  /** Asks whether a volume at the position could follow the source. Throws the reason if not. */
+  default SourceInfo inquire(LogPosition position) throws IOException {
+    return switch (call(new Inquire(0, position))) {
+      case SourceInfo info -> info;
+      case Refused refused -> throw new IOException(refused.reason());
+      default -> throw new IOException("the source sent an unexpected message");
+    };
   }
 
   @Override

@@ -1,0 +1,170 @@
+package io.polarj.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.buffer.FlushBound;
+import io.polarj.engine.instance.EngineConfig;
+import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.recovery.RedoRetention;
+import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.pfs.local.LocalFileSystem;
+import io.polarj.platform.loop.IdleMode;
+import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.platform.net.Address;
+import io.polarj.platform.net.InProcessHub;
+import io.polarj.platform.net.InProcessNetwork;
+import io.polarj.replication.replica.ReplicaLink;
+import io.polarj.replication.replica.ReplicaNode;
+import io.polarj.replication.shipping.ReceiverStatus;
+import io.polarj.replication.shipping.ShippingCodec;
+import io.polarj.replication.shipping.ShippingMessage;
+import io.polarj.replication.shipping.ShippingSettings;
+import io.polarj.replication.standby.RedoSource;
+import io.polarj.replication.standby.SourceConnection;
+import io.polarj.replication.standby.StandbyNode;
+import io.polarj.replication.standby.StandbyReaders;
+import io.polarj.replication.standby.StandbyReplicas;
+import io.polarj.replication.standby.StandbyRoles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.awaitility.Awaitility;
+
+/** One volume in a local directory, run as a primary or as a standby with one replica. */
+final class Site implements AutoCloseable {
+  private static final Address ANNOUNCER = new Address("writer", 1);
+  private static final Address SOURCE = new Address("source", 1);
+  private static final ReplicationSettings LEASES =
+      ReplicationSettings.defaults().withLease(30_000, 1_000, 20);
+
+  final Path directory;
+  final LocalFileSystem files;
+  PrimaryEngine primary;
+  StandbyNode standby;
+  ShippingSettings settings;
+
+  /** Changes each reply that this site receives as a standby. */
+  volatile UnaryOperator<ShippingMessage> replies = UnaryOperator.identity();
+
+  private final ArrayDeque<Runnable> cleanup = new ArrayDeque<>();
+  private volatile Supplier<Optional<RedoSource>> shipper = Optional::empty;
+  private ReplicaNode replica;
+
+  Site(Path directory, long id) throws IOException {
+    this.directory = Files.createDirectories(directory);
+    files = new LocalFileSystem(directory, false);
+    settings = new ShippingSettings(id, "site:" + id, false, 1L << 30);
+  }
+
+  void startPrimary() throws IOException {
+    crash();
+    primary =
+        PrimaryEngine.exists(files)
+            ? PrimaryEngine.openHeld(files, EngineConfig.small())
+            : PrimaryEngine.create(files, EngineConfig.small());
+    RedoSource source = RedoSource.start(primary, files, settings);
+    primary.flushBound(FlushBound.NONE);
+    primary.redoRetention(RedoRetention.NONE);
+    primary.purgeBound(() -> Long.MAX_VALUE);
+    cleanup.push(source::close);
+    cleanup.push(primary::abandon);
+    shipper = () -> Optional.of(source);
+  }
+
+  void follow(Site source) throws IOException {
+    crash();
+    StandbyRoles.follow(files, SOURCE);
+    SourceConnection connection =
+        request -> {
+          byte[] reply =
+              source
+                  .shipper
+                  .get()
+                  .orElseThrow(() -> new IOException("the source is down"))
+                  .exchange(request);
+          return ShippingCodec.toBytes(replies.apply(ShippingCodec.fromBytes(reply)));
+        };
+    if (!StandbyMarker.read(files).orElseThrow().consistent()) {
+      startStandby(connection, StandbyReaders.NONE);
+      await(status -> status.state() == ReceiverStatus.State.STREAMING);
+      crash();
+    }
+    ThreadLoop loop = ThreadLoop.start("site", IdleMode.BLOCK);
+    cleanup.push(loop::close);
+    InProcessHub hub = new InProcessHub();
+    StandbyReplicas readers =
+        new StandbyReplicas(
+            new InProcessNetwork(hub, loop), loop, ANNOUNCER, LEASES, SOURCE, connection);
+    readers.inheritLeases(Set.of());
+    cleanup.push(readers::close);
+    startStandby(connection, readers);
+    replica =
+        ReplicaNode.start(
+            new ReadOnlyGuard(files),
+            new InProcessNetwork(hub, loop),
+            loop,
+            () -> ANNOUNCER,
+            new ReplicaLink.Identity(1, "reader", "reader:1"),
+            EngineConfig.small().withBufferPoolBytes(1 << 20),
+            LEASES);
+    cleanup.push(replica::abandon);
+  }
+
+  private void startStandby(SourceConnection connection, StandbyReaders readers)
+      throws IOException {
+    standby = new StandbyNode(files, _ -> connection, settings, 1 << 20, readers);
+    cleanup.push(standby::close);
+    shipper = standby::downstream;
+  }
+
+  void reseed(Site source) throws IOException {
+    crash();
+    StandbyRoles.reseed(files, SOURCE);
+    follow(source);
+  }
+
+  void promote() throws IOException {
+    crash();
+    StandbyRoles.promote(files, false);
+    startPrimary();
+  }
+
+  void await(Predicate<ReceiverStatus> condition) {
+    Awaitility.await()
+        .atMost(Duration.ofNanos(Cluster.LONG_NANOS))
+        .pollInterval(Duration.ofMillis(5))
+        .until(standby::status, condition);
+  }
+
+  /** The standby's reader, once it has applied the redo up to the LSN. */
+  Engine readerAt(long lsn) throws InterruptedException {
+    assertThat(
+            replica.awaitServing(Cluster.LONG_NANOS)
+                && replica.awaitApplied(lsn, Cluster.LONG_NANOS))
+        .as("%s %s", standby.error(), replica.status())
+        .isTrue();
+    return replica.engine();
+  }
+
+  /** Stops without flushing anything. */
+  void crash() {
+    shipper = Optional::empty;
+    while (!cleanup.isEmpty()) {
+      cleanup.pop().run();
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    crash();
+    files.close();
+  }
+}

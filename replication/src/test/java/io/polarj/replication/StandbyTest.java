@@ -1,0 +1,296 @@
+package io.polarj.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.Transaction;
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.recovery.CheckpointFile;
+import io.polarj.engine.replay.StandbyKernel;
+import io.polarj.pfs.file.FileStat;
+import io.polarj.platform.net.Address;
+import io.polarj.replication.shipping.LogPosition;
+import io.polarj.replication.shipping.ReceiverStatus;
+import io.polarj.replication.shipping.ShippingCodec;
+import io.polarj.replication.shipping.ShippingMessage.CommitMode;
+import io.polarj.replication.shipping.ShippingMessage.CopyPlan;
+import io.polarj.replication.shipping.ShippingMessage.Redo;
+import io.polarj.replication.shipping.ShippingMessage.SourceInfo;
+import io.polarj.replication.shipping.ShippingSettings;
+import io.polarj.replication.standby.SourceConnection;
+import io.polarj.replication.standby.StandbyRoles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real engines, threads and files on both sides of redo shipping. */
+class StandbyTest {
+  private static final int ACCOUNTS = 200;
+  private static final long BALANCE = 100;
+
+  private final AtomicLong nextId = new AtomicLong(ACCOUNTS);
+  private Site source;
+  private Site standby;
+
+  @BeforeEach
+  void startSource(@TempDir Path directory) throws IOException {
+    source = new Site(directory.resolve("source"), 1);
+    standby = new Site(directory.resolve("standby"), 2);
+    source.startPrimary();
+    Accounts.create(source.primary, ACCOUNTS, BALANCE);
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    standby.close();
+    source.close();
+  }
+
+  @Test
+  void everyPageIsEqualAfterACopyUnderLoadAndCrashesOfBothSides() throws Exception {
+    for (int round = 0; round < 3; round++) {
+      AtomicBoolean stop = new AtomicBoolean();
+      CompletableFuture<Void> load =
+          CompletableFuture.runAsync(
+              () -> {
+                while (!stop.get()) {
+                  write(source, 20);
+                }
+              },
+              Thread::startVirtualThread);
+      try {
+        standby.follow(source);
+        long until = nextId.get() + 200;
+        while (nextId.get() < until && !load.isDone()) {
+          assertBalanced(standby.readerAt(source.primary.durableCommitLsn()));
+        }
+      } finally {
+        stop.set(true);
+        load.join();
+      }
+      source.startPrimary();
+    }
+    assertSamePages(source, standby);
+  }
+
+  @Test
+  void filesThatAreCreatedAndDroppedDuringTheCopyFollow() throws Exception {
+    long dropped = source.primary.createTable(Accounts.definition("dropped")).id();
+    source.primary.kernel().flushAndCheckpoint();
+    standby.replies =
+        reply -> {
+          if (reply instanceof CopyPlan) {
+            Accounts.run(
+                source.primary,
+                t ->
+                    source
+                        .primary
+                        .openTable(t, Accounts.SCHEMA, "dropped")
+                        .insert(t, new Object[] {1L, 1L, null}));
+            source.primary.dropTable(Accounts.SCHEMA, "dropped", 60);
+            source.primary.createTable(Accounts.definition("created"));
+            write(source, 300);
+            source.primary.purgeNow();
+            source.primary.kernel().flushAndCheckpoint();
+          }
+          return reply;
+        };
+    standby.follow(source);
+    assertThat(source.primary.kernel().spaceExists((int) dropped)).isFalse();
+    assertSamePages(source, standby);
+  }
+
+  @Test
+  void aSynchronousCommitIsInvisibleUntilConfirmedAndSurvivesTheSource() throws Exception {
+    standby.settings = new ShippingSettings(2, "site:2", true, 1L << 30);
+    standby.follow(source);
+    standby.await(status -> status.mode() == CommitMode.SYNCHRONOUS);
+    standby.crash();
+    source.startPrimary();
+    PrimaryEngine engine = source.primary;
+    CompletableFuture<Void> commit =
+        CompletableFuture.runAsync(
+            () -> Accounts.run(engine, t -> Accounts.add(engine, t, 1, 5)),
+            Thread::startVirtualThread);
+    Awaitility.await().until(() -> engine.status().counters().get("Handler_commit") > 0);
+    engine.kernel().log().waitDurable(engine.kernel().newestLsn());
+    Accounts.run(engine, t -> assertThat(Accounts.n(engine, t, 1)).isEqualTo(BALANCE));
+    assertThat(commit).isNotDone();
+    standby.follow(source);
+    commit.join();
+    source.crash();
+    standby.promote();
+    Accounts.run(
+        standby.primary, t -> assertThat(Accounts.n(standby.primary, t, 1)).isEqualTo(BALANCE + 5));
+  }
+
+  @Test
+  void rolesSwapWithoutACopyAndOpenTransactionsRollBack() throws Exception {
+    standby.follow(source);
+    Accounts.add(source.primary, Cluster.begin(source.primary), ACCOUNTS, 1);
+    write(source, 20);
+    source.follow(standby);
+    source.await(status -> status.state() == ReceiverStatus.State.STREAMING);
+    standby.promote();
+    standby.primary.awaitRollbackOfLosers();
+    write(standby, 20);
+    assertBalanced(source.readerAt(standby.primary.durableCommitLsn()));
+    assertThat(CheckpointFile.read(source.files).copyEpoch()).isZero();
+    assertThat(standby.primary.check()).isEmpty();
+    assertSamePages(standby, source);
+  }
+
+  @Test
+  void aFormerPrimaryThatWrotePastTheForkIsRefusedUntilReseeded() throws Exception {
+    standby.follow(source);
+    standby.promote();
+    write(source, 1);
+    write(standby, 50);
+    source.follow(standby);
+    source.await(status -> status.state() == ReceiverStatus.State.NEEDS_RESEED);
+    assertThat(source.standby.error()).contains("diverged");
+    source.reseed(standby);
+    assertSamePages(standby, source);
+  }
+
+  @Test
+  void redoIsKeptAcrossARestartOfTheSourceButOnlyUpToTheLimit() throws Exception {
+    standby.follow(source);
+    standby.crash();
+    source.startPrimary();
+    write(source, 400);
+    source.primary.kernel().flushAndCheckpoint();
+    standby.follow(source);
+    assertBalanced(standby.readerAt(source.primary.durableCommitLsn()));
+
+    standby.crash();
+    write(source, 400);
+    source.primary.kernel().flushAndCheckpoint();
+    source.settings = new ShippingSettings(1, "site:1", false, 1 << 20);
+    source.startPrimary();
+    source.primary.kernel().flushAndCheckpoint();
+    standby.follow(source);
+    standby.await(status -> status.state() == ReceiverStatus.State.NEEDS_RESEED);
+    assertThat(standby.standby.error()).contains("standby.redo.max");
+  }
+
+  @Test
+  void aStandbyReaderHoldsBackPurgeOnTheSource() throws Exception {
+    standby.follow(source);
+    Engine reader = standby.readerAt(source.primary.durableCommitLsn());
+    long replies = standby.standby.status().caughtUp();
+    standby.await(status -> status.caughtUp() > replies + 1);
+    Transaction old = Cluster.begin(reader);
+    assertThat(Accounts.n(reader, old, 1)).isEqualTo(BALANCE);
+    Accounts.run(source.primary, t -> Accounts.add(source.primary, t, 1, 5));
+    long commitLsn = source.primary.durableCommitLsn();
+    standby.readerAt(commitLsn);
+    source.primary.purgeNow();
+    assertThat(source.primary.purgedLsn()).isLessThan(commitLsn);
+    assertThat(Accounts.n(reader, old, 1)).isEqualTo(BALANCE);
+    old.commit();
+    Awaitility.await().until(() -> source.primary.purgedLsn() >= commitLsn);
+  }
+
+  @Test
+  void damagedRedoIsRefusedAndFetchedAgain() throws Exception {
+    standby.follow(source);
+    standby.replies =
+        reply -> {
+          if (reply instanceof Redo redo && redo.groups().length > 0) {
+            redo.groups()[redo.groups().length - 1] ^= 1;
+          }
+          return reply;
+        };
+    write(source, 1);
+    standby.await(status -> status.error().contains("checksum"));
+    standby.replies = UnaryOperator.identity();
+    assertSamePages(source, standby);
+  }
+
+  @Test
+  void aSourceWithANewerRedoFormatIsRefused() {
+    byte[] reply = ShippingCodec.toBytes(new SourceInfo(0, 1, 1, true));
+    reply[5]++;
+    SourceConnection connection = _ -> reply;
+    assertThatThrownBy(() -> connection.inquire(LogPosition.NONE))
+        .hasMessageContaining("upgrade the standby");
+  }
+
+  @Test
+  void aStandbyVolumeOpensAsPrimaryOnlyAfterACompleteCopyAndAPromotion() throws Exception {
+    standby.follow(source);
+    assertThatThrownBy(standby::startPrimary).hasMessageContaining("polarj standby promote");
+    StandbyRoles.reseed(standby.files, new Address("source", 1));
+    assertThatThrownBy(standby::promote).hasMessageContaining("base copy is not complete");
+  }
+
+  /** Transfers that each add about 8 KiB, then DDL that creates one file and drops another. */
+  private void write(Site site, int transactions) {
+    PrimaryEngine engine = site.primary;
+    for (int i = 0; i < transactions; i++) {
+      long id = nextId.incrementAndGet();
+      Accounts.run(
+          engine,
+          t -> {
+            Accounts.add(engine, t, 1 + id % (ACCOUNTS - 1), -1);
+            Accounts.insert(engine, t, id, 1L, "x".repeat(8000));
+          });
+    }
+    if (engine.catalog().table(Accounts.SCHEMA, "scratch") != null) {
+      engine.dropTable(Accounts.SCHEMA, "scratch", 60);
+    }
+    engine.createTable(Accounts.definition("scratch"));
+  }
+
+  private static void assertBalanced(Engine engine) {
+    try {
+      Accounts.run(
+          engine,
+          t ->
+              assertThat(Accounts.sum(engine, t, 0))
+                  .startsWith(ACCOUNTS * BALANCE)
+                  .isEqualTo(Accounts.sum(engine, t, 1)));
+    } catch (EngineException.SnapshotTooOld e) {
+      // Redo that was written during the base copy purges without regard to this standby.
+      assertBalanced(engine);
+    }
+  }
+
+  /** Shuts the primary down, replays its whole log on the standby and compares the files. */
+  private static void assertSamePages(Site primary, Site follower) throws Exception {
+    primary.primary.close();
+    long lsn = primary.primary.kernel().newestLsn();
+    follower.readerAt(lsn);
+    StandbyKernel kernel = follower.standby.kernel().orElseThrow();
+    Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> kernel.replayAll() == lsn);
+    List<String> names = dataFiles(primary);
+    assertThat(dataFiles(follower)).isEqualTo(names).hasSizeGreaterThan(2);
+    for (String name : names) {
+      byte[] expected = Files.readAllBytes(primary.directory.resolve("data").resolve(name));
+      byte[] actual = Files.readAllBytes(follower.directory.resolve("data").resolve(name));
+      int length = Math.max(expected.length, actual.length); // Files grow in different steps.
+      assertThat(Arrays.mismatch(Arrays.copyOf(expected, length), Arrays.copyOf(actual, length)))
+          .as("first difference in %s", name)
+          .isEqualTo(-1);
+    }
+  }
+
+  private static List<String> dataFiles(Site site) throws IOException {
+    return site.files.readdir("/data").stream().map(FileStat::name).toList();
+  }
+}
