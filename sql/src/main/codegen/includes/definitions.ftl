@@ -8,7 +8,7 @@ Statement Definition() :
 {
     definition = CreateStatement() { return definition; }
 |
-    definition = AlterTable() { return definition; }
+    <ALTER> ( definition = AlterTable() | definition = AlterDatabase() ) { return definition; }
 |
     definition = DropStatement() { return definition; }
 |
@@ -179,25 +179,44 @@ String ConstraintName() :
 void Index(List<AlterAction> elements, String constraint, boolean primary, boolean unique) :
 {
     String name = constraint;
+    IndexOptions options = IndexOptions.DEFAULT;
     final List<Statement.IndexPart> parts;
 }
 {
-    [ LOOKAHEAD({ lexed(1).isName() }) name = Name() ] [ IndexType() ] parts = IndexParts() IndexOptions()
-    { elements.add(new AlterAction.AddIndex(new Statement.IndexSpec(primary ? "PRIMARY" : name, primary, unique, parts))); }
+    [ LOOKAHEAD({ lexed(1).isName() }) name = Name() ] [ options = IndexType(options) ] parts = IndexParts() options = MoreIndexOptions(options)
+    { elements.add(new AlterAction.AddIndex(new Statement.IndexSpec(primary ? "PRIMARY" : name, primary, unique, parts, options))); }
 }
 
-void IndexType() :
+/** As in InnoDB, USING HASH makes a B+tree too. */
+IndexOptions IndexType(IndexOptions options) :
 {
 }
 {
-    ( <USING> | <TYPE> ) ( <BTREE> | <HASH> )
+    ( <USING> | <TYPE> ) ( <BTREE> { return options.withUsingBtree(); } | <HASH> { return options; } )
 }
 
-void IndexOptions() :
+boolean Visibility() :
 {
 }
 {
-    ( IndexType() | <COMMENT> <MYSQL_STRING> | <KEY_BLOCK_SIZE> [ <EQ> ] Size() | <VISIBLE> | <INVISIBLE> )*
+    <VISIBLE> { return true; } | <INVISIBLE> { return false; }
+}
+
+IndexOptions MoreIndexOptions(IndexOptions options) :
+{
+    boolean visible;
+}
+{
+    (
+        options = IndexType(options)
+    |
+        <COMMENT> <MYSQL_STRING> { options = options.withComment(token.image); }
+    |
+        <KEY_BLOCK_SIZE> [ <EQ> ] Size()
+    |
+        visible = Visibility() { options = options.withVisible(visible); }
+    )*
+    { return options; }
 }
 
 List<Statement.IndexPart> IndexParts() :
@@ -223,13 +242,15 @@ void IndexPart(List<Statement.IndexPart> parts) :
 
 Statement CreateIndex(boolean unique) :
 {
+    IndexOptions options = IndexOptions.DEFAULT;
     final String name;
     final TableName table;
     final List<Statement.IndexPart> parts;
 }
 {
-    name = Name() [ IndexType() ] <ON> table = TableName() parts = IndexParts() IndexOptions() ( OnlineOption() )*
-    { return new Statement.CreateIndex(table, new Statement.IndexSpec(name, false, unique, parts)); }
+    name = Name() [ options = IndexType(options) ] <ON> table = TableName() parts = IndexParts()
+    options = MoreIndexOptions(options) ( OnlineOption() )*
+    { return new Statement.CreateIndex(table, new Statement.IndexSpec(name, false, unique, parts, options)); }
 }
 
 TableName References() :
@@ -289,11 +310,13 @@ void CharacterSet(ColumnBuilder column) :
     final String charset;
 }
 {
-    CharacterSetWords() charset = Word() { column.collation(Collations.ofCharset(charset)); }
+    CharacterSetWords() charset = Word() { column.charset(charset); }
 |
-    <ASCII> { column.collation(Collations.ofCharset("ascii")); }
+    <ASCII> { column.charset("latin1"); }
 |
-    <BINARY> { column.collation(Collation.UTF8MB4_BIN); }
+    <UNICODE> { column.charset("ucs2"); }
+|
+    <BINARY> { column.binary(); }
 }
 
 void ColumnAttribute(ColumnBuilder column, List<AlterAction> elements) :
@@ -317,11 +340,13 @@ void ColumnAttribute(ColumnBuilder column, List<AlterAction> elements) :
 |
     <COMMENT> <MYSQL_STRING> { column.comment(token.image); }
 |
-    <COLLATE> text = Word() { column.collation(Collations.byName(text)); }
+    <COLLATE> text = Word() { column.collation(text); }
 |
     ( <COLUMN_FORMAT> | <STORAGE> ) Word()
 |
     <VISIBLE>
+|
+    <INVISIBLE> { unsupported("invisible columns"); }
 |
     // As in MySQL, a REFERENCES of a column alone means nothing.
     References()
@@ -355,13 +380,25 @@ String DefaultText() :
     { return writtenFrom(first); }
 }
 
+Statement AlterDatabase() :
+{
+    String name = null;
+    final Map<String, String> options = new LinkedHashMap<String, String>();
+}
+{
+    ( <DATABASE> | <SCHEMA> )
+    [ LOOKAHEAD({ lexed(1).isName() && !lexed(1).is("CHARSET") && !lexed(1).is("ENCRYPTION") }) name = Name() ]
+    ( TableOption(options) | <READ> <ONLY> { unsupported("read-only databases"); } )+
+    { return new Statement.AlterDatabase(name, options); }
+}
+
 Statement AlterTable() :
 {
     final TableName table;
     final List<AlterAction> actions = new ArrayList<AlterAction>();
 }
 {
-    <ALTER> <TABLE> table = TableName() [ AlterAction(actions) ( <COMMA> AlterAction(actions) )* ]
+    <TABLE> table = TableName() [ AlterAction(actions) ( <COMMA> AlterAction(actions) )* ]
     { return new Statement.AlterTable(table, actions); }
 }
 
@@ -382,15 +419,26 @@ void AlterAction(List<AlterAction> actions) :
 |
     <RENAME> RenameAction(actions)
 |
-    <ALTER> ( <INDEX> Name() ( <VISIBLE> | <INVISIBLE> ) | [ <COLUMN> ] SetDefault(actions) )
+    <ALTER> ( AlterIndex(actions) | [ <COLUMN> ] SetDefault(actions) )
 |
     <CONVERT> <TO> CharacterSetWords() charset = Word() [ <COLLATE> collation = Word() ]
-    { actions.add(new AlterAction.Convert(collation == null ? Collations.ofCharset(charset) : Collations.byName(collation))); }
+    { actions.add(new AlterAction.Convert(Collations.of(charset, collation, null))); }
+|
+    <FORCE> { actions.add(new AlterAction.Rebuild()); }
 |
     // These say how to do it, or ask for what the primary key does.
-    ( ( <DISABLE> | <ENABLE> ) <KEYS> | <FORCE> | OnlineOption() | <ORDER> <BY> OrderedColumn() ( LOOKAHEAD(2) <COMMA> OrderedColumn() )* )
+    ( ( <DISABLE> | <ENABLE> ) <KEYS> | OnlineOption() | <ORDER> <BY> OrderedColumn() ( LOOKAHEAD(2) <COMMA> OrderedColumn() )* )
 |
     ( AlterOption(actions) )+
+}
+
+void AlterIndex(List<AlterAction> actions) :
+{
+    final String name;
+    final boolean visible;
+}
+{
+    <INDEX> name = Name() visible = Visibility() { actions.add(new AlterAction.IndexVisibility(name, visible)); }
 }
 
 void AlterOption(List<AlterAction> actions) :

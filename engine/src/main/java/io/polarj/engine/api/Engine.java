@@ -70,6 +70,11 @@ public interface Engine extends AutoCloseable {
     createSchema(schema, Collation.UTF8MB4_0900_AI_CI, USUAL_WAIT_SECONDS);
   }
 
+  /** Changes the default collation for tables created from now on. Throws {@code NoSuchSchema}. */
+  default void alterSchema(String schema, Collation collation, int waitSeconds) {
+    throw new EngineException.NotSupported("ALTER DATABASE");
+  }
+
   /** Drops the schema with its tables. */
   void dropSchema(String schema, int waitSeconds);
 

@@ -25,6 +25,11 @@ public interface ReadOnlyEngine extends Engine {
   }
 
   @Override
+  default void alterSchema(String schema, Collation collation, int waitSeconds) {
+    throw refused();
+  }
+
+  @Override
   default void dropSchema(String schema, int waitSeconds) {
     throw refused();
   }

@@ -50,16 +50,16 @@ final class CodePointKeys {
       sink.put(c);
     } else if (c < 0x800) {
       sink.put(0xc0 | c >> 6);
-      sink.put(0x80 | c & 0x3f);
+      sink.put(0x80 | (c & 0x3f));
     } else if (c < 0x10000) {
       sink.put(0xe0 | c >> 12);
-      sink.put(0x80 | c >> 6 & 0x3f);
-      sink.put(0x80 | c & 0x3f);
+      sink.put(0x80 | (c >> 6 & 0x3f));
+      sink.put(0x80 | (c & 0x3f));
     } else {
       sink.put(0xf0 | c >> 18);
-      sink.put(0x80 | c >> 12 & 0x3f);
-      sink.put(0x80 | c >> 6 & 0x3f);
-      sink.put(0x80 | c & 0x3f);
+      sink.put(0x80 | (c >> 12 & 0x3f));
+      sink.put(0x80 | (c >> 6 & 0x3f));
+      sink.put(0x80 | (c & 0x3f));
     }
   }
 }

@@ -28,7 +28,9 @@ public final class CollationTable {
   private static final Map<Collation, CollationTable> BY_SOURCE = new ConcurrentHashMap<>();
 
   /** A racy cache, which is safe because all fields of a table are final. */
-  private static final CollationTable[] BY_ORDINAL = new CollationTable[Collation.values().length];
+  private static final CollationTable[] BY_ID =
+      new CollationTable
+          [Collation.DECLARABLE.stream().mapToInt(Collation::id).max().orElseThrow() + 1];
 
   private static final int LEVEL_SEPARATOR = 1;
 
@@ -50,10 +52,10 @@ public final class CollationTable {
 
   /** The table of any collation except {@code binary}. */
   public static CollationTable of(Collation collation) {
-    CollationTable table = BY_ORDINAL[collation.ordinal()];
+    CollationTable table = BY_ID[collation.id()];
     if (table == null) {
       table = BY_SOURCE.computeIfAbsent(source(collation), CollationTable::new);
-      BY_ORDINAL[collation.ordinal()] = table;
+      BY_ID[collation.id()] = table;
     }
     return table;
   }

@@ -223,6 +223,22 @@ public final class Dictionary {
     }
   }
 
+  /**
+   * Changes a schema's collation. Tables of format 1 may inherit theirs without recording it, so
+   * they record it first. That step changes no behavior, and a crash may interrupt it.
+   */
+  public long alterSchema(String name, Collation collation) {
+    CatalogView view = load();
+    for (StoredTable table : view.schemas().get(name).values()) {
+      Map<String, String> options = new HashMap<>(table.def().options());
+      if (!options.containsKey("CHARSET") && !options.containsKey("COLLATE")) {
+        options.put("COLLATE", view.collations().get(name).sqlName());
+        putTable(new StoredTable(table.def().withOptions(options), table.indexes()));
+      }
+    }
+    return putSchema(name, collation);
+  }
+
   public long putSchema(String name, Collation collation) {
     upgradeFormat();
     return tree.modify(

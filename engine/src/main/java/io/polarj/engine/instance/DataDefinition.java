@@ -15,6 +15,7 @@ import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.table.IndexBuild;
 import io.polarj.engine.table.TableCopy;
@@ -110,6 +111,19 @@ final class DataDefinition {
         ObjectName.ofSchema(schema));
   }
 
+  void alterSchema(String schema, Collation collation, long waitMillis) {
+    kernel.awaitRoom();
+    change(
+        waitMillis,
+        () -> {
+          if (!catalog.schemaExists(schema)) {
+            throw new EngineException.NoSuchSchema(schema);
+          }
+          return dictionary.alterSchema(schema, collation);
+        },
+        ObjectName.ofSchema(schema));
+  }
+
   void dropSchema(String schema, long waitMillis) {
     statements.run(
         waitMillis,
@@ -164,7 +178,9 @@ final class DataDefinition {
     for (int i = 0; i < given.indexes().size(); i++) {
       indexes.add(TableDefinitions.withId(given.indexes().get(i), first + 1 + i));
     }
-    TableDef def = TableDefinitions.with(given, first, dictionary.nextVersion(), indexes);
+    TableDef def =
+        TableDefinitions.with(
+            KeyVersions.upgradeAll(given), first, dictionary.nextVersion(), indexes);
     int spaceId = Math.toIntExact(first);
     kernel.createSpace(spaceId);
     List<StoredIndex> stored = new ArrayList<>();

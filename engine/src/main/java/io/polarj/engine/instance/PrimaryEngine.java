@@ -360,6 +360,11 @@ public final class PrimaryEngine implements Engine {
   }
 
   @Override
+  public void alterSchema(String schema, Collation collation, int waitSeconds) {
+    definition.alterSchema(schema, collation, waitSeconds * 1000L);
+  }
+
+  @Override
   public void dropSchema(String schema, int waitSeconds) {
     definition.dropSchema(schema, waitSeconds * 1000L);
   }

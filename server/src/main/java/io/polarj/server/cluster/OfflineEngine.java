@@ -1,5 +1,6 @@
 package io.polarj.server.cluster;
 
+import io.polarj.engine.api.Catalog;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.server.config.ClusterIdentity;
@@ -10,6 +11,7 @@ import io.polarj.server.role.VolumeAccess;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The database of a stopped cluster, opened in this process without any listener for clients. */
 public final class OfflineEngine {
@@ -17,6 +19,12 @@ public final class OfflineEngine {
 
   /** Recovers the database if it needs that, and walks it; returns the findings. */
   public static List<String> check(Path data, ClusterIdentity cluster, Settings settings) {
+    return check(data, cluster, settings, catalog -> {});
+  }
+
+  /** Also passes the catalog to {@code inspection} while the database is open. */
+  public static List<String> check(
+      Path data, ClusterIdentity cluster, Settings settings, Consumer<Catalog> inspection) {
     ArrayDeque<AutoCloseable> running = new ArrayDeque<>();
     try {
       Networks networks = Networks.together(cluster, settings);
@@ -40,6 +48,7 @@ public final class OfflineEngine {
       PrimaryEngine engine = PrimaryEngine.open(access.fileSystem(), settings.primaryEngine());
       running.push(engine);
       engine.awaitRollbackOfLosers();
+      inspection.accept(engine.catalog());
       return engine.check();
     } finally {
       EmbeddedCluster.stop(running);

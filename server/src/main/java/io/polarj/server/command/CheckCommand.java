@@ -1,5 +1,9 @@
 package io.polarj.server.command;
 
+import io.polarj.engine.api.Catalog;
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.KeyVersions;
+import io.polarj.engine.schema.TableDef;
 import io.polarj.pfs.volume.fsck.FsckReport;
 import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.disk.BlockDevices;
@@ -62,7 +66,8 @@ public final class CheckCommand implements Callable<Integer> {
       }
       if (volume == null || volume.equals(ClusterIdentity.VOLUME)) {
         System.out.println("opening the database");
-        wrong += print(OfflineEngine.check(path, cluster, settings));
+        wrong +=
+            print(OfflineEngine.check(path, cluster, settings, CheckCommand::listOutdatedIndexes));
       }
       if (!ClusterIdentity.VOLUME.equals(volume)) {
         wrong += checkFiles(path, cluster, settings);
@@ -89,6 +94,21 @@ public final class CheckCommand implements Callable<Integer> {
       return wrong;
     } catch (IOException e) {
       throw new StartException("checking volumes: " + e.getMessage(), e);
+    }
+  }
+
+  /** Outdated indexes are valid, so they do not affect the exit code. */
+  private static void listOutdatedIndexes(Catalog catalog) {
+    for (String schema : catalog.schemas()) {
+      for (TableDef table : catalog.tables(schema)) {
+        String name =
+            "`" + schema.replace("`", "``") + "`.`" + table.name().replace("`", "``") + "`";
+        for (IndexDef index : KeyVersions.outdatedIndexes(table)) {
+          System.out.printf(
+              "  NOTE: index %s of %s.%s has key version 1; rebuild it with ALTER TABLE %s FORCE%n",
+              index.name(), schema, table.name(), name);
+        }
+      }
     }
   }
 

@@ -1,10 +1,12 @@
 package io.polarj.sql.admin;
 
+import io.polarj.engine.schema.Collation;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.VariableAssignments;
+import io.polarj.sql.type.Collations;
 import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.VariableCatalog;
 import io.polarj.sql.variable.VariableReference;
@@ -19,6 +21,7 @@ import java.util.function.Function;
  */
 final class SetStatement {
   private final Words words;
+  private final Session session;
   private final VariableAssignments assignments;
   private final Function<String, Object> evaluator;
 
@@ -27,6 +30,7 @@ final class SetStatement {
 
   SetStatement(Words words, Session session, Function<String, Object> evaluator) {
     this.words = words;
+    this.session = session;
     this.assignments = new VariableAssignments(session);
     this.evaluator = evaluator;
   }
@@ -40,8 +44,14 @@ final class SetStatement {
   }
 
   private void assignment() {
-    if (words.accept("NAMES") || words.acceptAll("CHARACTER", "SET") || words.accept("CHARSET")) {
-      names();
+    if (words.accept("NAMES")) {
+      String charset = clientCharset();
+      String collation =
+          words.accept("COLLATE") && !words.accept("DEFAULT") ? words.nameOrString() : null;
+      connectionCollation(Collations.of(charset, collation, null));
+    } else if (words.acceptAll("CHARACTER", "SET") || words.accept("CHARSET")) {
+      clientCharset();
+      connectionCollation(session.variable(CharsetVariables.COLLATION_DATABASE));
     } else if (words.peek().is("PASSWORD") || words.peek().is("ROLE")) {
       throw SqlError.NOT_SUPPORTED_YET.with("SET " + words.peek().text());
     } else if (words.peek().kind() == TokenKind.SYSTEM_VARIABLE) {
@@ -76,15 +86,25 @@ final class SetStatement {
     return false;
   }
 
-  private void names() {
-    Object charset = words.accept("DEFAULT") ? VariableAssignments.DEFAULT : words.nameOrString();
+  /** Reads the name of a character set and assigns it for statements and results. */
+  private String clientCharset() {
+    String charset =
+        words.accept("DEFAULT")
+            ? session
+                .services()
+                .globals()
+                .values()
+                .get(CharsetVariables.CHARACTER_SET_CLIENT)
+                .sqlName()
+            : words.nameOrString();
     assignments.system(CharsetVariables.CHARACTER_SET_CLIENT, VariableScope.SESSION, charset);
     assignments.system(CharsetVariables.CHARACTER_SET_RESULTS, VariableScope.SESSION, charset);
-    assignments.system(CharsetVariables.CHARACTER_SET_CONNECTION, VariableScope.SESSION, charset);
-    if (words.accept("COLLATE")) {
-      assignments.system(
-          CharsetVariables.COLLATION_CONNECTION, VariableScope.SESSION, words.nameOrString());
-    }
+    return charset;
+  }
+
+  private void connectionCollation(Collation collation) {
+    assignments.system(
+        CharsetVariables.COLLATION_CONNECTION, VariableScope.SESSION, collation.sqlName());
   }
 
   private Object value() {

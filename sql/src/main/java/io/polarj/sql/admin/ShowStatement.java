@@ -3,10 +3,12 @@ package io.polarj.sql.admin;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.EngineStatus;
-import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.catalog.CharsetListing;
+import io.polarj.sql.catalog.CreateStatements;
 import io.polarj.sql.catalog.TableDescription;
+import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.result.ResultSink;
@@ -21,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** SHOW and DESCRIBE. */
 final class ShowStatement {
@@ -174,7 +177,7 @@ final class ShowStatement {
           definition.name(),
           "InnoDB",
           10L,
-          "Dynamic",
+          TableOptions.rowFormat(definition),
           null,
           0L,
           0L,
@@ -185,9 +188,9 @@ final class ShowStatement {
           null,
           null,
           null,
-          Collation.UTF8MB4_0900_AI_CI.sqlName(),
+          TableOptions.collation(definition, catalog).sqlName(),
           null,
-          "",
+          TableOptions.createOptions(definition),
           definition.options().getOrDefault("COMMENT", ""));
     }
     finish(table, sink);
@@ -202,6 +205,11 @@ final class ShowStatement {
   }
 
   private void create(ResultSink sink) {
+    CreateStatements statements = new CreateStatements(catalog, session);
+    if (Stream.of("VIEW", "TRIGGER", "PROCEDURE", "FUNCTION", "EVENT", "USER")
+        .anyMatch(words.peek()::is)) {
+      throw SqlError.NOT_SUPPORTED_YET.with("SHOW CREATE " + words.peek().upper());
+    }
     if (words.accept("DATABASE") || words.accept("SCHEMA")) {
       boolean ifMissing = words.acceptAll("IF", "NOT", "EXISTS");
       String schema = words.name();
@@ -212,14 +220,7 @@ final class ShowStatement {
       new ShowTable()
           .text("Database")
           .longText("Create Database")
-          .row(
-              schema,
-              "CREATE DATABASE "
-                  + (ifMissing ? "/*!32312 IF NOT EXISTS*/ `" : "`")
-                  + schema.replace("`", "``")
-                  + "` /*!40100 DEFAULT CHARACTER SET utf8mb4 COLLATE "
-                  + catalog.collation(schema).sqlName()
-                  + " */")
+          .row(schema, statements.createDatabase(schema, ifMissing))
           .send(sink, row -> true);
       return;
     }
@@ -230,9 +231,7 @@ final class ShowStatement {
     new ShowTable()
         .text("Table")
         .longText("Create Table")
-        .row(
-            definition.name(),
-            TableDescription.createTable(definition, nextAutoIncrement(definition)))
+        .row(definition.name(), statements.createTable(definition, nextAutoIncrement(definition)))
         .send(sink, row -> true);
   }
 
@@ -404,26 +403,14 @@ final class ShowStatement {
             .text("Default", "Compiled")
             .number("Sortlen")
             .text("Pad_attribute");
-    for (Collation collation : Collation.values()) {
-      table.row(
-          collation.sqlName(),
-          collation == Collation.BINARY ? "binary" : "utf8mb4",
-          (long) collation.id(),
-          collation == Collation.UTF8MB4_0900_AI_CI || collation == Collation.BINARY ? "Yes" : "",
-          "Yes",
-          collation == Collation.UTF8MB4_0900_AI_CI ? 0L : 1L,
-          collation == Collation.UTF8MB4_0900_AI_CI || collation == Collation.BINARY
-              ? "NO PAD"
-              : "PAD SPACE");
-    }
+    CharsetListing.collations().forEach(table::row);
     finish(table, sink);
   }
 
   private void characterSets(ResultSink sink) {
     ShowTable table =
         new ShowTable().text("Charset", "Description", "Default collation").number("Maxlen");
-    table.row("binary", "Binary pseudo charset", "binary", 1L);
-    table.row("utf8mb4", "UTF-8 Unicode", "utf8mb4_0900_ai_ci", 4L);
+    CharsetListing.characterSets().forEach(row -> table.row(row[0], row[2], row[1], row[3]));
     finish(table, sink);
   }
 

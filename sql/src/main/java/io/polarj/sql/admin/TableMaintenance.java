@@ -8,6 +8,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
@@ -60,6 +61,15 @@ final class TableMaintenance {
     String problem = null;
     if (operation.equals("CHECK")) {
       problem = check(table);
+      for (IndexDef index : KeyVersions.outdatedIndexes(table)) {
+        result.row(
+            full,
+            named,
+            "note",
+            "Index '"
+                + index.name()
+                + "' has key version 1. Rebuild it with ALTER TABLE ... FORCE.");
+      }
     } else if (operation.equals("OPTIMIZE")) {
       session.requireNoReadLock();
       session.implicitCommit();

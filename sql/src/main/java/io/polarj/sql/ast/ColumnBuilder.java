@@ -3,11 +3,13 @@ package io.polarj.sql.ast;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.Statement.AlterAction.Place;
 import io.polarj.sql.ast.Statement.AlterAction.PutColumn;
 import io.polarj.sql.ast.Statement.IndexPart;
 import io.polarj.sql.ast.Statement.IndexSpec;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.type.Collations;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.WrittenType;
 import java.util.ArrayList;
@@ -18,7 +20,9 @@ public final class ColumnBuilder {
   private final String name;
   private final List<IndexSpec> indexes = new ArrayList<>();
   private ColumnType type;
-  private Collation collation;
+  private String charset;
+  private String collation;
+  private boolean binary;
   private boolean nullable = true;
   private String defaultSql;
   private boolean autoIncrement;
@@ -28,6 +32,7 @@ public final class ColumnBuilder {
   public ColumnBuilder(String name, WrittenType written) {
     this.name = name;
     this.type = written.column(name);
+    this.charset = written.impliedCharset();
     if (written.name().equals("SERIAL")) {
       unsigned();
       autoIncrement();
@@ -41,7 +46,16 @@ public final class ColumnBuilder {
             type.kind(), true, type.length(), type.scale(), type.collation(), type.members());
   }
 
-  public void collation(Collation given) {
+  public void charset(String given) {
+    charset = given;
+  }
+
+  /** The BINARY attribute, which selects the _bin collation of the character set. */
+  public void binary() {
+    binary = true;
+  }
+
+  public void collation(String given) {
     collation = given;
   }
 
@@ -59,6 +73,9 @@ public final class ColumnBuilder {
   }
 
   public void updatedNow() {
+    if (type.kind() != TypeKind.TIMESTAMP && type.kind() != TypeKind.DATETIME) {
+      throw SqlError.INVALID_ON_UPDATE.with(name);
+    }
     updatedNow = true;
   }
 
@@ -79,16 +96,21 @@ public final class ColumnBuilder {
     if (nothing && !nullable) {
       throw SqlError.INVALID_DEFAULT.with(name);
     }
-    boolean collated = collation != null || !MySqlTypes.isText(type.kind());
+    boolean collated = charset != null || collation != null;
+    Collation declared = Collations.of(charset, collation, Collation.DEFAULT);
+    if (binary && collation == null) {
+      declared = declared.characterSet().binaryCollation();
+    }
     ColumnDef column =
         new ColumnDef(
             name,
-            collation == null ? type : MySqlTypes.collated(type, collation),
+            MySqlTypes.isText(type.kind()) ? type.withCollation(declared) : type,
             nullable,
             nothing ? null : defaultSql,
             autoIncrement,
             updatedNow,
-            comment);
+            comment,
+            collated || binary);
     return new PutColumn(replaced, column, collated, indexes, place);
   }
 }

@@ -2,6 +2,7 @@ package io.polarj.sql.ast;
 
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.IndexOptions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,10 +37,18 @@ public sealed interface Statement {
   record CreateDatabase(String name, boolean ifNotExists, Map<String, String> options)
       implements Ddl {}
 
+  /** {@code name} null: the current database. */
+  record AlterDatabase(String name, Map<String, String> options) implements Ddl {}
+
   record DropDatabase(String name, boolean ifExists) implements Ddl {}
 
   /** An index as written; the primary one is named PRIMARY. {@code name} null: to be chosen. */
-  record IndexSpec(String name, boolean primary, boolean unique, List<IndexPart> parts) {}
+  record IndexSpec(
+      String name, boolean primary, boolean unique, List<IndexPart> parts, IndexOptions options) {
+    public IndexSpec(String name, boolean primary, boolean unique, List<IndexPart> parts) {
+      this(name, primary, unique, parts, IndexOptions.DEFAULT);
+    }
+  }
 
   /** A column of an index; {@code length} 0 when no prefix was given. */
   record IndexPart(String column, int length) {}
@@ -149,6 +158,11 @@ public sealed interface Statement {
         List<IndexSpec> indexes,
         Place place)
         implements Reshape {}
+
+    /** FORCE. */
+    record Rebuild() implements Reshape {}
+
+    record IndexVisibility(String name, boolean visible) implements Reshape {}
 
     record DropColumn(String name) implements Reshape {}
 

@@ -1,6 +1,7 @@
 package io.polarj.sql.catalog;
 
 import io.polarj.engine.api.Catalog;
+import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
@@ -19,7 +20,6 @@ import java.util.function.Supplier;
 /** Tables of information_schema that tell of schemas, tables, columns and keys. */
 final class CatalogViews {
   private static final String CATALOG = "def";
-  private static final int BYTES_PER_CHARACTER = 4;
 
   private final Catalog catalog;
   private final Supplier<List<TableDef>> virtualTables;
@@ -163,6 +163,10 @@ final class CatalogViews {
                 "CHARACTER_SET_CLIENT",
                 "COLLATION_CONNECTION")
             .empty(),
+        VirtualTable.named("COLUMN_STATISTICS")
+            .text("SCHEMA_NAME", "TABLE_NAME", "COLUMN_NAME")
+            .longText("HISTOGRAM")
+            .empty(),
         routines(),
         VirtualTable.named("PARAMETERS")
             .text("SPECIFIC_CATALOG", "SPECIFIC_SCHEMA", "SPECIFIC_NAME")
@@ -210,7 +214,7 @@ final class CatalogViews {
         VirtualTable.named("PARTITIONS")
             .text("TABLE_CATALOG", "TABLE_SCHEMA", "TABLE_NAME", "PARTITION_NAME")
             .number("PARTITION_ORDINAL_POSITION")
-            .text("PARTITION_METHOD")
+            .text("PARTITION_METHOD", "TABLESPACE_NAME")
             .empty(),
         VirtualTable.named("TABLE_PRIVILEGES")
             .text("GRANTEE", "TABLE_CATALOG", "TABLE_SCHEMA", "TABLE_NAME", "PRIVILEGE_TYPE")
@@ -258,7 +262,14 @@ final class CatalogViews {
     List<Object[]> rows = new ArrayList<>();
     for (String name : names) {
       rows.add(
-          new Object[] {CATALOG, name, "utf8mb4", catalog.collation(name).sqlName(), null, "NO"});
+          new Object[] {
+            CATALOG,
+            name,
+            catalog.collation(name).characterSet().sqlName(),
+            catalog.collation(name).sqlName(),
+            null,
+            "NO"
+          });
     }
     return rows;
   }
@@ -282,7 +293,7 @@ final class CatalogViews {
             virtual ? "SYSTEM VIEW" : "BASE TABLE",
             virtual ? null : "InnoDB",
             10L,
-            virtual ? null : "Dynamic",
+            virtual ? null : TableOptions.rowFormat(table),
             virtual ? 0L : null,
             0L,
             0L,
@@ -293,9 +304,9 @@ final class CatalogViews {
             null,
             null,
             null,
-            "utf8mb4_0900_ai_ci",
+            virtual ? null : TableOptions.collation(table, catalog).sqlName(),
             null,
-            "",
+            TableOptions.createOptions(table),
             options.getOrDefault("COMMENT", "")
           });
     });
@@ -316,16 +327,19 @@ final class CatalogViews {
     ColumnDef column = table.columns().get(ordinal);
     ColumnType type = column.type();
     boolean string = MySqlTypes.isString(type);
-    boolean binary = MySqlTypes.isBinary(type);
-    Long characters = string && type.kind() != TypeKind.JSON ? (Long) characters(type) : null;
-    Long octets =
-        characters == null || binary || isText(type)
-            ? characters
-            : (Long) (characters * BYTES_PER_CHARACTER);
+    CharacterSet charset = type.collation().characterSet();
+    Long characters = null;
+    Long octets = null;
+    if (string && type.kind() != TypeKind.JSON) {
+      long length = characters(type);
+      characters = isText(type) ? length / charset.minBytes() : length;
+      octets = isText(type) ? length : length * charset.maxBytes();
+    }
     boolean temporal = MySqlTypes.isTemporal(type) && type.kind() != TypeKind.DATE;
     boolean scaled =
-        MySqlTypes.isInteger(type) && type.kind() != TypeKind.BIT
-            || type.kind() == TypeKind.DECIMAL;
+        precision(type) != null
+            && type.kind() != TypeKind.BIT
+            && (MySqlTypes.isInteger(type) || type.length() > 0);
     return new Object[] {
       CATALOG,
       table.schema(),
@@ -340,7 +354,7 @@ final class CatalogViews {
       precision(type),
       scaled ? (Long) (long) type.scale() : null,
       temporal ? (Long) (long) type.scale() : null,
-      string && !binary ? "utf8mb4" : null,
+      MySqlTypes.isText(type.kind()) ? charset.sqlName() : null,
       TableDescription.collationName(type),
       TypeText.full(type),
       TableDescription.key(table, ordinal),
@@ -362,6 +376,7 @@ final class CatalogViews {
   private static Long characters(ColumnType type) {
     return switch (type.kind()) {
       case LONGTEXT, LONGBLOB -> 4294967295L;
+      case SET -> MySqlTypes.length(type) - 1L;
       default -> (long) MySqlTypes.length(type);
     };
   }
@@ -374,8 +389,8 @@ final class CatalogViews {
       case INT -> 10L;
       case BIGINT -> type.unsigned() ? 20L : 19L;
       case DECIMAL, BIT -> (long) type.length();
-      case FLOAT -> 12L;
-      case DOUBLE -> 22L;
+      case FLOAT -> type.length() > 0 ? type.length() : 12L;
+      case DOUBLE -> type.length() > 0 ? type.length() : 22L;
       default -> null;
     };
   }
@@ -420,8 +435,8 @@ final class CatalogViews {
             column.nullable() ? "YES" : "",
             "BTREE",
             "",
-            "",
-            "YES",
+            index.options().comment(),
+            index.options().visible() ? "YES" : "NO",
             null
           });
     });

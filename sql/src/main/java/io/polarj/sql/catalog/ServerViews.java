@@ -1,7 +1,5 @@
 package io.polarj.sql.catalog;
 
-import io.polarj.engine.schema.Collation;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -28,17 +26,20 @@ final class ServerViews {
         VirtualTable.named("CHARACTER_SETS")
             .text("CHARACTER_SET_NAME", "DEFAULT_COLLATE_NAME", "DESCRIPTION")
             .number("MAXLEN")
-            .rows(s -> characterSets()),
+            .rows(s -> CharsetListing.characterSets()),
         VirtualTable.named("COLLATIONS")
             .text("COLLATION_NAME", "CHARACTER_SET_NAME")
             .number("ID")
             .text("IS_DEFAULT", "IS_COMPILED")
             .number("SORTLEN")
             .text("PAD_ATTRIBUTE")
-            .rows(s -> collations()),
+            .rows(s -> CharsetListing.collations()),
         VirtualTable.named("COLLATION_CHARACTER_SET_APPLICABILITY")
             .text("COLLATION_NAME", "CHARACTER_SET_NAME")
-            .rows(s -> collations().stream().map(row -> new Object[] {row[0], row[1]}).toList()),
+            .rows(s ->
+                CharsetListing.collations().stream()
+                    .map(row -> new Object[] {row[0], row[1]})
+                    .toList()),
         VirtualTable.named("PROCESSLIST")
             .number("ID")
             .text("USER", "HOST", "DB", "COMMAND")
@@ -53,32 +54,5 @@ final class ServerViews {
             .text("GRANTEE", "TABLE_CATALOG", "PRIVILEGE_TYPE", "IS_GRANTABLE")
             .empty(),
         VirtualTable.named("KEYWORDS").text("WORD").number("RESERVED").empty());
-  }
-
-  private static List<Object[]> characterSets() {
-    return List.<Object[]>of(
-        new Object[] {"utf8mb4", "utf8mb4_0900_ai_ci", "UTF-8 Unicode", 4L},
-        new Object[] {"binary", "binary", "Binary pseudo charset", 1L});
-  }
-
-  private static List<Object[]> collations() {
-    List<Object[]> rows = new ArrayList<>();
-    for (Collation collation : Collation.DECLARABLE) {
-      boolean binary = collation == Collation.BINARY;
-      boolean isDefault = binary || collation == Collation.UTF8MB4_0900_AI_CI;
-      boolean padded =
-          collation == Collation.UTF8MB4_BIN || collation == Collation.UTF8MB4_GENERAL_CI;
-      rows.add(
-          new Object[] {
-            collation.sqlName(),
-            binary ? "binary" : "utf8mb4",
-            (long) collation.id(),
-            isDefault ? "Yes" : "",
-            "Yes",
-            1L,
-            padded ? "PAD SPACE" : "NO PAD"
-          });
-    }
-    return rows;
   }
 }

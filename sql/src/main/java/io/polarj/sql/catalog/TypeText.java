@@ -1,6 +1,7 @@
 package io.polarj.sql.catalog;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.type.MySqlTypes;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -16,10 +17,14 @@ public final class TypeText {
   /** COLUMN_TYPE: the name with length, scale, members and unsigned. */
   public static String full(ColumnType type) {
     String name = name(type);
+    if (type.zerofill() && MySqlTypes.isInteger(type)) {
+      return name + "(" + type.length() + ") unsigned zerofill";
+    }
     String text =
         switch (type.kind()) {
           case TINYINT -> type.length() == 1 && !type.unsigned() ? "tinyint(1)" : name;
-          case DECIMAL -> "decimal(" + type.length() + "," + type.scale() + ")";
+          case DECIMAL, FLOAT, DOUBLE ->
+              type.length() == 0 ? name : name + "(" + type.length() + "," + type.scale() + ")";
           case BIT, CHAR, VARCHAR, BINARY, VARBINARY -> name + "(" + type.length() + ")";
           case TIME, DATETIME, TIMESTAMP ->
               type.scale() > 0 ? name + "(" + type.scale() + ")" : name;
@@ -29,11 +34,17 @@ public final class TypeText {
                   .collect(Collectors.joining(",", name + "(", ")"));
           default -> name;
         };
-    return type.unsigned() ? text + " unsigned" : text;
+    return text + (type.unsigned() ? " unsigned" : "") + (type.zerofill() ? " zerofill" : "");
   }
 
   /** A string literal. */
   public static String quote(String text) {
-    return "'" + text.replace("\\", "\\\\").replace("'", "''") + "'";
+    return "'"
+        + text.replace("\\", "\\\\")
+            .replace("'", "''")
+            .replace("\0", "\\0")
+            .replace("\n", "\\n")
+            .replace("\r", "\\r")
+        + "'";
   }
 }

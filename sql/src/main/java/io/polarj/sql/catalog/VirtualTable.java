@@ -5,6 +5,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.type.Collations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,13 +82,7 @@ record VirtualTable(TableDef def, Function<SessionContext, List<Object[]>> rows)
     }
 
     private static ColumnType text() {
-      return new ColumnType(
-          TypeKind.VARCHAR,
-          false,
-          512,
-          0,
-          io.polarj.engine.schema.Collation.UTF8MB4_GENERAL_CI,
-          List.of());
+      return new ColumnType(TypeKind.VARCHAR, false, 512, 0, Collations.SYSTEM, List.of());
     }
   }
 }

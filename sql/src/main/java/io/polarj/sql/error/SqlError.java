@@ -137,6 +137,25 @@ public enum SqlError {
   WARN_DATA_TRUNCATED(1265, "01000", "Data truncated for column '%s' at row %d"),
   ILLEGAL_VALUE_FOR_TYPE(1367, "22007", "Illegal %s '%s' value found during parsing"),
   WARN_DATA_OUT_OF_RANGE(1264, "22003", "Out of range value for column '%s' at row %d"),
+  COLLATION_CHARSET_MISMATCH(1253, "42000", "COLLATION '%s' is not valid for CHARACTER SET '%s'"),
+  CANT_AGGREGATE_2COLLATIONS(
+      1267, "HY000", "Illegal mix of collations %s and %s for operation '%s'"),
+  CANT_AGGREGATE_3COLLATIONS(1270, "HY000", "Illegal mix of collations %s for operation '%s'"),
+  CANT_AGGREGATE_NCOLLATIONS(1271, "HY000", "Illegal mix of collations for operation '%s'"),
+  DUPLICATED_VALUE_IN_TYPE(1291, "HY000", "Column '%s' has duplicated value '%s' in %s"),
+  INVALID_CHARACTER_STRING(1300, "HY000", "Invalid %s character string: '%s'"),
+  WARN_ALLOWED_PACKET_OVERFLOWED(
+      1301, "HY000", "Result of %s() was larger than max_allowed_packet (%s) - truncated"),
+  NO_SUCH_DB(3503, "42Y07", "Database '%s' doesn't exist"),
+  PK_INDEX_CANT_BE_INVISIBLE(3522, "HY000", "A primary key index cannot be invisible"),
+  CANNOT_CONVERT_STRING(3854, "HY000", "Cannot convert string '%s' from %s to %s"),
+  REGEXP_ILLEGAL_ARGUMENT(3685, "HY000", "Illegal argument to a regular expression."),
+  REGEXP_INDEX_OUT_OF_BOUNDS(3686, "HY000", "Index out of bounds in regular expression search."),
+  REGEXP_RULE_SYNTAX(3688, "HY000", "Syntax error in regular expression on line 1, character %s."),
+  REGEXP_MISSING_CLOSE_BRACKET(
+      3696, "HY000", "The regular expression contains an unclosed bracket expression."),
+  REGEXP_STACK_OVERFLOW(3698, "HY000", "Overflow in the regular expression backtrack stack."),
+  REGEXP_TIME_OUT(3699, "HY000", "Timeout exceeded in regular expression match."),
   UNKNOWN_COLLATION(1273, "HY000", "Unknown collation: '%s'"),
   OPTION_PREVENTS_STATEMENT(
       1290,

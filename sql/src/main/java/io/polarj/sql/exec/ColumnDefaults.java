@@ -15,6 +15,7 @@ import io.polarj.sql.expr.StoreConversion;
 import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.session.SessionContext;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -50,26 +51,25 @@ final class ColumnDefaults implements Defaults {
     if (now.matches()) {
       String digits = now.group(1);
       boolean plain = digits == null || digits.isEmpty() || digits.equals("0");
-      return withDefault(column, "CURRENT_TIMESTAMP" + (plain ? "" : "(" + digits + ")"));
+      return column.withDefault("CURRENT_TIMESTAMP" + (plain ? "" : "(" + digits + ")"));
     }
-    return sql.startsWith("(") || value == null || value instanceof byte[]
+    return sql.startsWith("(") || value == null
         ? column
-        : withDefault(column, literal(value, column.type()));
+        : column.withDefault(literal(value, column.type()));
   }
 
   /** Numbers are shown as strings too. */
   private static String literal(Object value, ColumnType type) {
+    if (value instanceof byte[] bytes) {
+      // Hexadecimal means the same bytes in the character set of every later connection.
+      return bytes.length == 0 ? "''" : "0x" + HexFormat.of().withUpperCase().formatHex(bytes);
+    }
     return switch (type.kind()) {
       case BIT -> "b'" + Long.toBinaryString((Long) value) + "'";
       case TIME, DATETIME, TIMESTAMP ->
           TypeText.quote(Temporals.format(value, Math.max(0, type.scale())));
       default -> TypeText.quote(StoreConversion.text(value, type));
     };
-  }
-
-  private static ColumnDef withDefault(ColumnDef c, String sql) {
-    return new ColumnDef(
-        c.name(), c.type(), c.nullable(), sql, c.autoIncrement(), c.onUpdateNow(), c.comment());
   }
 
   @Override

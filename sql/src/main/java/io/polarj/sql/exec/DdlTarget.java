@@ -26,7 +26,7 @@ final class DdlTarget {
       case Statement.CreateTable create -> requireLock(create.name(), session);
       case Statement.CreateTableLike create -> requireLock(create.name(), session);
       case Statement.RenameTable rename -> requireLocks(rename.renames(), session);
-      case Statement.CreateDatabase _, Statement.DropDatabase _ ->
+      case Statement.CreateDatabase _, Statement.AlterDatabase _, Statement.DropDatabase _ ->
           throw SqlError.LOCK_OR_ACTIVE_TRANSACTION.with();
     }
   }

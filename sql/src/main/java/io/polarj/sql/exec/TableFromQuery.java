@@ -77,7 +77,14 @@ final class TableFromQuery {
     ColumnDef c = origin.columns().get(ordinal);
     String defaultSql = c.autoIncrement() && !nullable ? "'0'" : c.defaultSql();
     return new ColumnDef(
-        column.name(), c.type(), nullable, defaultSql, false, c.onUpdateNow(), c.comment());
+        column.name(),
+        c.type(),
+        nullable,
+        defaultSql,
+        false,
+        c.onUpdateNow(),
+        c.comment(),
+        c.explicitCollation());
   }
 
   /** The type of a column that can hold values of an expression. */

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Gives the generated parser the tokens of MySQL's lexer, in the place of JavaCC's own. A word is a
@@ -282,17 +283,30 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
             case "PARTITION" -> "partitions";
             case "MATCH" -> "MATCH ... AGAINST";
             case "INTO" -> "SELECT ... INTO a file";
+            case "MEMBER" -> "MEMBER OF";
             case "FULLTEXT", "SPATIAL" -> word + " indexes";
             case "NOT" -> "CHECK ... NOT ENFORCED";
-            default -> index == 1 && definition ? before(1).upper() + " " + word : word;
+            default -> index == 1 && definition ? before(1).upper() + " " + objectKind(word) : word;
           });
     }
+  }
+
+  /** The kind of object in a statement that starts with clauses such as OR REPLACE or DEFINER. */
+  private String objectKind(String word) {
+    if (!Set.of("OR", "ALGORITHM", "DEFINER", "SQL").contains(word)) {
+      return word;
+    }
+    return tokens.stream()
+        .filter(token ->
+            Stream.of("VIEW", "TRIGGER", "PROCEDURE", "FUNCTION", "EVENT").anyMatch(token::is))
+        .map(Token::upper)
+        .findFirst()
+        .orElse(word + " " + ahead(1).upper() + " " + ahead(2).upper());
   }
 
   /** What MySQL can CREATE, ALTER or DROP beside databases, tables and indexes. */
   private boolean isOtherObject(String word) {
     return switch (word) {
-      case "DATABASE", "SCHEMA" -> after("ALTER");
       case "ALGORITHM",
           "DEFINER",
           "EVENT",

@@ -65,6 +65,9 @@ final class AccessPaths {
     AccessPath best = null;
     double bestCost = Double.POSITIVE_INFINITY;
     for (IndexDef index : def.indexes()) {
+      if (!index.options().visible()) {
+        continue;
+      }
       AccessPath path = path(index, sargs, conditions, needed, order);
       double cost = total(path, order, rowsRead);
       if (context.keysFirst() && !path.keyed()) {

@@ -5,6 +5,7 @@ import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Transaction;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.SystemVariable;
 import io.polarj.sql.variable.VariableReference;
 import io.polarj.sql.variable.VariableValues;
@@ -59,6 +60,7 @@ public final class Session implements SessionContext, Client {
   public void reset() {
     close();
     variables.reset();
+    refreshDatabaseCollation();
     consistency.position(LogPosition.NONE);
     warnings.clear();
     lastInsertId = 0;
@@ -226,12 +228,23 @@ public final class Session implements SessionContext, Client {
     }
     currentSchema = schema;
     planKey = null;
+    refreshDatabaseCollation();
   }
 
   /** The current database was dropped. */
   public void noSchema() {
     currentSchema = null;
     planKey = null;
+    refreshDatabaseCollation();
+  }
+
+  @Override
+  public void refreshDatabaseCollation() {
+    variables.set(
+        CharsetVariables.COLLATION_DATABASE,
+        currentSchema == null
+            ? variable(CharsetVariables.COLLATION_SERVER)
+            : services.engine().catalog().collation(currentSchema));
   }
 
   @Override

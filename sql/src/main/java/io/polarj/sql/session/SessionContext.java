@@ -157,6 +157,9 @@ public interface SessionContext {
   /** The current database is none any more when it was that one. */
   default void schemaDropped(String schema) {}
 
+  /** Sets collation_database from the current database. */
+  default void refreshDatabaseCollation() {}
+
   /** How many rows a query without a LIMIT gives the client. */
   default long selectLimit() {
     return variable(Variables.SQL_SELECT_LIMIT);

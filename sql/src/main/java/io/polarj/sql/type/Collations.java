@@ -1,53 +1,73 @@
 package io.polarj.sql.type;
 
+import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
 import io.polarj.sql.error.SqlError;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
-/** Collations and character sets by the names that statements give them. */
+/** Looks up collations and character sets by the names that statements give them. */
 public final class Collations {
+  /** The collation of names and other metadata. */
+  public static final Collation SYSTEM = Collation.UTF8MB3_GENERAL_CI;
+
+  private static final Map<String, CharacterSet> CHARACTER_SETS =
+      Arrays.stream(CharacterSet.values()).collect(Collectors.toMap(CharacterSet::sqlName, c -> c));
+
   private Collations() {}
 
   /** Throws UNKNOWN_COLLATION. */
   public static Collation byName(String name) {
-    String lower = name.toLowerCase(Locale.ROOT);
-    for (Collation collation : Collation.values()) {
-      if (collation.sqlName().equals(lower)) {
-        return collation;
-      }
+    Collation collation =
+        Collation.find(name.toLowerCase(Locale.ROOT).replace("utf8_", "utf8mb3_"));
+    if (collation == null) {
+      throw SqlError.UNKNOWN_COLLATION.with(name);
     }
-    return switch (lower) {
-      case "utf8_bin", "utf8mb3_bin", "latin1_bin", "ascii_bin", "utf8mb4_0900_bin" ->
-          Collation.UTF8MB4_BIN;
-      case "utf8_general_ci",
-          "utf8mb3_general_ci",
-          "utf8mb4_unicode_ci",
-          "utf8_unicode_ci",
-          "utf8mb3_unicode_ci",
-          "utf8mb4_unicode_520_ci",
-          "latin1_swedish_ci",
-          "ascii_general_ci",
-          "latin1_general_ci" ->
-          Collation.UTF8MB4_GENERAL_CI;
-      default -> throw SqlError.UNKNOWN_COLLATION.with(name);
-    };
+    return collation;
+  }
+
+  /** Returns the collation with MySQL's number, or null. */
+  public static Collation byId(long id) {
+    return Collation.DECLARABLE.stream().filter(c -> c.id() == id).findFirst().orElse(null);
+  }
+
+  /** Returns the character set, or null. */
+  public static CharacterSet findCharacterSet(String name) {
+    return name.equalsIgnoreCase("utf8")
+        ? CharacterSet.UTF8MB3
+        : CHARACTER_SETS.get(name.toLowerCase(Locale.ROOT));
   }
 
   /** A character set's default collation; throws UNKNOWN_CHARACTER_SET. */
   public static Collation ofCharset(String name) {
-    return switch (name.toLowerCase(Locale.ROOT)) {
-      case "utf8mb4" -> Collation.UTF8MB4_0900_AI_CI;
-      case "utf8", "utf8mb3", "latin1", "ascii" -> Collation.UTF8MB4_GENERAL_CI;
-      case "binary" -> Collation.BINARY;
-      default -> throw SqlError.UNKNOWN_CHARACTER_SET.with(name);
-    };
+    CharacterSet characterSet = findCharacterSet(name);
+    if (characterSet == null) {
+      throw SqlError.UNKNOWN_CHARACTER_SET.with(name);
+    }
+    return characterSet.defaultCollation();
   }
 
-  /** What the options of a table or database say, else {@code inherited}. */
+  /** Resolves a CHARACTER SET and a COLLATE clause. Each is null if it was not written. */
+  public static Collation of(String charset, String collation, Collation inherited) {
+    if (charset == null) {
+      return collation == null ? inherited : byName(collation);
+    }
+    Collation standard = ofCharset(charset);
+    return collation == null ? standard : requireOf(standard.characterSet(), byName(collation));
+  }
+
+  /** Resolves the options of a statement about a table or a database. */
   public static Collation of(Map<String, String> options, Collation inherited) {
-    String collation = options.get("COLLATE");
-    String charset = options.get("CHARSET");
-    return collation != null ? byName(collation) : charset != null ? ofCharset(charset) : inherited;
+    return of(options.get("CHARSET"), options.get("COLLATE"), inherited);
+  }
+
+  /** Returns the collation; throws COLLATION_CHARSET_MISMATCH if it belongs to another set. */
+  public static Collation requireOf(CharacterSet characterSet, Collation collation) {
+    if (collation.characterSet() != characterSet) {
+      throw SqlError.COLLATION_CHARSET_MISMATCH.with(collation.sqlName(), characterSet.sqlName());
+    }
+    return collation;
   }
 }

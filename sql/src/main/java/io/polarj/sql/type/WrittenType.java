@@ -21,7 +21,7 @@ public record WrittenType(String name, int size, int scale, List<String> members
 
   private static final int NONE = -1;
   private static final int MAX_CHAR = 255;
-  private static final int MAX_VARCHAR = 16383;
+
   private static final int MAX_VARBINARY = 65535;
 
   /**
@@ -93,7 +93,14 @@ public record WrittenType(String name, int size, int scale, List<String> members
     return (size >= 0 || FORMS.get(name).usual() != NONE) && hasMembers(name) != members.isEmpty();
   }
 
-  /** The type of a column of that name. */
+  /** The character set of NCHAR and its relatives, else null. */
+  public String impliedCharset() {
+    return name.matches("(NCHAR|NVARCHAR|NATIONAL).*") ? "utf8mb3" : null;
+  }
+
+  /**
+   * The type of a column of that name. TEXT(n) and BLOB(n) keep n until the character set is known.
+   */
   public ColumnType column(String column) {
     TypeKind kind = FORMS.get(name).kind();
     return switch (kind) {
@@ -104,12 +111,9 @@ public record WrittenType(String name, int size, int scale, List<String> members
       case TIME, DATETIME, TIMESTAMP -> temporal(kind, column);
       case YEAR -> type(kind, 4);
       case CHAR, BINARY -> limited(kind, MAX_CHAR, column);
-      case VARCHAR -> limited(kind, MAX_VARCHAR, column);
+
       case VARBINARY -> limited(kind, MAX_VARBINARY, column);
-      case TEXT ->
-          type(smallest(4, TypeKind.TINYTEXT, kind, TypeKind.MEDIUMTEXT, TypeKind.LONGTEXT), 0);
-      case BLOB ->
-          type(smallest(1, TypeKind.TINYBLOB, kind, TypeKind.MEDIUMBLOB, TypeKind.LONGBLOB), 0);
+
       default -> type(kind, length());
     };
   }
@@ -170,14 +174,5 @@ public record WrittenType(String name, int size, int scale, List<String> members
       throw SqlError.M_BIGGER_THAN_D.with(column);
     }
     return MySqlTypes.decimal(digits, scale);
-  }
-
-  /** TEXT(n) and BLOB(n) are the smallest kind that holds n, of so many bytes each. */
-  private TypeKind smallest(
-      int width, TypeKind tiny, TypeKind usual, TypeKind medium, TypeKind big) {
-    long bytes = (long) size * width;
-    return bytes <= 0 || (bytes >= 1 << 8 && bytes < 1 << 16)
-        ? usual
-        : bytes < 1 << 8 ? tiny : bytes < 1 << 24 ? medium : big;
   }
 }

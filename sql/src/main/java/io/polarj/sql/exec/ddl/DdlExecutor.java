@@ -9,6 +9,7 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.CheckConstraint;
+import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.Statement.AlterAction;
 import io.polarj.sql.ast.Statement.AlterTable;
 import io.polarj.sql.ast.Statement.CreateDatabase;
@@ -25,12 +26,13 @@ import io.polarj.sql.ast.Statement.RenameTable;
 import io.polarj.sql.ast.Statement.Truncate;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.catalog.SystemSchemas;
+import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.Collations;
+import io.polarj.sql.variable.CharsetVariables;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -58,6 +60,10 @@ public final class DdlExecutor {
     switch (statement) {
       case CreateDatabase create -> {
         createDatabase(create);
+        return 1;
+      }
+      case Statement.AlterDatabase alter -> {
+        alterDatabase(alter);
         return 1;
       }
       case DropDatabase drop -> {
@@ -112,7 +118,22 @@ public final class DdlExecutor {
       return;
     }
     engine.createSchema(
-        create.name(), Collations.of(create.options(), Collation.UTF8MB4_0900_AI_CI), waitSeconds);
+        create.name(),
+        Collations.of(create.options(), session.variable(CharsetVariables.COLLATION_SERVER)),
+        waitSeconds);
+  }
+
+  private void alterDatabase(Statement.AlterDatabase alter) {
+    String schema = schema(new TableName(alter.name(), ""));
+    if (!engine.catalog().schemaExists(schema)) {
+      throw SqlError.NO_SUCH_DB.with(schema);
+    }
+    if (!alter.options().getOrDefault("ENCRYPTION", "N").equalsIgnoreCase("N")) {
+      throw SqlError.NOT_SUPPORTED_YET.with("encrypted databases");
+    }
+    engine.alterSchema(
+        schema, Collations.of(alter.options(), engine.catalog().collation(schema)), waitSeconds);
+    session.refreshDatabaseCollation();
   }
 
   private long dropDatabase(DropDatabase drop) {
@@ -159,9 +180,8 @@ public final class DdlExecutor {
     List<ColumnDef> columns =
         create.columns().stream()
             .map(column ->
-                create.collated().contains(column.name())
-                    ? column
-                    : TableAlteration.collated(column, collation))
+                StringColumns.resolve(
+                    column, create.collated().contains(column.name()), collation, session))
             .map(column -> defaults.checked(column, session))
             .toList();
     List<IndexSpec> indexes = new ArrayList<>(create.indexes());
@@ -180,7 +200,7 @@ public final class DdlExecutor {
                 columns,
                 indexes,
                 List.of(),
-                create.options(),
+                TableOptions.withCollation(create.options(), collation),
                 create.collated(),
                 null),
             schema);
@@ -217,7 +237,7 @@ public final class DdlExecutor {
     }
     List<IndexDef> indexes = new ArrayList<>();
     for (IndexDef i : like.indexes()) {
-      indexes.add(new IndexDef(0, i.name(), i.primary(), i.unique(), i.columns()));
+      indexes.add(new IndexDef(0, i.name(), i.primary(), i.unique(), i.columns(), i.options()));
     }
     engine.createTable(
         new TableDef(
@@ -226,8 +246,9 @@ public final class DdlExecutor {
   }
 
   /** The names of constraints are made anew. */
-  private static Map<String, String> optionsLike(TableDef like, CreateTableLike create) {
-    Map<String, String> options = new LinkedHashMap<>(like.options());
+  private Map<String, String> optionsLike(TableDef like, CreateTableLike create) {
+    Map<String, String> options =
+        TableOptions.withCollation(like.options(), TableOptions.collation(like, engine.catalog()));
     List<CheckConstraint> checks = CheckConstraint.of(like);
     checks.forEach(check -> options.remove(CheckConstraint.find(options, check.name())));
     checks.forEach(
@@ -309,7 +330,7 @@ public final class DdlExecutor {
       case AlterAction.AddIndex add -> add.index().primary();
       case AlterAction.DropIndex drop ->
           drop.name().equalsIgnoreCase("PRIMARY") && !table.primary().columns().isEmpty();
-      case AlterAction.Options options -> options.options().containsKey("COMMENT");
+      case AlterAction.Options options -> !isAutoIncrement(options);
       case AlterAction.DropConstraint drop -> isCheck(drop, table);
       default -> false;
     };
@@ -333,7 +354,12 @@ public final class DdlExecutor {
 
   private void reshape(TableDef table, List<AlterAction> actions) {
     TableAlteration alteration =
-        new TableAlteration(table, engine.catalog().collation(table.schema()), session, defaults);
+        new TableAlteration(
+            table,
+            TableAlteration.defaultCollation(
+                actions, TableOptions.collation(table, engine.catalog())),
+            session,
+            defaults);
     actions.forEach(alteration::apply);
     TableDef definition = alteration.definition();
     engine.rebuildTable(

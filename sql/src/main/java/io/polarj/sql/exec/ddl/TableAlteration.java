@@ -11,13 +11,14 @@ import io.polarj.sql.ast.Statement.CreateTable;
 import io.polarj.sql.ast.Statement.IndexPart;
 import io.polarj.sql.ast.Statement.IndexSpec;
 import io.polarj.sql.ast.TableName;
+import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.expr.StoreConversion;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.Collations;
-import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,17 +37,16 @@ final class TableAlteration {
   private record Part(ColumnDef column, int source) {}
 
   private final TableDef old;
-  private final Collation schemaCollation;
+  private final Collation collation;
   private final SessionContext session;
   private final Defaults defaults;
   private final List<Part> parts = new ArrayList<>();
   private final List<IndexSpec> indexes = new ArrayList<>();
   private final Map<String, String> options;
 
-  /** {@code schemaCollation}: that of its database, for columns that say nothing else. */
-  TableAlteration(
-      TableDef old, Collation schemaCollation, SessionContext session, Defaults defaults) {
-    this.schemaCollation = schemaCollation;
+  /** {@code collation}: the table's default after the statement; see {@link #defaultCollation}. */
+  TableAlteration(TableDef old, Collation collation, SessionContext session, Defaults defaults) {
+    this.collation = collation;
     this.old = old;
     this.session = session;
     this.defaults = defaults;
@@ -61,25 +61,51 @@ final class TableAlteration {
     }
   }
 
+  /** The default collation that the actions give a table. It applies wherever they name it. */
+  static Collation defaultCollation(List<AlterAction> actions, Collation before) {
+    Map<String, String> written = new HashMap<>();
+    Collation collation = before;
+    for (AlterAction action : actions) {
+      if (action instanceof AlterAction.Options given) {
+        written.putAll(given.options());
+      } else if (action instanceof AlterAction.Convert convert) {
+        collation = convert.collation();
+      }
+    }
+    return Collations.of(written, collation);
+  }
+
   void apply(AlterAction action) {
     switch (action) {
+      case AlterAction.Rebuild _ -> {}
+      case AlterAction.IndexVisibility change -> {
+        int at = index(change.name());
+        IndexSpec i = indexes.get(at);
+        indexes.set(
+            at,
+            new IndexSpec(
+                i.name(),
+                i.primary(),
+                i.unique(),
+                i.parts(),
+                i.options().withVisible(change.visible())));
+      }
       case AlterAction.PutColumn put -> put(put);
       case AlterAction.DropColumn drop -> drop(drop.name());
       case AlterAction.RenameColumn rename -> {
         ColumnDef c = parts.get(find(rename.from())).column();
-        replace(rename.from(), named(c, rename.to()));
+        replace(rename.from(), c.withName(rename.to()));
       }
       case AlterAction.RenameIndex rename -> {
         int at = index(rename.from());
         IndexSpec i = indexes.get(at);
-        indexes.set(at, new IndexSpec(rename.to(), i.primary(), i.unique(), i.parts()));
+        indexes.set(
+            at, new IndexSpec(rename.to(), i.primary(), i.unique(), i.parts(), i.options()));
       }
       case AlterAction.SetDefault set -> setDefault(set);
-      case AlterAction.Convert convert -> {
-        options.put("COLLATE", convert.collation().sqlName());
-        parts.replaceAll(
-            part -> new Part(collated(part.column(), convert.collation()), part.source()));
-      }
+      case AlterAction.Convert convert ->
+          parts.replaceAll(part ->
+              new Part(StringColumns.convert(part.column(), convert.collation()), part.source()));
       case AlterAction.AddIndex add -> indexes.add(add.index());
       case AlterAction.DropIndex drop -> indexes.remove(index(drop.name()));
       case AlterAction.Options given -> options.putAll(given.options());
@@ -113,9 +139,7 @@ final class TableAlteration {
 
   private void put(AlterAction.PutColumn put) {
     ColumnDef column =
-        put.collationGiven()
-            ? put.column()
-            : collated(put.column(), Collations.of(options, schemaCollation));
+        StringColumns.resolve(put.column(), put.collationGiven(), collation, session);
     int at = parts.size();
     int source = -1;
     if (put.replaced() != null) {
@@ -146,7 +170,8 @@ final class TableAlteration {
             index.name(),
             index.primary(),
             index.unique(),
-            index.parts().stream().filter(p -> !p.column().equalsIgnoreCase(name)).toList()));
+            index.parts().stream().filter(p -> !p.column().equalsIgnoreCase(name)).toList(),
+            index.options()));
     indexes.removeIf(index -> index.parts().isEmpty());
   }
 
@@ -164,43 +189,13 @@ final class TableAlteration {
             index.unique(),
             index.parts().stream()
                 .map(p -> p.column().equalsIgnoreCase(from) ? new IndexPart(to, p.length()) : p)
-                .toList()));
+                .toList(),
+            index.options()));
   }
 
   private void setDefault(AlterAction.SetDefault set) {
     ColumnDef c = parts.get(find(set.column())).column();
-    replace(
-        set.column(),
-        new ColumnDef(
-            c.name(),
-            c.type(),
-            c.nullable(),
-            set.defaultSql(),
-            c.autoIncrement(),
-            c.onUpdateNow(),
-            c.comment()));
-  }
-
-  private static ColumnDef named(ColumnDef c, String name) {
-    return new ColumnDef(
-        name,
-        c.type(),
-        c.nullable(),
-        c.defaultSql(),
-        c.autoIncrement(),
-        c.onUpdateNow(),
-        c.comment());
-  }
-
-  static ColumnDef collated(ColumnDef c, Collation collation) {
-    return new ColumnDef(
-        c.name(),
-        MySqlTypes.collated(c.type(), collation),
-        c.nullable(),
-        c.defaultSql(),
-        c.autoIncrement(),
-        c.onUpdateNow(),
-        c.comment());
+    replace(set.column(), c.withDefault(set.defaultSql()));
   }
 
   /** The checked new definition. */
@@ -215,7 +210,7 @@ final class TableAlteration {
             columns,
             indexes,
             List.of(),
-            options,
+            TableOptions.withCollation(options, collation),
             Set.of(),
             null),
         old.schema());

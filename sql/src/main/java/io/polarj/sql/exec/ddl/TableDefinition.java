@@ -1,6 +1,5 @@
 package io.polarj.sql.exec.ddl;
 
-import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
@@ -21,7 +20,7 @@ import java.util.Set;
 public final class TableDefinition {
   private static final int MAX_KEY_BYTES = 3072;
   private static final int MAX_ROW_BYTES = 65535;
-  private static final int BYTES_PER_CHARACTER = 4;
+
   private static final String PRIMARY = "PRIMARY";
   private static final String HIDDEN = "GEN_CLUST_INDEX";
 
@@ -66,7 +65,8 @@ public final class TableDefinition {
         index.unique(),
         index.columns().stream()
             .map(p -> new IndexPart(table.columns().get(p.column()).name(), p.prefixLength()))
-            .toList());
+            .toList(),
+        index.options());
   }
 
   private static void checkNames(List<ColumnDef> columns) {
@@ -85,16 +85,7 @@ public final class TableDefinition {
         if ("NULL".equalsIgnoreCase(c.defaultSql())) {
           throw SqlError.INVALID_DEFAULT.with(c.name());
         }
-        columns.set(
-            i,
-            new ColumnDef(
-                c.name(),
-                c.type(),
-                false,
-                c.defaultSql(),
-                c.autoIncrement(),
-                c.onUpdateNow(),
-                c.comment()));
+        columns.set(i, c.withNullable(false));
       }
     }
   }
@@ -125,7 +116,11 @@ public final class TableDefinition {
     if (existing.stream().anyMatch(i -> i.name().equalsIgnoreCase(name))) {
       throw SqlError.DUP_KEYNAME.with(name);
     }
-    return new IndexDef(0, name, spec.primary(), spec.primary() || spec.unique(), parts);
+    if (spec.primary() && !spec.options().visible()) {
+      throw SqlError.PK_INDEX_CANT_BE_INVISIBLE.with();
+    }
+    return new IndexDef(
+        0, name, spec.primary(), spec.primary() || spec.unique(), parts, spec.options());
   }
 
   private static int ordinal(List<ColumnDef> columns, String name) {
@@ -187,7 +182,7 @@ public final class TableDefinition {
   }
 
   private static int characterBytes(ColumnType type) {
-    return type.collation() == Collation.BINARY ? 1 : BYTES_PER_CHARACTER;
+    return type.collation().characterSet().maxBytes();
   }
 
   private static void checkRowSize(List<ColumnDef> columns) {

@@ -1,0 +1,102 @@
+package io.polarj.sql.catalog;
+
+import io.polarj.engine.api.Catalog;
+import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.type.Collations;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.StringJoiner;
+
+/** Interprets the options of a table's definition. */
+public final class TableOptions {
+  /** Storage hints that are kept and reported but have no effect, in MySQL's order. */
+  private static final List<String> HINTS =
+      List.of(
+          "MIN_ROWS",
+          "MAX_ROWS",
+          "AVG_ROW_LENGTH",
+          "PACK_KEYS",
+          "STATS_PERSISTENT",
+          "STATS_AUTO_RECALC",
+          "STATS_SAMPLE_PAGES",
+          "CHECKSUM",
+          "DELAY_KEY_WRITE",
+          "ROW_FORMAT",
+          "KEY_BLOCK_SIZE");
+
+  /** The same hints as CREATE_OPTIONS spells and orders them. */
+  private static final List<String> CREATE_OPTIONS =
+      List.of(
+          "max_rows",
+          "min_rows",
+          "avg_row_length",
+          "row_format",
+          "stats_sample_pages",
+          "stats_auto_recalc",
+          "KEY_BLOCK_SIZE",
+          "stats_persistent",
+          "pack_keys",
+          "checksum",
+          "delay_key_write");
+
+  private static final Set<String> ZERO_IS_NOT_DEFAULT =
+      Set.of("PACK_KEYS", "STATS_PERSISTENT", "STATS_AUTO_RECALC");
+
+  private TableOptions() {}
+
+  /** The default collation. A table of dictionary format 1 may have only that of its database. */
+  public static Collation collation(TableDef table, Catalog catalog) {
+    String name = table.options().get("COLLATE");
+    return name != null
+        ? Collations.byName(name)
+        : Collations.of(table.options(), catalog.collation(table.schema()));
+  }
+
+  /** Returns the options to store for a table with this default collation. */
+  public static Map<String, String> withCollation(
+      Map<String, String> options, Collation collation) {
+    Map<String, String> stored = new LinkedHashMap<>(options);
+    stored.put("CHARSET", collation.characterSet().sqlName());
+    stored.put("COLLATE", collation.sqlName());
+    return stored;
+  }
+
+  public static String rowFormat(TableDef table) {
+    String format = Objects.requireNonNullElse(hint(table, "ROW_FORMAT"), "DYNAMIC");
+    return format.charAt(0) + format.substring(1).toLowerCase(Locale.ROOT);
+  }
+
+  /** CREATE_OPTIONS of information_schema.TABLES. */
+  public static String createOptions(TableDef table) {
+    return print(table, CREATE_OPTIONS);
+  }
+
+  /** The hints as SHOW CREATE TABLE prints them. */
+  static String hints(TableDef table) {
+    return print(table, HINTS);
+  }
+
+  private static String print(TableDef table, List<String> names) {
+    StringJoiner text = new StringJoiner(" ");
+    for (String name : names) {
+      String value = hint(table, name.toUpperCase(Locale.ROOT));
+      if (value != null) {
+        text.add(name + "=" + value);
+      }
+    }
+    return text.toString();
+  }
+
+  /** Null for the default. The grammar takes any string, but only a plain word is safe to print. */
+  private static String hint(TableDef table, String name) {
+    String value = table.options().getOrDefault(name, "DEFAULT").toUpperCase(Locale.ROOT);
+    boolean standard =
+        value.equals("DEFAULT") || (value.equals("0") && !ZERO_IS_NOT_DEFAULT.contains(name));
+    return standard || !value.matches("\\w+") ? null : value;
+  }
+}

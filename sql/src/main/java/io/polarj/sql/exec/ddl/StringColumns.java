@@ -1,0 +1,82 @@
+package io.polarj.sql.exec.ddl;
+
+import io.polarj.engine.codec.CollationOrder;
+import io.polarj.engine.schema.Coercibility;
+import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.catalog.TypeText;
+import io.polarj.sql.charset.TextCodec;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.type.MySqlTypes;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Completes and checks the parts of a column's type that depend on its character set. */
+final class StringColumns {
+  private static final List<TypeKind> TEXTS =
+      List.of(TypeKind.TINYTEXT, TypeKind.TEXT, TypeKind.MEDIUMTEXT, TypeKind.LONGTEXT);
+
+  private StringColumns() {}
+
+  /**
+   * Resolves a column as it was parsed. Without {@code charsetGiven} it takes the table's character
+   * set; a _bin collation in its type then stands for the BINARY attribute.
+   */
+  static ColumnDef resolve(
+      ColumnDef column, boolean charsetGiven, Collation table, SessionContext session) {
+    ColumnType type = column.type();
+    Collation collation = type.collation().current();
+    if (!charsetGiven && MySqlTypes.isText(type.kind())) {
+      collation = collation.isBin() ? table.characterSet().binaryCollation() : table;
+    }
+    boolean sized =
+        (type.kind() == TypeKind.TEXT || type.kind() == TypeKind.BLOB) && type.length() > 0;
+    type = sized ? smallestText(type.length(), collation) : MySqlTypes.collated(type, collation);
+    checkMembers(column.name(), type, session);
+    return column.withType(type.withCoercibility(Coercibility.IMPLICIT));
+  }
+
+  /**
+   * CONVERT TO CHARACTER SET. A TEXT column grows so that it holds as many characters as before.
+   */
+  static ColumnDef convert(ColumnDef column, Collation collation) {
+    ColumnType type = column.type();
+    int width = type.collation().characterSet().maxBytes();
+    return column.withType(
+        TEXTS.contains(type.kind())
+            ? smallestText(MySqlTypes.length(type) / width, collation)
+            : MySqlTypes.collated(type, collation));
+  }
+
+  private static ColumnType smallestText(long characters, Collation collation) {
+    long bytes = characters * collation.characterSet().maxBytes();
+    TypeKind kind =
+        TEXTS.stream()
+            .filter(text -> bytes <= MySqlTypes.length(ColumnType.of(text)))
+            .findFirst()
+            .orElse(TypeKind.LONGTEXT);
+    return MySqlTypes.collated(ColumnType.of(kind), collation);
+  }
+
+  private static void checkMembers(String column, ColumnType type, SessionContext session) {
+    Map<String, String> seen =
+        new TreeMap<>((a, b) -> CollationOrder.compare(type.collation(), a, b));
+    for (String member : type.members()) {
+      if (TextCodec.of(type.collation()).firstInvalid(member) >= 0
+          || (type.kind() == TypeKind.SET && member.contains(","))) {
+        throw SqlError.ILLEGAL_VALUE_FOR_TYPE.with(TypeText.name(type), member);
+      }
+      String earlier = seen.putIfAbsent(member, member);
+      if (earlier != null) {
+        if (session.strictMode()) {
+          throw SqlError.DUPLICATED_VALUE_IN_TYPE.with(column, earlier, type.kind());
+        }
+        session.note(SqlError.DUPLICATED_VALUE_IN_TYPE, column, earlier, type.kind());
+      }
+    }
+  }
+}
