@@ -19,7 +19,7 @@ CREATE TABLE `dumped` (
 = rows 0
 SHOW CREATE TABLE dumped;
 =! Table | Create Table
-=! dumped | CREATE TABLE `dumped` (\n  `id` bigint unsigned NOT NULL AUTO_INCREMENT,\n  `doc` longtext CHARACTER SET utf8mb4 COLLATE utf8mb4_bin,\n  `at` datetime(6) NOT NULL DEFAULT CURRENT_TIMESTAMP(6) ON UPDATE CURRENT_TIMESTAMP(6),\n  `bits` bit(8) DEFAULT b'101',\n  `kind` enum('a','it''s') NOT NULL DEFAULT 'a',\n  `note` tinytext COMMENT 'what; it, is',\n  PRIMARY KEY (`id`),\n  UNIQUE KEY `kind` (`kind`,`at`),\n  KEY `doc` (`doc`(20)),\n  CONSTRAINT `dumped_chk_1` CHECK (json_valid(`doc`))\n) ENGINE=InnoDB AUTO_INCREMENT=17 DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci COMMENT='a dump''s'
+=! dumped | CREATE TABLE `dumped` (\n  `id` bigint unsigned NOT NULL AUTO_INCREMENT,\n  `doc` longtext CHARACTER SET utf8mb4 COLLATE utf8mb4_bin,\n  `at` datetime(6) NOT NULL DEFAULT CURRENT_TIMESTAMP(6) ON UPDATE CURRENT_TIMESTAMP(6),\n  `bits` bit(8) DEFAULT b'101',\n  `kind` enum('a','it''s') CHARACTER SET utf8mb4 COLLATE utf8mb4_0900_ai_ci NOT NULL DEFAULT 'a',\n  `note` tinytext COMMENT 'what; it, is',\n  PRIMARY KEY (`id`),\n  UNIQUE KEY `kind` (`kind`,`at`) USING BTREE,\n  KEY `doc` (`doc`(20)) COMMENT 'short',\n  CONSTRAINT `dumped_chk_1` CHECK (json_valid(`doc`))\n) ENGINE=InnoDB AUTO_INCREMENT=17 DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci ROW_FORMAT=DYNAMIC COMMENT='a dump''s'
 /*!40000 ALTER TABLE `dumped` DISABLE KEYS */;
 =! rows 0
 INSERT INTO dumped (doc) VALUES ('{}');
@@ -74,12 +74,12 @@ DESCRIBE kinds;
 =! e | double | YES |  | NULL | 
 =! f | mediumtext | YES |  | NULL | 
 =! g | decimal(5,0) | YES |  | NULL | 
-=! h | bigint unsigned | NO | UNI | NULL | auto_increment
+=! h | bigint unsigned | NO | PRI | NULL | auto_increment
 =! i | mediumint unsigned | YES |  | NULL | 
 =! j | varchar(3) | YES |  | NULL | 
 =! k | tinyint(1) | YES |  | 1 | 
 =! l | date | YES |  | 2026-01-02 | 
-=! m | int | YES |  | (1 + 1) | 
+=! m | int | YES |  | 1 + 1 | DEFAULT_GENERATED
 CREATE TABLE bytes (a VARCHAR(3), b CHAR(2), c TEXT, d INT, e VARCHAR(3) CHARSET utf8mb4) DEFAULT CHARSET = binary;
 = rows 0
 DESCRIBE bytes;

@@ -194,7 +194,7 @@ SHOW DATABASES LIKE 'tables%';
 = tables_two
 SHOW CREATE DATABASE tables_two;
 = Database | Create Database
-= tables_two | CREATE DATABASE `tables_two` /*!40100 DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin */
+= tables_two | CREATE DATABASE `tables_two` /*!40100 DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin */ /*!80016 DEFAULT ENCRYPTION='N' */
 USE tables_two;
 = rows 0
 SELECT DATABASE();
