@@ -81,7 +81,7 @@ public final class SimCommand {
           case "shrink" -> Set.of("--scenario", "--seed", "--runs", "--plant");
           case "campaign" -> Set.of("--seeds", "--seed", "--threads", "--state");
           case "planted" -> Set.of("--plant", "--seeds", "--threads");
-          default -> throw new IllegalArgumentException("say what to do, not '" + verb + "'");
+          default -> throw new IllegalArgumentException("unknown command '" + verb + "'");
         };
     for (int i = 1; i < arguments.size(); i += 2) {
       if (!known.contains(arguments.get(i))) {
@@ -272,7 +272,7 @@ public final class SimCommand {
   private int shrink() {
     NamedScenario scenario = scenario();
     if (!scenario.shrinks()) {
-      throw new IllegalArgumentException("faults of " + scenario.title() + " can not be left out");
+      throw new IllegalArgumentException("faults of " + scenario.title() + " cannot be left out");
     }
     long seed = number("--seed", 1);
     Shrinker shrinker = new Shrinker(scenario, seed, (int) number("--runs", 300));

@@ -24,10 +24,13 @@ public final class FilesCommand implements Callable<Integer> {
   @Parameters(description = "An existing directory on the file system in question.")
   private Path directory;
 
-  @Option(names = "--minutes", defaultValue = "1", description = "How long (${DEFAULT-VALUE}).")
+  @Option(
+      names = "--minutes",
+      defaultValue = "1",
+      description = "Duration (default: ${DEFAULT-VALUE}).")
   private double minutes;
 
-  @Option(names = "--seed", defaultValue = "1", description = "Of all operations.")
+  @Option(names = "--seed", defaultValue = "1", description = "Seed for the operations.")
   private long seed;
 
   @Option(names = "--threads", defaultValue = "2", description = "Each has a file of its own.")

@@ -23,10 +23,10 @@ public final class JmhCommand implements Callable<Integer> {
       description = "A regular expression; benchmarks it finds are run (default: all).")
   private String pattern;
 
-  @Option(names = "--forks", defaultValue = "1", description = "Default: 1.")
+  @Option(names = "--forks", defaultValue = "1", description = "JVMs to fork (default: 1).")
   private int forks;
 
-  @Option(names = "--warmup", defaultValue = "3", description = "Seconds before (default: 3).")
+  @Option(names = "--warmup", defaultValue = "3", description = "Warm-up seconds (default: 3).")
   private int warmups;
 
   @Option(names = "--time", defaultValue = "5", description = "Seconds measured (default: 5).")

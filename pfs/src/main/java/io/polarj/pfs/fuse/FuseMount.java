@@ -138,7 +138,7 @@ public final class FuseMount implements AutoCloseable {
     try {
       operations.forget(request, many);
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
-      LOG.error("files without a name keep their room until the next mount", e);
+      LOG.error("unlinked files keep their space until the next mount", e);
     }
   }
 

@@ -112,7 +112,7 @@ public final class LocalFileSystem implements FileSystem {
     Path local = resolve(path);
     mustBeWritable(path);
     if (local.equals(root)) {
-      throw new PfsException(Errno.EBUSY, "the root can not be removed");
+      throw new PfsException(Errno.EBUSY, "the root cannot be removed");
     }
     if (Files.exists(local) && !Files.isDirectory(local)) {
       throw new PfsException(Errno.ENOTDIR, path + " is not a directory");

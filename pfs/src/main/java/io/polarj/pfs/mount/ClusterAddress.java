@@ -26,7 +26,7 @@ public record ClusterAddress(long clusterId, Address polarCtrl, Path polarSwitch
     Path file = directory.resolve(FILE);
     if (!Files.exists(file)) {
       throw new PfsException(
-          Errno.ENOENT, "there is no cluster in " + directory + "; `polarj up` makes one");
+          Errno.ENOENT, "there is no cluster in " + directory + "; `polarj up` creates one");
     }
     Properties properties = new Properties();
     try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {

@@ -393,7 +393,7 @@ public final class RemoteVolume implements AutoCloseable {
               Errno.ENOENT,
               "there is no volume "
                   + name
-                  + "; `polarj ctl volumes` lists them, and `polarj pfs mkfs` makes one",
+                  + "; `polarj ctl volumes` lists them, and `polarj pfs mkfs` creates one",
               e)
           : refused(Errno.EIO, e);
     }
@@ -417,7 +417,7 @@ public final class RemoteVolume implements AutoCloseable {
     if (!Mkfs.formatted(device)) {
       throw new PfsException(
           Errno.EINVAL,
-          "volume " + name + " bears no file system; make one with `polarj pfs mkfs`");
+          "volume " + name + " has no file system; create one with `polarj pfs mkfs`");
     }
   }
 

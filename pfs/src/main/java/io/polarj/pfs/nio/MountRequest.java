@@ -39,8 +39,8 @@ record MountRequest(ClusterAddress cluster, boolean writable, String owner, bool
     String cluster = text(environment, "cluster", null);
     if (polarCtrl == null || cluster == null) {
       throw new IllegalArgumentException(
-          "say where the volume is: data (the cluster's data directory), or polarctrl (host:port)"
-              + " and cluster (its number, in hexadecimal digits)");
+          "specify the cluster: data (the cluster's data directory), or polarctrl"
+              + " (host:port) and cluster (its number, in hexadecimal digits)");
     }
     return new ClusterAddress(Long.parseUnsignedLong(cluster, 16), Address.parse(polarCtrl));
   }

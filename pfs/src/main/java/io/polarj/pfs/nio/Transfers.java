@@ -24,7 +24,7 @@ final class Transfers {
     FileStat from = source.getFileSystem().stat(source, options.followLinks());
     if (from.access().isSpecial()) {
       throw new FileSystemException(
-          source.toString(), null, "is a pipe or a socket, which can not be copied");
+          source.toString(), null, "is a pipe or a socket, which cannot be copied");
     }
     FileStat to = target.getFileSystem().statOrNull(target, false);
     if (to != null) {

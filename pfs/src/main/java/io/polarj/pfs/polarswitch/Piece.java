@@ -44,7 +44,7 @@ final class Piece {
   boolean told;
 
   /** For the error of a request that ran out of time. */
-  String lastRefusal = "nobody answered";
+  String lastRefusal = "no replica answered";
 
   /** Whether its chunk had the content from before a restore that others have been through. */
   boolean toBeRestored;

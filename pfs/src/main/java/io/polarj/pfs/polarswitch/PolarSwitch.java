@@ -179,7 +179,7 @@ public final class PolarSwitch implements FencedDevice {
   public CompletableFuture<Void> raiseEpoch(long epoch) {
     if (snapshot != 0) {
       return CompletableFuture.failedFuture(
-          new PfsException(Errno.EROFS, "snapshot " + snapshot + " can not be written"));
+          new PfsException(Errno.EROFS, "snapshot " + snapshot + " cannot be written"));
     }
     return refreshSize() // which tells of snapshots that the writer before has heard of
         .thenAcceptAsync(

@@ -423,7 +423,7 @@ final class SwitchCore {
               piece.io.describe()
                   + ": the volume is being restored to a snapshot, and chunk "
                   + piece.chunk
-                  + " is still to come; `polarj ctl snapshot list` tells how far it is"));
+                  + " is still to come; `polarj ctl snapshot list` shows its progress"));
       return;
     }
     fail(

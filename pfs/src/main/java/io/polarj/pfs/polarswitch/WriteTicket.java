@@ -13,7 +13,7 @@ public record WriteTicket(long number, long timeoutNanos) {
 
   public WriteTicket {
     if (number <= 0) {
-      throw new IllegalArgumentException("a write can not have number " + number);
+      throw new IllegalArgumentException("a write cannot have number " + number);
     }
   }
 }

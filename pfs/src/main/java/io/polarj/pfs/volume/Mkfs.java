@@ -92,8 +92,7 @@ public final class Mkfs {
     byte[] head = io.readBytes(VolumeLayout.SUPERBLOCK, 2 * VolumeLayout.SECTOR);
     boolean untouched = isZero(head);
     if (!untouched && !options.force() && formatted(io)) {
-      throw new PfsException(
-          Errno.EEXIST, "the volume has a file system; say force to lose everything on it");
+      throw new PfsException(Errno.EEXIST, "the volume has a file system; use force to erase it");
     }
     VolumeLayout layout = layout(options, device.size());
     int blocks = layout.blocksOf(device.size());

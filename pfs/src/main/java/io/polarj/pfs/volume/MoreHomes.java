@@ -79,7 +79,7 @@ final class MoreHomes {
     return new PfsException(
         Errno.ENOSPC,
         what
-            + ": the volume has no room for more names and extents: "
+            + ": the volume has no space for more names and extents: "
             + why
             + "; remove files, or make it larger with `polarj pfs growfs`",
         cause);

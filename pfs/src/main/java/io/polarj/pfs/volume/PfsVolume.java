@@ -217,7 +217,7 @@ public final class PfsVolume implements FileSystem {
     BlockMap map = new BlockMap(count, Math.min(count, loaded.anchor().virginBlock()));
     for (HomeArea area : loaded.namespace().addedHomes()) {
       if (!map.take(area.firstBlock(), area.blocks())) {
-        throw new PfsException(Errno.EIO, "the volume has no room where it should have " + area);
+        throw new PfsException(Errno.EIO, "the volume has no space where it should have " + area);
       }
     }
     for (InodeState inode : loaded.namespace().inodes()) {

@@ -239,7 +239,7 @@ final class VolumeFile implements PolarFile {
       throw new PfsException(
           e.errno(),
           path
-              + ": its blocks may be another file's by now, and the journal does not tell: "
+              + ": its blocks may be another file's by now, and the journal cannot be checked: "
               + e.reason(),
           e);
     }

@@ -81,8 +81,8 @@ final class VolumeLoader {
               Errno.EIO,
               "the volume's metadata is damaged: "
                   + e.getMessage()
-                  + "; `polarj pfs fsck` tells what is lost, and with --repair saves the rest;"
-                  + " until then --damaged lets `polarj pfs ls`, cp and mount read what is whole",
+                  + "; `polarj pfs fsck` lists the damage, and with --repair saves the rest; until"
+                  + " then --damaged lets `polarj pfs ls`, cp and mount read the intact files",
               e);
         }
       }

@@ -240,7 +240,7 @@ final class PolarSwitchTest {
     assertThat(outcome.error).hasMessageContaining("ChunkServers");
     assertThat(servers.received).hasSizeLessThan(60);
     loop.run(1_000);
-    assertThat(loop.idle()).as("nothing ticks when nothing is under way").isTrue();
+    assertThat(loop.idle()).as("nothing ticks when nothing is in progress").isTrue();
   }
 
   @Test

@@ -255,7 +255,7 @@ final class FsckTest {
         new Damage(
             "inode in a wrong place",
             t -> t.put(t.freeObject(), t.object(t.inodeOf("file"))),
-            "stands in object",
+            "is stored in object",
             Cure.LOSS));
   }
 

@@ -77,7 +77,7 @@ final class MoreHomesTest {
     assertThatThrownBy(() -> makeFiles(fs, 0, OBJECTS))
         .isInstanceOfSatisfying(
             PfsException.class, e -> assertThat(e.errno()).isEqualTo(Errno.ENOSPC))
-        .hasMessageContaining("no room for more names")
+        .hasMessageContaining("no space for more names")
         .hasMessageContaining("growfs");
     device.growUp();
     fs.grow();

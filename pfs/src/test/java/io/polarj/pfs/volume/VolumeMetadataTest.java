@@ -108,7 +108,7 @@ final class VolumeMetadataTest {
       thread.join();
     }
     assertThat(failures).isEmpty();
-    assertThat(gate.journalWrites).as("one under way, one for all others").isEqualTo(2);
+    assertThat(gate.journalWrites).as("one in progress, one for all others").isEqualTo(2);
     assertThat(reader(device).readdir("/")).hasSize(12);
     fs.close();
   }

@@ -148,7 +148,7 @@ public final class BlockDevices {
       } catch (IOException e) {
         Files.delete(path);
         throw new IOException(
-            path + " cannot be made with " + size + " bytes: " + e.getMessage(), e);
+            path + " cannot be created with " + size + " bytes: " + e.getMessage(), e);
       }
     }
   }

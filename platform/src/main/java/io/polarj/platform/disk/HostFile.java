@@ -43,7 +43,7 @@ final class HostFile {
     try {
       store = Files.isRegularFile(path) ? Files.getFileStore(path) : null;
     } catch (IOException e) {
-      LOG.warn("{}: the file system that holds it can not be found, nor how full it is", path, e);
+      LOG.warn("{}: the file system that holds it cannot be found, nor how full it is", path, e);
     }
     return new HostFile(path, size, store);
   }
@@ -64,7 +64,7 @@ final class HostFile {
         return new HostSpace(store.toString(), allocated, store.getUsableSpace());
       }
     } catch (IOException e) {
-      LOG.warn("{}: its file system does not say how much room it has; not asked again", path, e);
+      LOG.warn("{}: its file system does not report its free space; not asked again", path, e);
     }
     unlimited = true;
     return HostSpace.UNLIMITED;

@@ -118,8 +118,7 @@ final class UringPoller implements GuestPoller {
       int signals = made < 0 ? made : ring.signal(made);
       if (signals < 0) {
         LOG.warn(
-            "io_uring can not wake a loop that sleeps elsewhere: {}",
-            SystemError.message(-signals));
+            "io_uring cannot wake a loop that sleeps elsewhere: {}", SystemError.message(-signals));
       } else {
         signalFd = made;
       }

@@ -136,7 +136,7 @@ public final class ThreadLoop implements EventLoop, AutoCloseable {
     LoopPoller both = poller instanceof ParkPoller ? added : PairedPoller.of(poller, added);
     if (both == null) {
       throw new IllegalStateException(
-          "loop " + name() + " sleeps on " + poller + " and can not on " + added + " too");
+          "loop " + name() + " sleeps on " + poller + " and cannot on " + added + " too");
     }
     poller = both;
   }

@@ -97,7 +97,7 @@ final class BlockDevicesTest {
         .hasMessageContaining("are free");
     assertThatThrownBy(() -> BlockDevices.createSparse(path, 1L << 62))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining(path + " cannot be made with " + (1L << 62) + " bytes");
+        .hasMessageContaining(path + " cannot be created with " + (1L << 62) + " bytes");
     assertThat(path).doesNotExist();
   }
 

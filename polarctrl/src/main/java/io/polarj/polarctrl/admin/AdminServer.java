@@ -114,7 +114,7 @@ public final class AdminServer implements AutoCloseable {
         }
         yield post(path, body(exchange));
       }
-      default -> error(405, CtrlStatus.INVALID, "use GET to look and POST to change");
+      default -> error(405, CtrlStatus.INVALID, "use GET to read and POST to change");
     };
   }
 
@@ -155,7 +155,7 @@ public final class AdminServer implements AutoCloseable {
         case "recommission" -> done(operator -> operator.recommission(node));
         case "scrub" -> done(operator -> operator.scrub(node));
         case "lost" -> done(operator -> operator.lost(node, force));
-        default -> error(404, CtrlStatus.NOT_FOUND, "nodes can not be told to " + path[3]);
+        default -> error(404, CtrlStatus.NOT_FOUND, "nodes have no operation " + path[3]);
       };
     }
     if (what.equals("volumes") && path.length == 2) {

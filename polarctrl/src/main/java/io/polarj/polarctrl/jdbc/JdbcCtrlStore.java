@@ -249,7 +249,7 @@ public final class JdbcCtrlStore implements CtrlStore {
       owner.release(connection);
       connection.commit();
     } catch (SQLException e) {
-      LOG.warn("PolarCtrl's database was not given back: the next start takes longer", e);
+      LOG.warn("PolarCtrl's database was not released: the next start takes longer", e);
     }
   }
 

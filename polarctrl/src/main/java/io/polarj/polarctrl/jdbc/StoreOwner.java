@@ -195,7 +195,7 @@ final class StoreOwner implements AutoCloseable {
         answer(connection);
       } catch (SQLException e) {
         if (reachable) {
-          LOG.warn("who asks for the owner of PolarCtrl's database gets no answer", e);
+          LOG.warn("cannot answer probes for the owner of PolarCtrl's database", e);
         }
         reachable = false;
       }

@@ -60,7 +60,7 @@ final class ChunkLoss {
             .toList();
     if (!waited.isEmpty()) {
       throw refusal(
-          "the replicas of chunk %s on nodes %s may come back; if not, say `polarj ctl lost NODE`"
+          "the replicas of chunk %s on nodes %s may come back; if not, run `polarj ctl lost NODE`"
               .formatted(chunk, waited));
     }
     if (found.sound().isEmpty()) {
@@ -72,7 +72,7 @@ final class ChunkLoss {
     }
     int best = goOnWithOneOf(found.sound(), found);
     LOG.warn(
-        "chunk {}: node {} is to go on alone; what only {} had acknowledged is lost",
+        "chunk {}: node {} continues alone; writes that only {} held are lost",
         chunk,
         best,
         found.lost());

@@ -166,7 +166,7 @@ public final class ControlPlane {
       store.saveNode(lost);
       nodes.saved(lost);
       LOG.warn(
-          "ChunkServer {} was silent for {} s: lost, its replicas are made anew",
+          "ChunkServer {} sent no heartbeat for {} s: lost, its replicas are rebuilt",
           lost.node(),
           settings.moves().lossMillis() / 1_000);
     }

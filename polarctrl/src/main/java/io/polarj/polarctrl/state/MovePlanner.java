@@ -256,7 +256,7 @@ final class MovePlanner {
     if (!need.begins()) {
       return need.chunk().leader() == null
           ? "it has no leader; start the ChunkServers that hold it"
-          : "no majority of its replicas is sound";
+          : "no majority of its replicas is healthy";
     }
     return null;
   }
@@ -286,7 +286,7 @@ final class MovePlanner {
     int target = target(need, targets);
     if (target == 0 && replaceable(need, targets)) {
       LOG.info(
-          "chunk {}: no spare node; its replica on node {} is made anew in place",
+          "chunk {}: no spare node; its replica on node {} is rebuilt in place",
           need.id(),
           need.source());
       plans.create(need.id(), need.kind(), need.source(), 0, false, clock.wallMillis());
@@ -300,7 +300,7 @@ final class MovePlanner {
       return reason
           + "no other ChunkServer "
           + (settings.sharedHosts() ? "" : "on another host ")
-          + "is up and has room for a replica";
+          + "is up and has space for a replica";
     }
     plans.create(need.id(), need.kind(), need.source(), target, false, clock.wallMillis());
     return null;
@@ -423,7 +423,7 @@ final class MovePlanner {
       return "node " + target + " is not up, not in service, or its disk is not healthy";
     }
     if (!fits(chunk, found)) {
-      return "node " + target + " has no room, or still an old replica of the chunk";
+      return "node " + target + " has no space, or still an old replica of the chunk";
     }
     if (placement.best(List.of(found), List.of(), domains(chunk.voters(), source)) == null) {
       return "another replica is on the same host as node "

@@ -79,7 +79,7 @@ final class Mover {
     try {
       work(plan, nowNanos);
     } catch (StoreException e) {
-      LOG.error("plan {} stands still", plan.stored().id(), e);
+      LOG.error("plan {} is stalled", plan.stored().id(), e);
       refused(plan, e.getMessage(), false, nowNanos);
     }
   }

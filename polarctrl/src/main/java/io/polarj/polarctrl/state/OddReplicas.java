@@ -58,8 +58,8 @@ final class OddReplicas {
           && !rests(chunk)
           && remake.beginOdd(chunk, suspect.node, nowNanos)) {
         LOG.warn(
-            "chunk {}: the replica on node {} differs in {} blocks from all others, which agree:"
-                + " it is made anew from them; look after that node's disk",
+            "chunk {}: the replica on node {} differs in {} blocks from all others, which"
+                + " agree: it is rebuilt from them; check that node's disk",
             chunk,
             suspect.node,
             health(chunk).divergent());

@@ -219,9 +219,7 @@ public final class Operator {
     if (!force && parts.nodes().up(number, now())) {
       throw new RefusedException(
           CtrlStatus.INVALID,
-          "node "
-              + number
-              + " is up; decommission it, or say with --force that it is to count as lost");
+          "node " + number + " is up; decommission it, or declare it lost with --force");
     }
     if (node.stored().admin() != NodeAdmin.LOST_BY_ORDER) {
       save(node.stored().withAdmin(NodeAdmin.LOST_BY_ORDER, 0));
@@ -254,7 +252,7 @@ public final class Operator {
     }
     String wrong = planner.wrongWith(found, source, to, now);
     if (to == 0 && found.changeable()) {
-      wrong = "no other ChunkServer is up and has room for a replica of chunk " + chunk;
+      wrong = "no other ChunkServer is up and has space for a replica of chunk " + chunk;
     }
     if (wrong != null) {
       throw new RefusedException(CtrlStatus.INVALID, wrong);

@@ -74,7 +74,8 @@ final class Recovery {
   void look() {
     for (NodeTable.Node node : nodes.all()) {
       if (nodes.up(node.number(), nowNanos) && !reports.toldAll(node.number())) {
-        problems.add("node " + node.number() + " has not told all its chunks yet; wait a moment");
+        problems.add(
+            "node " + node.number() + " has not reported all its chunks yet; wait a moment");
       }
     }
     TreeMap<Long, TreeSet<Integer>> found = new TreeMap<>();
@@ -111,7 +112,9 @@ final class Recovery {
       ChunkId chunk = new ChunkId(id, index);
       if (!indexes.contains(index)) {
         doubts.add(
-            "chunk " + chunk + " is reported by nobody: start the ChunkServers that hold it");
+            "chunk "
+                + chunk
+                + " is not reported by any ChunkServer: start the ChunkServers that hold it");
         placed.add(List.of());
         continue;
       }
@@ -133,22 +136,24 @@ final class Recovery {
     } else if (!doubts.isEmpty()) {
       doubts.add(
           sure
-              ? "if they are gone for good: --incomplete "
+              ? "if they are permanently lost: --incomplete "
                   + id
                   + " takes volume "
                   + id
                   + " as it is"
-              : "volume number " + id + " can not be taken as it is: no chunk of it is whole");
+              : "volume number " + id + " cannot be taken as it is: no chunk of it is whole");
     }
     int before = problems.size();
     problems.addAll(doubts);
     if (awaitsNames(new ChunkId(id, 0))) {
-      problems.add("volume number " + id + " has not told all its snapshots yet; wait a moment");
+      problems.add(
+          "volume number " + id + " has not reported all its snapshots yet; wait a moment");
     }
     int chunks = indexes.last() + 1;
     Restore restore = restore(id, chunks, snapshot);
     if (restore.number() > 0 && restore.snapshot() == 0) {
-      problems.add("volume number " + id + " has not told what it is restored to; wait a moment");
+      problems.add(
+          "volume number " + id + " has not reported what it is restored to; wait a moment");
     }
     String name = name(id, sample, taken);
     long chunkBytes = sample == null ? 0 : sample.chunkBytes();

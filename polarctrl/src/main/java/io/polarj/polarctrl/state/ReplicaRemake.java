@@ -60,7 +60,7 @@ final class ReplicaRemake {
       if (!chunk.sound().contains(other) || !parts.reports().caughtUp(chunk.chunk(), other)) {
         return "the replica on node "
             + other
-            + " does not work or is behind, and the chunk would go on with "
+            + " does not work or is behind, and the chunk would continue with "
             + others
             + " alone; wait until `polarj ctl chunks` shows it HEALTHY";
       }

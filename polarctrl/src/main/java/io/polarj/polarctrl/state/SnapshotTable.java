@@ -145,7 +145,7 @@ final class SnapshotTable {
     String clones = clones(snapshot);
     if (!clones.isEmpty()) {
       throw invalid(
-          "snapshot %d of volume '%s' can not be deleted: volume %s was cloned from it and reads it"
+          "snapshot %d of volume '%s' cannot be deleted: volume %s was cloned from it and reads it"
               .formatted(number, volumeName, clones));
     }
     Work work = works.get(volume.info.id());

@@ -60,7 +60,7 @@ final class UnbornChunks {
       }
     } else if (found.sound().containsAll(left) && left.stream().allMatch(on -> empty(chunk, on))) {
       int first = losses.goOnWithOneOf(left, found);
-      LOG.warn("chunk {} is begun anew by node {}: {} are lost", chunk, first, found.lost());
+      LOG.warn("chunk {} is recreated by node {}: {} are lost", chunk, first, found.lost());
     }
   }
 

@@ -52,7 +52,7 @@ final class VolumeEnd {
     if (written && !force) {
       throw new RefusedException(
           CtrlStatus.WRITER_BUSY,
-          "volume '%s' is mounted for writing by '%s'; stop that, or say --force"
+          "volume '%s' is mounted for writing by '%s'; unmount it, or use --force"
               .formatted(info.name(), info.writer()));
     }
     mover.deleted(info.id());

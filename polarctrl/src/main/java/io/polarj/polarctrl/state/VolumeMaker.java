@@ -195,7 +195,7 @@ final class VolumeMaker {
                   new Refusal(
                       waiter.requestId(),
                       CtrlStatus.TIMED_OUT,
-                      left + " are not made yet: see whether all ChunkServers are up"));
+                      left + " are not created yet: check that all ChunkServers are up"));
         }
       }
     }

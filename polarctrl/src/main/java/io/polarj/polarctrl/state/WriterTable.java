@@ -190,10 +190,10 @@ final class WriterTable {
       return "an owner's name has 1 to 200 characters";
     }
     if (request.owner().equals(Volume.UNKNOWN_WRITER)) {
-      return "an owner can not be called " + Volume.UNKNOWN_WRITER;
+      return "an owner cannot be called " + Volume.UNKNOWN_WRITER;
     }
     if (volume.info.sizeBytes() == 0) {
-      return "volume '" + volume.info.name() + "' is still being made";
+      return "volume '" + volume.info.name() + "' is still being created";
     }
     return null;
   }

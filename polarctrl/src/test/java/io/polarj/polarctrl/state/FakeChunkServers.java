@@ -186,7 +186,7 @@ final class FakeChunkServers {
       String wish = nodesOf(change.voters()) + "/" + nodesOf(change.learners());
       Set<String> changing = group(change.chunk()).changing;
       changing.add(wish + "@" + change.basis());
-      assertThat(changing).as("membership changes of %s under way", change.chunk()).hasSize(1);
+      assertThat(changing).as("membership changes of %s in progress", change.chunk()).hasSize(1);
     }
     Sent sent = new Sent(address.port(), message);
     lastDeletion = message instanceof DeleteChunk ? sent : lastDeletion;

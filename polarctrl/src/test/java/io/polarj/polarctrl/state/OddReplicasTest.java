@@ -34,7 +34,7 @@ final class OddReplicasTest {
       long before = generation(id, odd);
       differ(id, odd);
       bench.runSeconds(25);
-      assertThat(generation(id, odd)).as("made anew before it is sure").isEqualTo(before);
+      assertThat(generation(id, odd)).as("rebuilt before it is sure").isEqualTo(before);
       bench.runSeconds(40);
       assertThat(bench.voters(volume, id.index())).containsExactlyInAnyOrder(1, 2, 3);
       assertThat(generation(id, odd)).isGreaterThan(before);

@@ -345,7 +345,8 @@ final class RecoveryTest {
     long volume = bench.volume("db", 2);
     bench.servers.nodes.values().forEach(node -> node.replicas.remove(new ChunkId(volume, 0)));
     loseDatabase();
-    assertThat(recover().problems()).anyMatch(problem -> problem.contains("reported by nobody"));
+    assertThat(recover().problems())
+        .anyMatch(problem -> problem.contains("not reported by any ChunkServer"));
     assertThat(bench.plane.operator().volumes()).isEmpty();
   }
 

@@ -46,7 +46,7 @@ public final class RemoteCtrl implements AutoCloseable {
   public static ClusterIdentity running(Path data) {
     ClusterIdentity cluster = ClusterIdentity.read(data);
     if (cluster == null) {
-      throw new StartException("there is no cluster in " + data + "; `polarj up` makes one");
+      throw new StartException("there is no cluster in " + data + "; `polarj up` creates one");
     }
     if (!DataDirectory.inUse(data)) {
       throw new StartException(

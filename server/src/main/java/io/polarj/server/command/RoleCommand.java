@@ -67,7 +67,7 @@ public final class RoleCommand implements Callable<Integer> {
 
   @Option(
       names = "--wal",
-      description = "chunkserver: device or file of its disk's log; else disk.wal.directory says.")
+      description = "chunkserver: device or file for its log (default: in disk.wal.directory).")
   private Path wal;
 
   /**
@@ -107,7 +107,8 @@ public final class RoleCommand implements Callable<Integer> {
     Thread input = Thread.ofPlatform().name("input").daemon().start(RoleCommand::endWithInput);
     ClusterIdentity cluster = ClusterIdentity.read(data.path());
     if (cluster == null) {
-      throw new StartException("there is no cluster in " + data.path() + "; `polarj up` makes one");
+      throw new StartException(
+          "there is no cluster in " + data.path() + "; `polarj up` creates one");
     }
     Settings settings = Settings.read(data.path());
     Networks networks = Networks.separate(cluster, settings);

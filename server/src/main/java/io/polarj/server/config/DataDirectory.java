@@ -69,7 +69,7 @@ public final class DataDirectory implements AutoCloseable {
         FileLock lock = tryLock(channel)) {
       return lock == null;
     } catch (IOException e) {
-      throw new StartException("can't look at " + path + ": " + e, e);
+      throw new StartException("cannot read " + path + ": " + e, e);
     }
   }
 

@@ -14,20 +14,20 @@ import picocli.CommandLine.Parameters;
     name = "accept-loss",
     mixinStandardHelpOptions = true,
     description = {
-      "Let a chunk that has lost most of its replicas for good go on with what is left.",
-      "DATA LOSS: writes that only the lost replicas had are gone, though they were acknowledged;"
-          + " the volume may be damaged. First say `ctl lost NODE` for each ChunkServer that is"
-          + " gone, and see to it that its old disk never comes back. Afterwards check the volume"
-          + " (`polarj pfs fsck`), or go back to a snapshot or backup."
+      "Continue with the surviving replica of a chunk that has permanently lost its majority.",
+      "DATA LOSS: acknowledged writes that only the lost replicas held are lost, and"
+          + " the volume may be damaged. First run `ctl lost NODE` for each lost"
+          + " ChunkServer, and keep its old disk offline. Afterwards check the volume"
+          + " (`polarj pfs fsck`), or restore a snapshot or backup."
     })
 final class CtlAcceptLoss extends CtlCommand.Base {
-  @Parameters(paramLabel = "CHUNK", description = "As `polarj ctl chunks` calls it, like 1.0.")
+  @Parameters(paramLabel = "CHUNK", description = "Chunk ID from `polarj ctl chunks`, such as 1.0.")
   private String chunk;
 
   @Option(
       names = "--yes-lose-data",
       required = true,
-      description = "Acknowledged writes may be lost for good.")
+      description = "Confirm that acknowledged writes may be lost.")
   private boolean yes;
 
   @Override

@@ -26,8 +26,8 @@ public final class CtlClient implements AutoCloseable {
   public CtlClient(String base) {
     this(
         base,
-        "reads and writes go on without it. Is the cluster up, and its setting ctrl.http.host not"
-            + " off? Give another address with --ctrl HOST:PORT");
+        "reads and writes continue without it. Is the cluster up, and its setting"
+            + " ctrl.http.host not off? Give another address with --ctrl HOST:PORT");
   }
 
   /** {@code advice}: what to think of when nobody answers. */

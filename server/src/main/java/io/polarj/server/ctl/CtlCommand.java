@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "ctl",
     mixinStandardHelpOptions = true,
-    description = "Look at the control plane and tell it what to do.",
+    description = "Inspect and manage storage through the control plane.",
     subcommands = {
       CtlCommand.Summary.class,
       CtlCommand.Nodes.class,
@@ -55,9 +55,9 @@ public final class CtlCommand {
   @Command(
       name = "summary",
       mixinStandardHelpOptions = true,
-      description = "How well the cluster is; exit code 1 when chunks are not healthy.")
+      description = "Show the health of the storage; exit code 1 when chunks are not healthy.")
   static final class Summary extends Base {
-    @Option(names = "--watch", description = "Go on until every chunk is healthy.")
+    @Option(names = "--watch", description = "Refresh until every chunk is healthy.")
     private boolean watch;
 
     @Override
@@ -75,7 +75,7 @@ public final class CtlCommand {
 
   /** A list, shown once or again and again. */
   abstract static class Listing extends Base {
-    @Option(names = "--watch", description = "Go on until interrupted.")
+    @Option(names = "--watch", description = "Refresh until interrupted.")
     private boolean watch;
 
     @Override
@@ -168,10 +168,10 @@ public final class CtlCommand {
       mixinStandardHelpOptions = true,
       description = "The plans to repair and move replicas, with their progress.")
   static final class Plans extends Base {
-    @Option(names = "--all", description = "Also those that ended lately.")
+    @Option(names = "--all", description = "Include recently finished plans.")
     private boolean all;
 
-    @Option(names = "--watch", description = "Go on until there is nothing more to do.")
+    @Option(names = "--watch", description = "Refresh until all plans have ended.")
     private boolean watch;
 
     @Override
@@ -253,7 +253,7 @@ public final class CtlCommand {
   @Command(
       name = "recommission",
       mixinStandardHelpOptions = true,
-      description = "Use a ChunkServer again that was decommissioned or called lost.")
+      description = "Return a decommissioned or lost ChunkServer to service.")
   static final class Recommission extends NodeOrder {
     @Override
     int run(CtlClient ctrl, CtlScreen screen) {
@@ -266,9 +266,9 @@ public final class CtlCommand {
   @Command(
       name = "lost",
       mixinStandardHelpOptions = true,
-      description = "A ChunkServer is gone for good: make its replicas anew elsewhere, now.")
+      description = "Declare a ChunkServer lost and rebuild its replicas elsewhere.")
   static final class Lost extends NodeOrder {
-    @Option(names = "--force", description = "Although it is up.")
+    @Option(names = "--force", description = "Proceed even if the ChunkServer is up.")
     private boolean force;
 
     @Override
@@ -287,7 +287,7 @@ public final class CtlCommand {
     @Parameters(
         index = "0",
         paramLabel = "CHUNK",
-        description = "As `polarj ctl chunks` calls it, like 1.0.")
+        description = "Chunk ID from `polarj ctl chunks`, such as 1.0.")
     private String chunk;
 
     @Parameters(index = "1", paramLabel = "FROM", description = "The node that has the replica.")
@@ -298,7 +298,7 @@ public final class CtlCommand {
         paramLabel = "TO",
         arity = "0..1",
         defaultValue = "0",
-        description = "The node that is to have it (default: the best one).")
+        description = "The target node (default: the best one).")
     private int to;
 
     @Option(names = "--watch", description = "Wait until it is moved; exit code 1 if it was not.")
@@ -352,7 +352,7 @@ public final class CtlCommand {
   @Command(
       name = "metrics",
       mixinStandardHelpOptions = true,
-      description = "The metrics as Prometheus reads them.")
+      description = "Print the metrics in Prometheus format.")
   static final class Metrics extends Base {
     @Override
     int run(CtlClient ctrl, CtlScreen screen) {

@@ -33,27 +33,27 @@ final class CtlRecover implements Callable<Integer> {
   private static final int OFFLINE_SECONDS = 60;
   @Mixin private CtlTarget target;
 
-  @Option(names = "--yes", description = "Do it.")
+  @Option(names = "--yes", description = "Apply the recovery.")
   private boolean yes;
 
   @Option(
       names = "--name",
       paramLabel = "ID=NAME",
-      description = "Name of a volume that does not know its own.")
+      description = "Name for a volume whose replicas store none.")
   private Map<Long, String> names = new TreeMap<>();
 
   @Option(
       names = "--incomplete",
       paramLabel = "ID",
       description =
-          "Take that volume although chunks of it are in doubt; they can not be used, and nobody"
-              + " can write the volume, until their ChunkServers are back.")
+          "Recover this volume despite unavailable chunks. It cannot be written until"
+              + " their ChunkServers return.")
   private Set<Long> incomplete = new TreeSet<>();
 
   @Option(
       names = "--forget",
       paramLabel = "ID",
-      description = "Delete what is left of that volume instead; its data are lost for good.")
+      description = "Permanently delete the remains of this volume instead.")
   private Long forgotten;
 
   @Override

@@ -15,16 +15,16 @@ import picocli.CommandLine.Parameters;
     name = "remake",
     mixinStandardHelpOptions = true,
     description = {
-      "Delete one replica of a chunk and make it anew from the others.",
-      "For replicas that differ though each is intact (`ctl chunks` shows them). Refused unless all"
-          + " others work and are up to date. Afterwards `ctl scrub` of the chunk's leader compares"
-          + " them again. Exit code 1 if it was not done."
+      "Delete one replica of a chunk and rebuild it from the others.",
+      "Use it for divergent replicas (`ctl chunks` shows them). Refused unless all"
+          + " others work and are up to date. Afterwards `ctl scrub` of the chunk's leader"
+          + " compares them again. Exit code 1 if it was not done."
     })
 final class CtlRemake extends CtlCommand.Base {
   @Parameters(
       index = "0",
       paramLabel = "CHUNK",
-      description = "As `polarj ctl chunks` calls it, like 1.0.")
+      description = "Chunk ID from `polarj ctl chunks`, such as 1.0.")
   private String chunk;
 
   @Parameters(index = "1", paramLabel = "NODE", description = "The node whose replica is wrong.")
@@ -33,7 +33,7 @@ final class CtlRemake extends CtlCommand.Base {
   @Option(
       names = "--yes",
       required = true,
-      description = "The replica's content goes; the chunk has one replica fewer until it is back.")
+      description = "Confirm the deletion. The chunk has one replica fewer during the rebuild.")
   private boolean yes;
 
   @Option(names = "--no-wait", description = "Do not wait until it is done.")

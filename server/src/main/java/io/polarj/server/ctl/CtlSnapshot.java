@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "snapshot",
     mixinStandardHelpOptions = true,
-    description = "Snapshots of volumes: taken while they are written, restored and cloned.",
+    description = "Create, list, delete, restore and clone snapshots of volumes.",
     subcommands = {
       CtlSnapshot.Create.class,
       CtlSnapshot.Show.class,
@@ -58,9 +58,9 @@ final class CtlSnapshot {
   @Command(
       name = "create",
       mixinStandardHelpOptions = true,
-      description = "Take a crash-consistent snapshot; writers go on.")
+      description = "Take a crash-consistent snapshot without pausing the writer.")
   static final class Create extends OfSnapshots {
-    @Option(names = "--name", defaultValue = "", description = "What it is for.")
+    @Option(names = "--name", defaultValue = "", description = "A label for the snapshot.")
     private String name;
 
     @Override
@@ -102,7 +102,8 @@ final class CtlSnapshot {
   @Command(
       name = "restore",
       mixinStandardHelpOptions = true,
-      description = "Make a volume that is not mounted for writing what a snapshot shows.")
+      description =
+          "Replace a volume's contents with a snapshot. It must not be mounted read-write.")
   static final class Restore extends OfSnapshot {
     @Override
     int run(CtlClient ctrl, CtlScreen screen) {
@@ -116,7 +117,7 @@ final class CtlSnapshot {
   @Command(
       name = "clone",
       mixinStandardHelpOptions = true,
-      description = "Make a new volume of a snapshot, however large, in a moment.")
+      description = "Create a copy-on-write volume from a snapshot.")
   static final class Clone extends OfSnapshot {
     @Parameters(index = "2", paramLabel = "NAME", description = "Name of the new volume.")
     private String name;

@@ -14,7 +14,7 @@ final class CtlTarget {
       names = "--data",
       paramLabel = "DIR",
       defaultValue = "polarj-data",
-      description = "The cluster's data directory, to find PolarCtrl by (default: ./polarj-data).")
+      description = "The cluster's data directory (default: ./polarj-data).")
   private Path data;
 
   @Option(
@@ -23,7 +23,7 @@ final class CtlTarget {
       description = "The admin API of PolarCtrl; no data directory is needed then.")
   private String address;
 
-  @Option(names = "--json", description = "Print what PolarCtrl answers, as JSON.")
+  @Option(names = "--json", description = "Print PolarCtrl's response as JSON.")
   private boolean json;
 
   boolean json() {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
     name = "volume",
     mixinStandardHelpOptions = true,
     description =
-        "Make, grow or delete a volume, or make a clone independent; `ctl volumes` lists them.",
+        "Create, grow or delete a volume, or make a clone independent; `ctl volumes` lists them.",
     subcommands = {
       CtlVolume.Create.class,
       CtlVolume.Grow.class,
@@ -68,19 +68,19 @@ final class CtlVolume {
   @Command(
       name = "create",
       mixinStandardHelpOptions = true,
-      description = "Make a volume without a file system; `pfs mkfs` makes one with it.")
+      description = "Create a volume without a file system; `pfs mkfs` also formats it.")
   static final class Create extends OfVolume {
     @Option(
         names = "--size",
         required = true,
         converter = SizeArgument.class,
-        description = "For instance 20G; rounded up to whole chunks.")
+        description = "Size such as 20G, rounded up to whole chunks.")
     private long size;
 
     @Option(
         names = "--chunk-size",
         converter = SizeArgument.class,
-        description = "What it is cut into (default: " + ChunkSize.DEFAULT + ").")
+        description = "Chunk size (default: " + ChunkSize.DEFAULT + ").")
     private Long chunkSize;
 
     @Option(
@@ -104,7 +104,7 @@ final class CtlVolume {
   @Command(
       name = "grow",
       mixinStandardHelpOptions = true,
-      description = "Make a volume larger; its writer takes the room into the file system.")
+      description = "Grow a volume. Its writer adds the space to the file system.")
   static final class Grow extends OfVolume {
     @Parameters(
         index = "1",
@@ -128,10 +128,13 @@ final class CtlVolume {
       description =
           "Delete a volume with all its data and snapshots; its space is free soon after.")
   static final class Delete extends OfVolume {
-    @Option(names = "--yes", required = true, description = "Its data are lost for good.")
+    @Option(
+        names = "--yes",
+        required = true,
+        description = "Confirm the permanent loss of its data.")
     private boolean yes;
 
-    @Option(names = "--force", description = "Although somebody has it mounted for writing.")
+    @Option(names = "--force", description = "Proceed even if the volume is mounted read-write.")
     private boolean force;
 
     private int most;
@@ -160,7 +163,7 @@ final class CtlVolume {
       name = "detach",
       mixinStandardHelpOptions = true,
       description =
-          "Copy what a clone reads of its parent, so that the parent and its snapshot can go.")
+          "Copy the blocks that a clone shares with its parent, so the parent can be deleted.")
   static final class Detach extends OfVolume {
     @Override
     int run(CtlClient ctrl, CtlScreen screen) {

@@ -25,18 +25,22 @@ final class ChangeCommands {
   @Command(
       name = "mkfs",
       mixinStandardHelpOptions = true,
-      description = "Make a volume with an empty file system: --volume NAME --size 1G.")
+      description = "Create a volume with an empty file system: --volume NAME --size 1G.")
   static final class Mkfs implements Callable<Integer> {
     @Mixin private PfsTarget target;
 
-    @Option(names = "--size", required = true, paramLabel = "SIZE", description = "As 512M or 4G.")
+    @Option(
+        names = "--size",
+        required = true,
+        paramLabel = "SIZE",
+        description = "Volume size, such as 512M or 4G.")
     private String size;
 
     @Option(
         names = "--chunk-size",
         paramLabel = "SIZE",
         description = {
-          "What it is cut into; the size is rounded up to whole ones.",
+          "Chunk size. The volume is rounded up to whole chunks.",
           "Default: " + ChunkSize.DEFAULT + "."
         })
     private String chunkSize;
@@ -51,7 +55,7 @@ final class ChangeCommands {
         names = "--block-size",
         paramLabel = "SIZE",
         description = {
-          "What files get room in, a power of two from 16K on: each file takes at least one.",
+          "Allocation unit: a power of two, at least 16K. Each file uses at least one.",
           "Default: 64K; 1M from 4T on."
         })
     private String blockSize;
@@ -60,8 +64,8 @@ final class ChangeCommands {
         names = "--files",
         paramLabel = "N",
         description = {
-          "Make room for so many at once (default: one for every 128K).",
-          "Beyond them each takes 512 bytes of the volume's free space, as long as there is any."
+          "Number of files to reserve metadata for (default: one for every 128K).",
+          "Each further file uses 512 bytes of free space."
         })
     private long files;
 
@@ -71,7 +75,7 @@ final class ChangeCommands {
         throw new StartException(
             "mkfs: volume "
                 + ClusterIdentity.VOLUME
-                + " is the database's and made by it; name another one with --volume");
+                + " is reserved for the database; name another one with --volume");
       }
       int block = blockSize == null ? 0 : (int) Math.clamp(bytes(blockSize), 1, Integer.MAX_VALUE);
       long whole = bytes(size);
@@ -89,11 +93,11 @@ final class ChangeCommands {
   }
 
   /** Makes directories. */
-  @Command(name = "mkdir", mixinStandardHelpOptions = true, description = "Make directories.")
+  @Command(name = "mkdir", mixinStandardHelpOptions = true, description = "Create directories.")
   static final class Mkdir implements Callable<Integer> {
     @Mixin private PfsTarget target;
 
-    @Option(names = "-p", description = "Also those above it; no error if it is there.")
+    @Option(names = "-p", description = "Create missing parents and accept existing directories.")
     private boolean parents;
 
     @Parameters(arity = "1..*", description = "Paths on the volume.")
@@ -132,10 +136,10 @@ final class ChangeCommands {
   static final class Rm implements Callable<Integer> {
     @Mixin private PfsTarget target;
 
-    @Option(names = "-r", description = "Directories with all that is in them.")
+    @Option(names = "-r", description = "Include directories and their contents.")
     private boolean recursive;
 
-    @Option(names = "-f", description = "No error for what is not there.")
+    @Option(names = "-f", description = "Ignore missing files.")
     private boolean force;
 
     @Parameters(arity = "1..*", description = "Paths on the volume.")
@@ -181,14 +185,14 @@ final class ChangeCommands {
   @Command(
       name = "mv",
       mixinStandardHelpOptions = true,
-      description = "Rename a file or directory; an existing file is replaced in one step.")
+      description = "Rename a file or directory; an existing file is replaced atomically.")
   static final class Mv implements Callable<Integer> {
     @Mixin private PfsTarget target;
 
     @Parameters(index = "0", description = "Path on the volume.")
     private String from;
 
-    @Parameters(index = "1", description = "Its new path; a directory keeps the name.")
+    @Parameters(index = "1", description = "New path, or a directory to move into.")
     private String to;
 
     @Override

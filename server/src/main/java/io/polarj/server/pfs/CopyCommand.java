@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     description = {
       "Copy files: pfs:/path local, local pfs:/path, or pfs:/path pfs:/other.",
-      "Without marks the first path is the one on the volume."
+      "Without a pfs: prefix, the first path is the one on the volume."
     })
 final class CopyCommand implements Callable<Integer> {
   private static final String MARK = "pfs:";
@@ -30,19 +30,19 @@ final class CopyCommand implements Callable<Integer> {
   @Mixin private PfsTarget target;
   @Mixin private ViewOptions view;
 
-  @Option(names = "-r", description = "Directories with all that is in them.")
+  @Option(names = "-r", description = "Include directories and their contents.")
   private boolean recursive;
 
-  @Option(names = "-f", description = "Replace files that are there.")
+  @Option(names = "-f", description = "Overwrite existing files.")
   private boolean replace;
 
-  @Option(names = "--progress", description = "Tell how far it is, on standard error.")
+  @Option(names = "--progress", description = "Show progress on standard error.")
   private boolean progress;
 
-  @Parameters(index = "0", description = "What is copied.")
+  @Parameters(index = "0", description = "Source path.")
   private String from;
 
-  @Parameters(index = "1", description = "Where to; a directory keeps the name.")
+  @Parameters(index = "1", description = "Target path, or a directory to copy into.")
   private String to;
 
   @Override

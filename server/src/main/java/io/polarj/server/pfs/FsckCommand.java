@@ -22,12 +22,12 @@ import picocli.CommandLine.Option;
 @Command(
     name = "fsck",
     mixinStandardHelpOptions = true,
-    description = "Verify a volume's file system; --repair needs one that nobody writes.")
+    description = "Verify a volume's file system; --repair needs a volume without a writer.")
 final class FsckCommand implements Callable<Integer> {
   @Mixin private PfsTarget target;
   @Mixin private SnapshotOption snapshot;
 
-  @Option(names = "--repair", description = "Repair what can be repaired.")
+  @Option(names = "--repair", description = "Repair the damage where possible.")
   private boolean repair;
 
   @Option(names = "--read-data", description = "Read every block of every file, too.")

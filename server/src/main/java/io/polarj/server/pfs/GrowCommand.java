@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "growfs",
     mixinStandardHelpOptions = true,
-    description = "Make a volume of a running cluster larger; it never shrinks.")
+    description = "Grow a volume of a running cluster. Volumes cannot shrink.")
 final class GrowCommand implements Callable<Integer> {
   private static final long PATIENCE_NANOS = Duration.ofSeconds(30).toNanos();
   private static final long LOOK_NANOS = Duration.ofMillis(100).toNanos();
@@ -73,7 +73,7 @@ final class GrowCommand implements Callable<Integer> {
         throw new IOException(
             "its writer, '"
                 + grown.writer()
-                + "', has not taken the new room in yet; it does so at the latest when it needs it");
+                + "', has not added the new space yet, and will when it needs it");
       }
       LockSupport.parkNanos(LOOK_NANOS);
       files.refresh();

@@ -88,7 +88,7 @@ final class LookCommands {
     @Option(names = "-l", description = "Type, size, space taken, time of the last change, name.")
     private boolean details;
 
-    @Option(names = "-R", description = "Directories below it as well.")
+    @Option(names = "-R", description = "List subdirectories recursively.")
     private boolean recursive;
 
     @Parameters(defaultValue = "/", description = "Path on the volume (default: /).")
@@ -192,7 +192,10 @@ final class LookCommands {
   }
 
   /** Shows what is known of a file. */
-  @Command(name = "stat", mixinStandardHelpOptions = true, description = "Show what a file is.")
+  @Command(
+      name = "stat",
+      mixinStandardHelpOptions = true,
+      description = "Show a file's attributes.")
   static final class Stat implements Callable<Integer> {
     @Mixin private PfsTarget target;
     @Mixin private ViewOptions view;
@@ -223,12 +226,12 @@ final class LookCommands {
   @Command(
       name = "du",
       mixinStandardHelpOptions = true,
-      description = "Sum up the bytes that directories take on the volume.")
+      description = "Show the space that directories use.")
   static final class Du implements Callable<Integer> {
     @Mixin private PfsTarget target;
     @Mixin private ViewOptions view;
 
-    @Option(names = "-s", description = "Only the sum.")
+    @Option(names = "-s", description = "Print only the total.")
     private boolean summary;
 
     @Parameters(defaultValue = "/", description = "Path on the volume (default: /).")

@@ -23,8 +23,8 @@ import picocli.CommandLine.Parameters;
     name = "mount",
     mixinStandardHelpOptions = true,
     description = {
-      "Mount a volume on a directory through FUSE; takes root on Linux.",
-      "One for reading becomes the writer's in place with `polarj pfs promote`.",
+      "Mount a volume on a directory through FUSE; needs root on Linux.",
+      "`polarj pfs promote` makes a read-only mount writable.",
       "Stays in the foreground; ends with umount, or with Ctrl-C."
     })
 final class MountCommand implements Callable<Integer> {
@@ -34,12 +34,12 @@ final class MountCommand implements Callable<Integer> {
   @Mixin private PfsTarget target;
   @Mixin private ViewOptions view;
 
-  @Option(names = "--rw", description = "For writing; the volume must have no other writer.")
+  @Option(names = "--rw", description = "Mount read-write; the volume must have no other writer.")
   private boolean writable;
 
   @Option(
       names = "--take-over",
-      description = "With --rw: take the volume off its writer, dead or alive, without waiting.")
+      description = "With --rw: fence the current writer without waiting for its lease.")
   private boolean takeOver;
 
   @Option(
@@ -52,14 +52,20 @@ final class MountCommand implements Callable<Integer> {
       names = "--cached",
       description = {
         "With --rw: keep files in the page cache, as for a local disk.",
-        "Much faster for most programs; what they write is durable, and there for other hosts, after fsync or close."
+        "Much faster for most programs; writes are durable and visible to other hosts after fsync or close."
       })
   private boolean cached;
 
-  @Option(names = "--uid", defaultValue = "0", description = "Whose the files appear to be.")
+  @Option(
+      names = "--uid",
+      defaultValue = "0",
+      description = "User ID for files without a stored owner.")
   private int owner;
 
-  @Option(names = "--gid", defaultValue = "0", description = "Whose group's they appear to be.")
+  @Option(
+      names = "--gid",
+      defaultValue = "0",
+      description = "Group ID for files without a stored group.")
   private int group;
 
   @Parameters(description = "An existing directory.")
@@ -111,7 +117,7 @@ final class MountCommand implements Callable<Integer> {
     try {
       mount.unmount();
       if (!done.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-        LOG.warn("the volume was not given back in time; its lease runs out by itself");
+        LOG.warn("the volume was not released in time; its lease will expire");
       }
     } catch (IOException e) {
       LOG.error("unmounting failed", e);

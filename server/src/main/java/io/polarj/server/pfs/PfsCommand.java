@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     description = {
       "Work with the files on a running cluster's volumes.",
-      "Tools that change something need to be the volume's one writer: on the database's volume",
+      "Commands that change files must be the volume's only writer: on the database's volume",
       "they are refused with the owner's name; on volumes made by `polarj pfs mkfs` they work.",
       "Exit code: 0 done, 1 an error, 2 a wrong command line."
     },

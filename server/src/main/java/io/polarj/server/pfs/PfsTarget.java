@@ -136,9 +136,7 @@ final class PfsTarget {
     mustBeNow(view.snapshot());
     if (view.damaged()) {
       throw new StartException(
-          tool.name()
-              + ": --damaged is for reading alone; `polarj pfs fsck --repair` makes the volume one"
-              + " to write to");
+          tool.name() + ": --damaged is read-only; run `polarj pfs fsck --repair` before writing");
     }
   }
 

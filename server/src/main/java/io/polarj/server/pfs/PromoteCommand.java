@@ -13,16 +13,16 @@ import picocli.CommandLine.Parameters;
     name = "promote",
     mixinStandardHelpOptions = true,
     description = {
-      "Make a running read-only mount the volume's writer in place; takes root.",
-      "What is open there stays open."
+      "Make a running read-only mount the volume's writer in place; needs root.",
+      "Open files stay open."
     })
 final class PromoteCommand implements Callable<Integer> {
   @Option(
       names = "--take-over",
-      description = "Take the volume off its writer, dead or alive, without waiting.")
+      description = "Fence the current writer without waiting for its lease.")
   private boolean takeOver;
 
-  @Parameters(paramLabel = "MOUNTPOINT", description = "Where `polarj pfs mount` shows the volume.")
+  @Parameters(paramLabel = "MOUNTPOINT", description = "The mount point.")
   private Path mountPoint;
 
   @Override

@@ -31,14 +31,14 @@ final class SnapshotCommands {
       name = "snapshot",
       mixinStandardHelpOptions = true,
       description = {
-        "Keep the volume as it is now; its writer goes on.",
-        "Look at it with --snapshot N of the other tools; `polarj ctl snapshot` lists and restores."
+        "Take a snapshot of the volume without pausing its writer.",
+        "Read it with --snapshot N of the other tools; `polarj ctl snapshot` lists and restores."
       })
   static final class Take implements Callable<Integer> {
     @Spec private CommandSpec tool;
     @Mixin private PfsTarget target;
 
-    @Option(names = "--name", defaultValue = "", description = "What it is for.")
+    @Option(names = "--name", defaultValue = "", description = "A label for the snapshot.")
     private String name;
 
     @Override
@@ -51,7 +51,7 @@ final class SnapshotCommands {
   @Command(
       name = "clone",
       mixinStandardHelpOptions = true,
-      description = "Make a new volume of a snapshot: --volume NAME --snapshot N NEW-NAME.")
+      description = "Create a volume from a snapshot: --volume NAME --snapshot N NEW-NAME.")
   static final class Clone implements Callable<Integer> {
     @Spec private CommandSpec tool;
     @Mixin private PfsTarget target;
@@ -64,7 +64,7 @@ final class SnapshotCommands {
     public Integer call() {
       if (snapshot.number() == 0) {
         throw new StartException(
-            "clone: of which snapshot? say --snapshot N; `polarj pfs snapshot` takes one");
+            "clone: name the snapshot with --snapshot N; `polarj pfs snapshot` takes one");
       }
       return order(tool, target, "clone", target.volume(), String.valueOf(snapshot.number()), name);
     }

@@ -8,7 +8,7 @@ final class SnapshotOption {
       names = "--snapshot",
       paramLabel = "N",
       defaultValue = "0",
-      description = "Look at this snapshot of the volume (see `polarj ctl snapshot list`).")
+      description = "Read this snapshot of the volume (see `polarj ctl snapshot list`).")
   private int number;
 
   /** 0: the volume as it is. */

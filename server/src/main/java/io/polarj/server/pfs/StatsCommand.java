@@ -12,11 +12,11 @@ import picocli.CommandLine.Parameters;
     name = "stats",
     mixinStandardHelpOptions = true,
     description = {
-      "Show what programs have asked of a mounted volume since it was mounted, by kind of call:",
-      "how often, how much, and how long the file system took, in microseconds."
+      "Show the statistics of a mount, by kind of call:",
+      "count, bytes, and latency in microseconds."
     })
 final class StatsCommand implements Callable<Integer> {
-  @Parameters(paramLabel = "MOUNTPOINT", description = "Where `polarj pfs mount` shows the volume.")
+  @Parameters(paramLabel = "MOUNTPOINT", description = "The mount point.")
   private Path mountPoint;
 
   @Override

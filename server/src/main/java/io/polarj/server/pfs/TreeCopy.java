@@ -102,7 +102,7 @@ final class TreeCopy {
       throw refused(source, "Is a directory; -r copies it with what is in it");
     }
     if (what.isDirectory() && to.startsWith(from)) {
-      throw refused(source, "a directory can not be copied into itself, to " + to);
+      throw refused(source, "a directory cannot be copied into itself, to " + to);
     }
     long[] bytes = new long[1];
     walk(

@@ -10,8 +10,8 @@ final class ViewOptions {
   @Option(
       names = "--damaged",
       description = {
-        "Read what is whole of a volume whose metadata is damaged, as it is now.",
-        "Standard error tells what is not; such files answer with an I/O error."
+        "Read the intact files of a volume with damaged metadata.",
+        "Damaged files are listed on standard error and give an I/O error."
       })
   private boolean damaged;
 

@@ -185,7 +185,7 @@ public final class ChunkServerRole implements Role {
   /** Its replicas are on other nodes too: the way out is an empty disk in its place. */
   private void refuse(Path file, DiskRefused why) {
     refusal =
-        "disk %s is refused: %s. Once that can not be mended, move the file away and start chunkserver %d again: it makes a new disk, and gets its replicas from the others"
+        "disk %s is refused: %s. If that cannot be fixed, move the file away and start chunkserver %d again: it creates a new disk, and gets its replicas from the others"
             .formatted(file, why.getMessage(), config.node());
     LOG.error("chunkserver {}: {}", config.node(), refusal, why);
     RefusedDisk reporter =
@@ -219,7 +219,7 @@ public final class ChunkServerRole implements Role {
       if (known) {
         throw new DiskRefused(e.getMessage(), e);
       }
-      throw new StartException("chunkserver " + node + ": can't make " + file + ": " + e, e);
+      throw new StartException("chunkserver " + node + ": cannot create " + file + ": " + e, e);
     }
   }
 

@@ -47,7 +47,7 @@ public final class Reporter implements AutoCloseable {
                       .toArray(CompletableFuture<?>[]::new))
               .whenComplete((reply, error) -> again(EVERY_NANOS));
     } catch (Throwable e) { // a node that can't tell its state now may be able to later
-      LOG.warn("PolarCtrl isn't told how this node is: {}", e.toString());
+      LOG.warn("cannot report this node's state to PolarCtrl: {}", e.toString());
       again(EVERY_NANOS);
     }
   }

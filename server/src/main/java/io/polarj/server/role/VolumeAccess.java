@@ -219,7 +219,7 @@ public final class VolumeAccess implements AutoCloseable {
     try {
       return blocking.createVolume(ClusterIdentity.VOLUME, volumeBytes, chunkBytes, 3).volume();
     } catch (IOException e) {
-      throw new StartException("making the volume: " + e.getMessage(), e);
+      throw new StartException("creating the volume: " + e.getMessage(), e);
     }
   }
 

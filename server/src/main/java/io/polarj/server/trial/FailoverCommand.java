@@ -18,14 +18,14 @@ import picocli.CommandLine.Option;
 @Command(
     name = "failover",
     mixinStandardHelpOptions = true,
-    description = "Longest request while the leader's process is killed or stopped, in rounds.")
+    description = "Measure the longest request while a chunk leader is killed or paused.")
 public final class FailoverCommand implements Callable<Integer> {
   private static final long LIMIT_MILLIS = 60_000;
   private static final long WATCHED_MILLIS = 3_000;
 
   @Mixin private Trials trials;
 
-  @Option(names = "--rounds", defaultValue = "10", description = "Of each fault.")
+  @Option(names = "--rounds", defaultValue = "10", description = "Rounds per fault.")
   private int rounds;
 
   private final List<Long> afterKill = new ArrayList<>();

@@ -219,7 +219,7 @@ final class FaultTrial {
     }
     tell("  node %d had %d replicas, %d are left", node, before, state.left(node));
     if (!ctl("recommission", number)) {
-      finding("node " + node + " can not be used again");
+      finding("node " + node + " cannot be used again");
     }
   }
 

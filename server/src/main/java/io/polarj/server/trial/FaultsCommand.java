@@ -18,19 +18,22 @@ import picocli.CommandLine.Option;
         "Kill, stop and wipe the processes of a storage cluster under verified I/O;"
             + " exit code 1 when a block was lost, stale or torn.")
 public final class FaultsCommand implements Callable<Integer> {
-  @Option(names = "--minutes", defaultValue = "10", description = "How long (${DEFAULT-VALUE}).")
+  @Option(
+      names = "--minutes",
+      defaultValue = "10",
+      description = "Duration (default: ${DEFAULT-VALUE}).")
   private double minutes;
 
   @Option(names = "--servers", defaultValue = "5", description = "ChunkServers, 3 to 8.")
   private int servers;
 
-  @Option(names = "--seed", defaultValue = "1", description = "Of faults and of what is written.")
+  @Option(names = "--seed", defaultValue = "1", description = "Seed for faults and data.")
   private long seed;
 
   @Option(names = "--pages", defaultValue = "4000", description = "Pages of 16 KiB in use.")
   private int pages;
 
-  @Option(names = "--port", defaultValue = "24300", description = "PolarCtrl's; others follow.")
+  @Option(names = "--port", defaultValue = "24300", description = "First of the ports to use.")
   private int port;
 
   @Option(
@@ -53,7 +56,7 @@ public final class FaultsCommand implements Callable<Integer> {
       throw new StartException("--servers " + servers + " is not in 3..8");
     }
     if (data != null && Files.exists(data)) {
-      throw new StartException(data + " exists; a trial wants a new directory");
+      throw new StartException(data + " exists; choose a new directory");
     }
     Path directory = data == null ? Files.createTempDirectory("polarj-faults") : data;
     FaultTrial.Plan plan =

@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "hop",
     mixinStandardHelpOptions = true,
-    description = "What a request costs through the PolarSwitch daemon and without it.")
+    description = "Measure requests with and without the PolarSwitch daemon.")
 public final class HopCommand implements Callable<Integer> {
   private static final long CHUNK_BYTES = 64L << 20;
   private static final long VOLUME_BYTES = 4 * CHUNK_BYTES;
@@ -46,10 +46,13 @@ public final class HopCommand implements Callable<Integer> {
 
   @Mixin private Trials trials;
 
-  @Option(names = "--rounds", defaultValue = "5", description = "Of all cells (default: 5).")
+  @Option(names = "--rounds", defaultValue = "5", description = "Number of rounds (default: 5).")
   private int rounds;
 
-  @Option(names = "--seconds", defaultValue = "1", description = "For each figure (default: 1).")
+  @Option(
+      names = "--seconds",
+      defaultValue = "1",
+      description = "Seconds per measurement (default: 1).")
   private double seconds;
 
   @Option(names = "--depths", split = ",", defaultValue = "1,8", description = "Threads.")
@@ -59,8 +62,8 @@ public final class HopCommand implements Callable<Integer> {
       names = "--pause",
       defaultValue = "0",
       description =
-          "Microseconds between a thread's requests, on average: processors that are full"
-              + " add their queue to both ways (default: 0).")
+          "Mean pause between a thread's requests in microseconds, to avoid saturating"
+              + " the CPUs (default: 0).")
   private int pauseMicros;
 
   private final LongAdder askersSleeps = new LongAdder();

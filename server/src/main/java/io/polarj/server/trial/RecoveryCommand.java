@@ -30,8 +30,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "recovery",
     mixinStandardHelpOptions = true,
-    description =
-        "Rate at which a lost replica of 1 GiB is made anew, and p99 of clients meanwhile.")
+    description = "Measure the rebuild of a lost 1 GiB replica and the clients' p99 latency.")
 public final class RecoveryCommand implements Callable<Integer> {
   private static final long CHUNK_BYTES = 1L << 30;
   private static final int PAGE_BYTES = 16 << 10;
@@ -45,7 +44,10 @@ public final class RecoveryCommand implements Callable<Integer> {
 
   @Mixin private Trials trials;
 
-  @Option(names = "--seconds", defaultValue = "10", description = "Of the time before the loss.")
+  @Option(
+      names = "--seconds",
+      defaultValue = "10",
+      description = "Seconds to measure before the loss.")
   private int seconds;
 
   @Option(

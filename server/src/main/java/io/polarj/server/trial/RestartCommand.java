@@ -35,15 +35,16 @@ public final class RestartCommand implements Callable<Integer> {
 
   @Mixin private Trials trials;
 
-  @Option(names = "--rounds", defaultValue = "5", description = "Of each kind.")
+  @Option(names = "--rounds", defaultValue = "5", description = "Restarts per configuration.")
   private int rounds;
 
-  @Option(names = "--chunks", defaultValue = "100", description = "With three replicas each.")
+  @Option(
+      names = "--chunks",
+      defaultValue = "100",
+      description = "Number of chunks, with three replicas each.")
   private int chunks;
 
-  @Option(
-      names = "--jvm",
-      description = "Option of the JVM; may come often. Every other restart has them.")
+  @Option(names = "--jvm", description = "JVM option for every other restart; repeatable.")
   private List<String> jvmOptions = new ArrayList<>();
 
   /** Milliseconds from the kill; CPU of the new process until it listens. */

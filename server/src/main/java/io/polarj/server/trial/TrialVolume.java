@@ -75,10 +75,10 @@ final class TrialVolume implements AutoCloseable {
         }
       } catch (CtrlException e) {
         if (e.status() == CtrlStatus.ALREADY_EXISTS || System.nanoTime() > end) {
-          throw new StartException("making the volume: " + e.getMessage(), e);
+          throw new StartException("creating the volume: " + e.getMessage(), e);
         }
       } catch (IOException e) {
-        throw new StartException("making the volume: " + e.getMessage(), e);
+        throw new StartException("creating the volume: " + e.getMessage(), e);
       }
       if (System.nanoTime() > end) {
         throw new StartException("not all ChunkServers have reported to PolarCtrl");

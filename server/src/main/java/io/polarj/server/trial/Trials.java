@@ -17,16 +17,16 @@ public final class Trials {
   static final List<String> JVM =
       List.of("-Xmx384m", "-XX:+UseSerialGC", "-XX:MaxDirectMemorySize=896m");
 
-  @Option(names = "--port", defaultValue = "24300", description = "PolarCtrl's; others follow.")
+  @Option(names = "--port", defaultValue = "24300", description = "First of the ports to use.")
   private int port;
 
   @Option(
       names = "--in",
       defaultValue = ".",
-      description = "Where the temporary data directory is made: on the disk that counts.")
+      description = "Parent of the temporary data directory, on the disk to measure.")
   private Path in;
 
-  @Option(names = "--set", description = "KEY=VALUE of the cluster's settings; may come often.")
+  @Option(names = "--set", description = "KEY=VALUE of the cluster's settings; repeatable.")
   private Map<String, String> set = new TreeMap<>();
 
   /** What runs between the start of the processes and their end. */

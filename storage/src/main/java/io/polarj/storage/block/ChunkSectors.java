@@ -65,7 +65,7 @@ public final class ChunkSectors {
         done.completed(
             null,
             new CorruptSectorException(
-                "chunk %s: %d sectors of %d + %d can not be read or fail their checksum"
+                "chunk %s: %d sectors of %d + %d cannot be read or fail their checksum"
                     .formatted(map.chunk(), reading.wrong(), offset, length),
                 reading.error()));
       }

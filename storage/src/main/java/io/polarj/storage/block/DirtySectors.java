@@ -159,7 +159,7 @@ public final class DirtySectors {
   /** Runs the callback once everything that is here now was written (not flushed). */
   public void drain(Runnable done) {
     if (drained != null) {
-      throw new IllegalStateException("a drain is under way");
+      throw new IllegalStateException("a drain is in progress");
     }
     drains++;
     undrained = 0;

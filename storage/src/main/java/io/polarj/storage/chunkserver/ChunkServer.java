@@ -362,8 +362,7 @@ public final class ChunkServer {
     if (meter.recentReadErrors() > DiskMeter.MOST_READ_ERRORS) {
       disk.fail(
           new IOException(
-              meter.recentReadErrors()
-                  + " reads failed in 10 s: the disk is given up; replace it"));
+              meter.recentReadErrors() + " reads failed in 10 s: the disk has failed; replace it"));
       return;
     }
     disk.lookAtHost();
@@ -384,7 +383,7 @@ public final class ChunkServer {
     if (now && !full) {
       LOG.warn("node {}: the disk is full: {}", config.node(), disk.scarcity());
     } else if (full && !now) {
-      LOG.info("node {}: the disk has room again", config.node());
+      LOG.info("node {}: the disk has free space again", config.node());
     }
     full = now;
   }

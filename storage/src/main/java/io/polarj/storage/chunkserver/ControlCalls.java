@@ -105,7 +105,7 @@ final class ControlCalls {
       answer.end(
           Status.NO_SPACE,
           0,
-          "the disk has room for the state of %d chunks".formatted(groups.size()));
+          "the disk has space for the state of %d chunks".formatted(groups.size()));
     } else if (disk.freeBlocks() == 0) {
       answer.end(Status.NO_SPACE, 0, "the disk has no free block");
     } else if (request.origin().present() && originMissing(request) != null) {
@@ -172,7 +172,7 @@ final class ControlCalls {
       answer.end(
           Status.ALREADY_EXISTS, 0, "it has other members, another size or another generation");
     } else if (!groups.containsKey(request.chunk())) {
-      answer.end(Status.BUSY, 0, "it is being made; ask again");
+      answer.end(Status.BUSY, 0, "it is being created; ask again");
     } else {
       answer.end(Status.OK, 0, "");
     }
@@ -200,7 +200,8 @@ final class ControlCalls {
       answer.end(Status.DISK_FAILED, 0, disk.failure().getMessage());
     } else if (group == null) {
       boolean making = disk.replica(request.chunk()) != null;
-      answer.end(making ? Status.BUSY : Status.OK, 0, making ? "it is being made; ask again" : "");
+      answer.end(
+          making ? Status.BUSY : Status.OK, 0, making ? "it is being created; ask again" : "");
     } else {
       group.replica().close();
       dropped.accept(request.chunk());
@@ -249,7 +250,7 @@ final class ControlCalls {
     return switch (outcome) {
       case INVALID -> "more than one voter would come or go, or a new voter is no learner yet";
       case BUSY ->
-          "another change is under way, or a new voter or another leader has not caught up";
+          "another change is in progress, or a new voter or another leader has not caught up";
       case CONFLICT -> "the members are others than the asker saw";
       default -> "";
     };
@@ -296,7 +297,7 @@ final class ControlCalls {
     if (group == null) {
       return;
     }
-    LOG.warn("node {} chunk {}: is to go on without the other voters", node, request.chunk());
+    LOG.warn("node {} chunk {}: is to continue without the other voters", node, request.chunk());
     group
         .replica()
         .goOnAlone(outcome ->
@@ -380,12 +381,12 @@ final class ControlCalls {
     if (names.equals(info.names())) {
       answer.end(Status.OK, 0, "");
     } else if (bytes > disk.logRoomBytes()) {
-      answer.end(Status.BUSY, 0, "the disk's log has no room at the moment");
+      answer.end(Status.BUSY, 0, "the disk's log has no space at the moment");
     } else if (bytes - info.nameBytes() > stateRoom()) {
       if (nameless.add(info.chunk())) {
-        LOG.warn("node {} chunk {}: no room for names of its snapshots", node, info.chunk());
+        LOG.warn("node {} chunk {}: no space for names of its snapshots", node, info.chunk());
       }
-      answer.end(Status.NO_SPACE, 0, "the disk has no room for more names of snapshots");
+      answer.end(Status.NO_SPACE, 0, "the disk has no space for more names of snapshots");
     } else {
       nameless.remove(info.chunk());
       disk.nameSnapshots(

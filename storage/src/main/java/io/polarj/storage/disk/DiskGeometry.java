@@ -117,7 +117,7 @@ public record DiskGeometry(
     throw new IllegalArgumentException(
         "a disk of "
             + deviceBytes
-            + " bytes has no room for a WAL of "
+            + " bytes has no space for a WAL of "
             + wal
             + " bytes and data; give it a larger disk or a smaller WAL");
   }

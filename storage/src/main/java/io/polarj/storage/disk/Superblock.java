@@ -63,8 +63,8 @@ public record Superblock(long diskId, long clusterId, int nodeId, DiskGeometry g
       throw new DiskFormatException(
           "disk format version "
               + version
-              + " has no chunk snapshots and is not read any more; format the disk anew and let"
-              + " PolarCtrl make its replicas again from the other members");
+              + " has no chunk snapshots and is not read any more; format the disk and let"
+              + " PolarCtrl rebuild its replicas from the other members");
     }
     if (in.getInt(48) != DiskGeometry.BLOCK_BYTES || in.getInt(52) != DiskGeometry.SECTOR_BYTES) {
       throw new DiskFormatException(

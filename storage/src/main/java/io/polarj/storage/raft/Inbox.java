@@ -94,7 +94,7 @@ final class Inbox {
   private boolean admitted(RaftMessage message) {
     if (core.journal.hard().givenUpBefore(message.term())) {
       roles.fail(
-          new IOException("a loss was accepted, and the chunk goes on without this replica"));
+          new IOException("a loss was accepted, and the chunk continues without this replica"));
       return false;
     }
     if (!core.members().unknown()) {

@@ -35,7 +35,7 @@ public final class RecordDraft {
       if (refused.getCause() instanceof RuntimeException reason) {
         throw reason;
       }
-      throw new IllegalStateException("can not make a " + type.getName(), refused);
+      throw new IllegalStateException("cannot make a " + type.getName(), refused);
     } catch (ReflectiveOperationException different) {
       throw misfit(type, draft, different);
     }

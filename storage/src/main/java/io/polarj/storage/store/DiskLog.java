@@ -189,8 +189,7 @@ final class DiskLog implements RaftLog {
 
   private static DamagedDataException damaged(Stored stored, IOException cause) {
     return new DamagedDataException(
-        "log entry " + stored.header.index() + " can not be read back or fails its checksum",
-        cause);
+        "log entry " + stored.header.index() + " cannot be read back or fails its checksum", cause);
   }
 
   private void fetch(Stored stored, EntryCallback done) {

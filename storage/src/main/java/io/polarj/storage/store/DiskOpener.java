@@ -249,7 +249,7 @@ public final class DiskOpener {
         done.completed(
             null,
             new DiskFormatException(
-                "block %d belongs to replica %d at %d, which can not be"
+                "block %d belongs to replica %d at %d, which cannot be"
                     .formatted(block, disk.table.owner(block), disk.table.logical(block))));
         return;
       }

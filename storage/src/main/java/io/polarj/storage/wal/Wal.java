@@ -149,7 +149,7 @@ public final class Wal {
     if (failure == null && worstCost(head.length, body.length) > free()) {
       fail(
           new IOException(
-              "the write-ahead log is full: %d of %d bytes are needed by entries that can not be"
+              "the write-ahead log is full: %d of %d bytes are needed by entries that cannot be"
                       .formatted(used(), area.bytes())
                   + " trimmed; format with a larger WAL"));
     }

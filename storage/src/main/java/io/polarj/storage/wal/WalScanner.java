@@ -188,7 +188,7 @@ public final class WalScanner {
             done.completed(
                 null,
                 new DiskFormatException(
-                    "write-ahead log: the batch at %d is damaged, yet a newer one stands at %d;"
+                    "write-ahead log: the batch at %d is damaged, yet a newer one is at %d;"
                             .formatted(last.position(), newer.position())
                         + " this disk has lost durable entries: replace its replicas"));
           } else {

@@ -109,7 +109,7 @@ class LogPressureTest {
           new DiscardRequest(chunk(0), 1, DISCARDER, number, number, CHUNK_BYTES / 2, 1 << 16));
       loop.advance(10 * MILLI);
     }
-    assertThat(pending).as("writes under way").isNotEmpty();
+    assertThat(pending).as("writes in progress").isNotEmpty();
     loop.advance(1_000 * MILLI);
     assertThat(discards).hasSize(20).containsOnly(Status.OK);
   }

@@ -242,7 +242,7 @@ final class ClientRing implements DoorbellPoller.Source {
         way.refresh();
         startTicking();
       } else {
-        result.completeExceptionally(DaemonLink.gone(socket, "it is looked for"));
+        result.completeExceptionally(DaemonLink.gone(socket, "reconnecting"));
       }
     });
     return result;

@@ -135,7 +135,7 @@ final class DaemonClient {
       return;
     }
     if (served) {
-      LOG.warn("no PolarSwitch daemon at {} ({}); the next one is looked for", socket, why);
+      LOG.warn("no PolarSwitch daemon at {} ({}); reconnecting", socket, why);
     }
     if (!opened.isDone() && loop.clock().nanoTime() - openDeadlineNanos >= 0) {
       opened.completeExceptionally(DaemonLink.gone(socket, why));

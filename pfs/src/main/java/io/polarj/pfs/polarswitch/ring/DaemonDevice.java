@@ -185,7 +185,7 @@ public final class DaemonDevice implements FencedDevice {
   public CompletableFuture<Void> raiseEpoch(long epoch) {
     if (request.snapshot() != 0) {
       return CompletableFuture.failedFuture(
-          new PfsException(Errno.EROFS, "snapshot " + request.snapshot() + " can not be written"));
+          new PfsException(Errno.EROFS, "snapshot " + request.snapshot() + " cannot be written"));
     }
     return client.first().raiseEpoch(epoch);
   }

@@ -137,7 +137,7 @@ final class DaemonSession {
         .thenCompose(info -> {
           if (info.id() != open.volumeId()) {
             throw new CompletionException(
-                new PfsException(Errno.ESTALE, "volume " + open.volume() + " was made anew"));
+                new PfsException(Errno.ESTALE, "volume " + open.volume() + " was rebuilt"));
           }
           return PolarSwitch.open(
               common.loop(),
@@ -187,7 +187,7 @@ final class DaemonSession {
     over = true;
     if (!rings.isEmpty()) {
       int open = rings.stream().mapToInt(ServedClient::open).sum();
-      LOG.info("{} left volume {} with {} requests under way", owner, volume, open);
+      LOG.info("{} left volume {} with {} requests in progress", owner, volume, open);
       rings.forEach(common.poller()::remove);
       rings.forEach(ServedClient::close); // all, before the device ends their requests
     }

@@ -303,7 +303,7 @@ final class RingClient {
     askWhetherItLooks();
     for (ClientRequest request : sent.values()) {
       if (now - request.deadlineNanos > GRACE_NANOS) {
-        abandon("it is silent");
+        abandon("it does not respond");
         break;
       }
     }
@@ -336,7 +336,7 @@ final class RingClient {
       daemon.ring();
     } else if (++silentTicks == MOST_SILENT_TICKS) {
       abandon(
-          "it has not looked at its requests for "
+          "it has not read its requests for "
               + MOST_SILENT_TICKS * TICK_NANOS / 1_000_000_000
               + " s");
     }

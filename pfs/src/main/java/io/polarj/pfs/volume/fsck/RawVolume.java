@@ -118,7 +118,7 @@ final class RawVolume {
       long at = VolumeLayout.ANCHOR + (long) slot * VolumeLayout.SECTOR;
       anchors[slot] = Anchor.decode(io.readBytes(at, VolumeLayout.SECTOR), superBlock.volumeId());
       if (anchors[slot] == null) {
-        findings.whole("anchor slot " + slot + " is damaged: it is written anew");
+        findings.whole("anchor slot " + slot + " is damaged: it is rewritten");
       }
     }
   }

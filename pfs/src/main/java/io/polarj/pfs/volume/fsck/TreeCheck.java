@@ -85,7 +85,7 @@ final class TreeCheck {
     for (int at = 0; at < objects.length; at++) {
       if (objects[at] instanceof Inode inode) {
         if (MetadataObject.objectOf(inode.id()) != at) {
-          findings.loss("inode " + inode.id() + " stands in object " + at + ": it is freed");
+          findings.loss("inode " + inode.id() + " is stored in object " + at + ": it is freed");
           objects[at] = null;
         } else if (inode.links() == 0 && !names.containsKey(inode.id())) {
           objects[at] = null; // removed while open, and the owner died: the next mount frees it
@@ -97,7 +97,7 @@ final class TreeCheck {
     }
     Inode root = inodes.get(Namespace.ROOT);
     if (root == null || !root.directory()) {
-      findings.whole("the root directory is missing: it is made anew, names find back to it");
+      findings.whole("the root directory is missing: it is recreated with its entries");
       replace(new Inode(Namespace.ROOT, true, 1, 0, 0, 0, List.of()));
     }
   }
@@ -211,7 +211,7 @@ final class TreeCheck {
                   + inode.id()
                   + " shares volume block "
                   + shared
-                  + " with homes of metadata or a file that was changed later: "
+                  + " with metadata slots or a file that was changed later: "
                   + extent
                   + " becomes a hole");
           whole = false;

@@ -9,7 +9,7 @@ public record HostIdentity(int id, String name) {
   public HostIdentity {
     if (id < 1 || id > LockArea.SLOTS) {
       throw new IllegalArgumentException(
-          "host id " + id + ": a volume has room for the hosts 1 to " + LockArea.SLOTS);
+          "host id " + id + ": a volume supports host IDs 1 to " + LockArea.SLOTS);
     }
     if (name.isBlank() || name.getBytes(StandardCharsets.UTF_8).length > NAME_BYTES) {
       throw new IllegalArgumentException(

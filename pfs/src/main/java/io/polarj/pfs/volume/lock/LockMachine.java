@@ -140,7 +140,7 @@ final class LockMachine {
     if (phase == Phase.HOLDING) {
       beginRelease();
     } else if (phase == Phase.PAUSING) {
-      giveUp(Errno.EAGAIN, "the attempt was given up");
+      giveUp(Errno.EAGAIN, "the attempt was abandoned");
     } else if (phase == Phase.ENDED) {
       host.released();
     }
@@ -227,7 +227,7 @@ final class LockMachine {
     afterPause = afterwards;
     phase = Phase.PAUSING;
     if (releaseWanted) {
-      giveUp(Errno.EAGAIN, "the attempt was given up");
+      giveUp(Errno.EAGAIN, "the attempt was abandoned");
     } else {
       host.wakeAt(nowNanos + nanos);
     }

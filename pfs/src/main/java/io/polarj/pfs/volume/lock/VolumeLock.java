@@ -224,7 +224,7 @@ public final class VolumeLock {
     @Override
     public void released() {
       cancelTimer();
-      acquired.completeExceptionally(new PfsException(Errno.EAGAIN, "the attempt was given up"));
+      acquired.completeExceptionally(new PfsException(Errno.EAGAIN, "the attempt was abandoned"));
       lostBecause = releasedBecause;
       released.complete(null);
     }
