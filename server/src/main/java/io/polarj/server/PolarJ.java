@@ -14,6 +14,7 @@ import io.polarj.server.command.UpCommand;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.SupportedPlatform;
 import io.polarj.server.ctl.CtlCommand;
+import io.polarj.server.history.HistoryCommand;
 import io.polarj.server.pfs.PfsCommand;
 import io.polarj.server.sql.SqlCommand;
 import io.polarj.server.trial.FailoverCommand;
@@ -113,6 +114,7 @@ public final class PolarJ implements Runnable {
     CommandLine bench = line.getSubcommands().get("bench");
     bench.addSubcommand(new FaultsCommand());
     bench.addSubcommand(new FailoverCommand());
+    bench.addSubcommand(new HistoryCommand());
     bench.addSubcommand(new HopCommand());
     bench.addSubcommand(new RecoveryCommand());
     bench.addSubcommand(new RestartCommand());

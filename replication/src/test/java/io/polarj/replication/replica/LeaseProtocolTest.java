@@ -250,7 +250,7 @@ class LeaseProtocolTest {
     world.primary.write(1000);
     world.run(10 * MILLI);
     AttachedReplica view = world.primary.announcer.replicas().getFirst();
-    assertThat(view.name()).isEqualTo("r1");
+    assertThat(view.name()).isEqualTo("replica-1");
     assertThat(view.lagBytes()).isEqualTo(1000);
     assertThat(view.leaseRemainingMillis()).isPositive();
   }

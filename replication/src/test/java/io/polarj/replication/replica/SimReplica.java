@@ -13,6 +13,7 @@ import io.polarj.replication.ReplicationSettings;
 import io.polarj.replication.protocol.ReaderReport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The production link and gate of a replica; applying and readers are modelled. */
 final class SimReplica implements ReplicaPosition, LinkEvents {
@@ -49,20 +50,40 @@ final class SimReplica implements ReplicaPosition, LinkEvents {
       SimFabric fabric,
       ReplicationSettings settings,
       RandomStream random) {
+    this(
+        nodeId,
+        new Address("replica-" + nodeId, 1),
+        () -> SimPrimary.ADDRESS,
+        volume,
+        loop,
+        fabric,
+        settings,
+        random);
+  }
+
+  SimReplica(
+      long nodeId,
+      Address address,
+      Supplier<Address> primary,
+      SimVolume volume,
+      SimLoop loop,
+      SimFabric fabric,
+      ReplicationSettings settings,
+      RandomStream random) {
     this.nodeId = nodeId;
     this.volume = volume;
     this.loop = loop;
     this.random = random;
-    address = new Address("replica-" + nodeId, 1);
+    this.address = address;
     network = fabric.network(loop, address);
     gate = new ServingGate(loop.clock());
     link =
         new ReplicaLink(
             loop,
             network,
-            () -> SimPrimary.ADDRESS,
+            primary,
             settings,
-            new ReplicaLink.Identity(nodeId, "r" + nodeId, "r:3306"),
+            new ReplicaLink.Identity(nodeId, address.host(), "r:3306"),
             this,
             gate,
             this);

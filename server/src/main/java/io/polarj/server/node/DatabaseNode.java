@@ -246,7 +246,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
 
     @Override
     public void follow(Member primary) {
-      front.port(agent.self().sqlAddress().port());
+      front.follow(primary, agent.self().sqlAddress().port());
       replica.follow(primary);
       following = !primary.name().equals(name);
       if (following) {

@@ -4,6 +4,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.polarj.engine.api.Engine;
 import io.polarj.platform.clock.SystemClock;
+import io.polarj.polarctrl.topology.Member;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
@@ -37,13 +38,15 @@ final class SqlFront {
   private final long startedMillis = SystemClock.INSTANCE.wallMillis();
   private final Accounts accounts;
   private final SslContext tls;
+  private Member primary;
+  private volatile long primaryChangedMillis;
 
   SqlFront(NodeEnvironment node) {
     this.node = node;
     Settings settings = node.settings();
     accounts = Accounts.of(settings.users());
     tls = tls(settings);
-    port(node.spec().port());
+    globals.define("port", (long) node.spec().port());
     globals.define("server_id", node.serverId(node.spec().number()));
     globals.define("server_uuid", node.serverUuid(node.spec().number()));
     globals.define("max_connections", (long) settings.maxConnections());
@@ -55,8 +58,14 @@ final class SqlFront {
     }
   }
 
-  void port(int port) {
+  /** Records the current primary and this node's current port. On the node's loop. */
+  void follow(Member next, int port) {
     globals.define("port", (long) port);
+    // A cluster starts with node 0 as its primary.
+    if (primary == null ? NodeSpec.numberOf(next.name()) != 0 : !next.equals(primary)) {
+      primaryChangedMillis = SystemClock.INSTANCE.wallMillis();
+    }
+    primary = next;
   }
 
   /** Creates the server of an engine. See {@link ServerInfo} for the other parameters. */
@@ -72,6 +81,11 @@ final class SqlFront {
           @Override
           public String primaryAddress() {
             return node.primarySqlAddress().toString();
+          }
+
+          @Override
+          public boolean primaryChangedSince(long millis) {
+            return primaryChangedMillis > millis;
           }
 
           @Override

@@ -33,4 +33,9 @@ public interface ServerInfo {
   default Optional<ReplicationSource> source() {
     return Optional.empty();
   }
+
+  /** Whether the primary has changed after the given wall-clock time. */
+  default boolean primaryChangedSince(long millis) {
+    return false;
+  }
 }

@@ -30,11 +30,13 @@ final class StatementRunner {
 
   private final SqlEngine engine;
   private final Session session;
+  private final StrandedWriter stranded;
   private final SessionStatements sessionStatements;
 
   StatementRunner(SqlEngine engine, Session session) {
     this.engine = engine;
     this.session = session;
+    this.stranded = new StrandedWriter(engine.server(), session);
     this.sessionStatements = new SessionStatements(engine, session);
   }
 
@@ -137,7 +139,7 @@ final class StatementRunner {
         };
     session.recordError(told.code(), told.getMessage());
     session.rowCount(-1);
-    return told;
+    return stranded.redirect(told);
   }
 
   private static String shortened(String sql) {
