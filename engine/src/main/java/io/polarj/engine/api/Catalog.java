@@ -3,6 +3,7 @@ package io.polarj.engine.api;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What schemas and tables there are. Names are case-sensitive for schemas and tables. Any thread.
@@ -24,4 +25,23 @@ public interface Catalog {
   TableDef table(String schema, String table);
 
   List<TableDef> tables(String schema);
+
+  /** The foreign keys that name this table as their parent. The table need not exist. */
+  default List<Reference> referencesTo(ObjectName parent) {
+    return Reference.declaredBy(schemas().stream().flatMap(schema -> tables(schema).stream()))
+        .stream()
+        .filter(reference -> reference.parent().equals(parent))
+        .toList();
+  }
+
+  /** The parents and children of a table. Some of the parents may not exist. */
+  default List<ObjectName> relatedTables(ObjectName name) {
+    List<Reference> own =
+        Reference.declaredBy(Stream.ofNullable(table(name.schema(), name.table())));
+    return Stream.concat(
+            own.stream().map(Reference::parent),
+            referencesTo(name).stream().map(reference -> ObjectName.of(reference.child())))
+        .distinct()
+        .toList();
+  }
 }

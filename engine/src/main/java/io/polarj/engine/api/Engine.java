@@ -108,6 +108,28 @@ public interface Engine extends AutoCloseable {
     return statement.get();
   }
 
+  /**
+   * Locks writers and other DDL out of these tables until the enclosing {@link #runDdl} returns.
+   */
+  default void blockWriters(List<ObjectName> tables, int waitSeconds) {}
+
+  /**
+   * Changes several tables atomically. They stay readable while rows are copied, indexed or
+   * verified. After an exception, including {@code DuplicateKey}, all tables are unchanged.
+   */
+  default void alterTables(
+      List<TableChange> changes, TableChange.Verifier verifier, int waitSeconds) {
+    throw new EngineException.NotSupported("ALTER TABLE");
+  }
+
+  /**
+   * The table's unsigned AUTO_INCREMENT counter, read without a lock. Empty if the table has no
+   * such column or this node generates no values.
+   */
+  default Optional<Long> nextAutoIncrement(TableDef table) {
+    return Optional.empty();
+  }
+
   /** The granted and pending metadata locks of this node. */
   default List<MetadataLockInfo> metadataLocks() {
     return List.of();

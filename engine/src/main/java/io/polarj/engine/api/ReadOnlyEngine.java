@@ -79,4 +79,10 @@ public interface ReadOnlyEngine extends Engine {
   default void dropIndex(String schema, String table, String index, int waitSeconds) {
     throw refused();
   }
+
+  @Override
+  default void alterTables(
+      List<TableChange> changes, TableChange.Verifier verifier, int waitSeconds) {
+    throw refused();
+  }
 }

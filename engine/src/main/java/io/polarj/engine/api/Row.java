@@ -14,6 +14,7 @@ public interface Row {
 
   boolean isNull(int column);
 
+  /** In a table without a primary key, ordinal {@link #columns} returns the row id. */
   Object get(int column);
 
   /** A column of an integer kind that is not null. */

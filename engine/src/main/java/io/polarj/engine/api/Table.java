@@ -2,6 +2,7 @@ package io.polarj.engine.api;
 
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import java.util.function.LongUnaryOperator;
 
 /**
  * A table opened in a transaction; the transaction holds the table's metadata lock in shared mode
@@ -13,7 +14,8 @@ public interface Table {
 
   /**
    * The row with that key of a unique index, or null. {@code key} has a value for each index
-   * column, none null. Of a column that the index has a prefix of, only the prefix is compared.
+   * column, none null. Of a column that the index has a prefix of, only the prefix is compared. The
+   * key of a hidden primary index is the row id.
    */
   Row get(Transaction transaction, IndexDef index, Object[] key, ReadMode mode);
 
@@ -60,6 +62,18 @@ public interface Table {
 
   /** Raises the counter above a value that was given explicitly. */
   void observeAutoIncrement(long value);
+
+  /**
+   * Atomically raises the AUTO_INCREMENT counter to the function's result, if that is higher, and
+   * returns the previous counter. Values are unsigned. The function may be called repeatedly.
+   */
+  default long advanceAutoIncrement(LongUnaryOperator function) {
+    synchronized (this) {
+      long previous = peekAutoIncrement();
+      observeAutoIncrement(function.applyAsLong(previous) - 1);
+      return previous;
+    }
+  }
 
   /** What AUTO_INCREMENT would give next. */
   long peekAutoIncrement();

@@ -125,10 +125,13 @@ public final class Dictionary {
     Map<String, Collation> collations = collations();
     collations.keySet().forEach(name -> schemas.put(name, new TreeMap<>()));
     Set<String> going = names('X');
-    Map<Long, StoredTable> batch = pendingBatch();
+    Map<Long, StoredTable> all = pendingBatch();
     TreeCursor tables = tree.scan(KeyBounds.prefix(key('T')), false);
     while (tables.next()) {
-      StoredTable table = newest(TableCodec.decode(tables.value()), batch);
+      StoredTable table = TableCodec.decode(tables.value());
+      all.put(table.id(), newest(table, all));
+    }
+    for (StoredTable table : all.values()) {
       if (going.contains(table.def().schema())) {
         continue;
       }
@@ -281,7 +284,7 @@ public final class Dictionary {
   }
 
   /**
-   * Replaces the definitions of existing tables atomically and returns the LSN. The 'R' row is the
+   * Adds or replaces several table definitions atomically and returns the LSN. The 'R' row is the
    * commit point; {@link #finishBatch} then copies its definitions into the tables' own rows.
    */
   public long putTables(List<StoredTable> tables) {
@@ -304,9 +307,7 @@ public final class Dictionary {
     Map<Long, StoredTable> batch = pendingBatch();
     for (long id : batch.keySet()) {
       StoredTable current = table(id);
-      if (current != null) {
-        putTable(newest(current, batch));
-      }
+      putTable(current == null ? batch.get(id) : newest(current, batch));
     }
     tree.remove(key('R'));
   }
@@ -338,6 +339,7 @@ public final class Dictionary {
    * that ends below the removal still has the table, and so have snapshots from there.
    */
   public void removeTable(long id) {
+    finishBatch();
     noteDropped(id, Dropped.NOT_YET);
     noteDropped(id, tree.modify(key('T', id), new Change(id, null)));
   }

@@ -26,4 +26,8 @@ public record StoredTable(TableDef def, List<StoredIndex> indexes) {
   public int spaceId() {
     return Math.toIntExact(def.id());
   }
+
+  public StoredTable withDef(TableDef value) {
+    return new StoredTable(value, indexes);
+  }
 }

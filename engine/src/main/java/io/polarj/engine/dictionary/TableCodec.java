@@ -1,9 +1,12 @@
 package io.polarj.engine.dictionary;
 
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.schema.CheckConstraint;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.Constraint;
+import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexOptions;
@@ -31,6 +34,8 @@ import java.util.TreeMap;
 final class TableCodec {
   private static final int FORMAT = 2;
   private static final int NULL = -1;
+  private static final byte CHECK = 'C';
+  private static final byte FOREIGN_KEY = 'F';
 
   private TableCodec() {}
 
@@ -56,6 +61,10 @@ final class TableCodec {
         string(out, option.getKey());
         string(out, option.getValue());
       }
+      out.writeInt(def.constraints().size());
+      for (Constraint constraint : def.constraints()) {
+        constraint(out, constraint);
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -70,10 +79,7 @@ final class TableCodec {
     out.writeInt(type.length());
     out.writeInt(type.scale());
     string(out, type.collation().name());
-    out.writeShort(type.members().size());
-    for (String member : type.members()) {
-      string(out, member);
-    }
+    strings(out, type.members());
     out.writeBoolean(column.nullable());
     string(out, column.defaultSql());
     out.writeBoolean(column.autoIncrement());
@@ -99,6 +105,34 @@ final class TableCodec {
     string(out, index.options().comment());
     out.writeBoolean(index.options().visible());
     out.writeBoolean(index.options().usingBtree());
+    out.writeBoolean(index.options().implicit());
+  }
+
+  private static void constraint(DataOutputStream out, Constraint constraint) throws IOException {
+    string(out, constraint.name());
+    switch (constraint) {
+      case CheckConstraint check -> {
+        out.writeByte(CHECK);
+        string(out, check.condition());
+        out.writeBoolean(check.enforced());
+      }
+      case ForeignKey key -> {
+        out.writeByte(FOREIGN_KEY);
+        strings(out, key.columns());
+        string(out, key.parentSchema());
+        string(out, key.parentTable());
+        strings(out, key.parentColumns());
+        string(out, key.onDelete().name());
+        string(out, key.onUpdate().name());
+      }
+    }
+  }
+
+  private static void strings(DataOutputStream out, List<String> values) throws IOException {
+    out.writeShort(values.size());
+    for (String value : values) {
+      string(out, value);
+    }
   }
 
   private static void string(DataOutputStream out, String value) throws IOException {
@@ -134,7 +168,9 @@ final class TableCodec {
       for (int n = in.readUnsignedShort(); n > 0; n--) {
         options.put(string(in), string(in));
       }
-      TableDef def = new TableDef(id, version, schema, name, columns, indexes, options);
+      List<Constraint> constraints = format == 1 ? List.of() : constraints(in);
+      TableDef def =
+          new TableDef(id, version, schema, name, columns, indexes, options, constraints);
       return new StoredTable(KeyVersions.upgradeUnindexed(def), stored);
     } catch (IOException | IllegalArgumentException e) {
       throw new EngineException.Corruption("table definition can not be read: " + e.getMessage());
@@ -148,10 +184,7 @@ final class TableCodec {
     int length = in.readInt();
     int scale = in.readInt();
     Collation collation = Collation.valueOf(string(in));
-    List<String> members = new ArrayList<>();
-    for (int n = in.readUnsignedShort(); n > 0; n--) {
-      members.add(string(in));
-    }
+    List<String> members = strings(in);
     ColumnType type = new ColumnType(kind, unsigned, length, scale, collation, members);
     ColumnDef column =
         new ColumnDef(
@@ -202,8 +235,38 @@ final class TableCodec {
     IndexOptions options =
         format == 1
             ? IndexOptions.DEFAULT
-            : new IndexOptions(string(in), in.readBoolean(), in.readBoolean());
+            : new IndexOptions(string(in), in.readBoolean(), in.readBoolean(), in.readBoolean());
     indexes.add(new IndexDef(id, name, primary, unique, parts, options));
+  }
+
+  private static List<Constraint> constraints(DataInputStream in) throws IOException {
+    List<Constraint> constraints = new ArrayList<>();
+    for (int n = in.readInt(); n > 0; n--) {
+      String name = string(in);
+      constraints.add(
+          switch (in.readByte()) {
+            case CHECK -> new CheckConstraint(name, string(in), in.readBoolean());
+            case FOREIGN_KEY ->
+                new ForeignKey(
+                    name,
+                    strings(in),
+                    string(in),
+                    string(in),
+                    strings(in),
+                    ForeignKey.Action.valueOf(string(in)),
+                    ForeignKey.Action.valueOf(string(in)));
+            default -> throw new IOException("constraint " + name + " of an unknown kind");
+          });
+    }
+    return constraints;
+  }
+
+  private static List<String> strings(DataInputStream in) throws IOException {
+    List<String> values = new ArrayList<>();
+    for (int n = in.readUnsignedShort(); n > 0; n--) {
+      values.add(string(in));
+    }
+    return values;
   }
 
   private static String string(DataInputStream in) throws IOException {

@@ -1,6 +1,9 @@
 package io.polarj.engine.instance;
 
+import io.polarj.engine.api.CatalogEdit;
 import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.TableChange;
+import io.polarj.engine.api.TableChange.Verifier;
 import io.polarj.engine.api.TableRename;
 import io.polarj.engine.btree.BTree;
 import io.polarj.engine.dictionary.CatalogCache;
@@ -12,14 +15,11 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.lock.MetadataMode;
 import io.polarj.engine.mtr.Mtr;
-import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.engine.table.IndexBuild;
-import io.polarj.engine.table.TableCopy;
-import io.polarj.engine.table.TableData;
+import io.polarj.engine.table.TableContents;
 import io.polarj.engine.table.TableRegistry;
 import io.polarj.engine.trx.Purge;
 import io.polarj.engine.trx.Transactions;
@@ -27,7 +27,11 @@ import io.polarj.pfs.file.FileStat;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -44,7 +48,7 @@ final class DataDefinition {
   private final Dictionary dictionary;
   private final CatalogCache catalog;
   private final TableRegistry tables;
-  private final TreeLatches latches;
+
   private final LoserRollback losers;
   private final Purge purge;
   private final DdlRunner statements;
@@ -64,7 +68,7 @@ final class DataDefinition {
     this.dictionary = dictionary;
     this.catalog = catalog;
     this.tables = tables;
-    this.latches = kernel.treeLatches();
+
     this.losers = losers;
     this.purge = purge;
     this.statements = statements;
@@ -157,7 +161,7 @@ final class DataDefinition {
           }
           StoredTable table = build(TableDefinitions.withoutCounter(given));
           long first = TableDefinitions.firstAutoIncrement(given);
-          if (first > 1) {
+          if (first != 1) {
             dictionary.autoIncrement(table.id(), first);
           }
           dictionary.putTable(table);
@@ -248,143 +252,148 @@ final class DataDefinition {
     purge.wake();
   }
 
-  /** Copies the rows into a new table, whose dictionary row replaces the old one. */
   void rebuildTable(
       String schema,
       String table,
       TableDef given,
       UnaryOperator<Object[]> conversion,
       long waitMillis) {
-    require(schema, table);
-    kernel.awaitRoom();
-    losers.await(waitMillis);
-    statements.run(
-        waitMillis,
-        statement -> rebuild(statement, new ObjectName(schema, table), given, conversion));
-    purge.wake();
-  }
-
-  private void rebuild(
-      DdlStatement statement, ObjectName name, TableDef given, UnaryOperator<Object[]> conversion) {
-    statement.lock(List.of(name), MetadataMode.SHARED_NO_WRITE);
-    StoredTable old = require(name.schema(), name.table());
-    TableDef named = TableDefinitions.renamed(given, name.schema(), name.table(), 0);
-    StoredTable copy;
-    synchronized (dictionaryLock) {
-      copy = build(TableDefinitions.withoutCounter(named));
-    }
-    try {
-      new TableCopy(tables.of(old).data(), tables.of(copy).data(), conversion).run();
-      statement.lock(List.of(name), MetadataMode.EXCLUSIVE);
-    } catch (RuntimeException e) {
-      tables.discard(copy.id());
-      kernel.dropSpace(copy.spaceId());
-      throw e;
-    }
-    long first = TableDefinitions.firstAutoIncrement(given);
-    tables.of(copy).observeAutoIncrement(Math.max(first, tables.of(old).peekAutoIncrement()) - 1);
-    commit(
-        statement,
-        () -> {
-          // As in truncateTable: of two tables with one name, the newer one counts.
-          dictionary.putTable(copy);
-          dictionary.removeTable(old.id());
-          return null;
-        });
-    tables.discard(old.id());
-  }
-
-  /**
-   * An LSN at or above which every end so far is, and below every snapshot from now on. Nobody
-   * writes the table meanwhile, so what is read from it now is what those snapshots see.
-   */
-  private long publishedLsn() {
-    long lsn = transactions.table().newestEnd();
-    kernel.waitDurable(lsn);
-    return lsn;
-  }
-
-  void renameTables(List<TableRename> steps, long waitMillis) {
-    change(
-        waitMillis,
-        () ->
-            dictionary.putTables(
-                TableRenames.resolve(catalog.view(), steps, dictionary.nextVersion())),
-        steps.stream()
-            .flatMap(step -> Stream.of(step.from(), step.to()))
-            .toArray(ObjectName[]::new));
+    alterTable(
+        new ObjectName(schema, table), _ -> given.withName(schema, table), conversion, waitMillis);
   }
 
   void createIndex(String schema, String table, IndexDef given, long waitMillis) {
-    require(schema, table);
-    kernel.awaitRoom();
-    losers.await(waitMillis);
-    statements.run(
-        waitMillis, statement -> addIndex(statement, new ObjectName(schema, table), given));
-  }
-
-  private void addIndex(DdlStatement statement, ObjectName name, IndexDef given) {
-    statement.lock(List.of(name), MetadataMode.SHARED_NO_WRITE);
-    StoredTable stored = require(name.schema(), name.table());
-    IndexDef index;
-    long version;
-    synchronized (dictionaryLock) {
-      index = TableDefinitions.withId(given, dictionary.reserveIds(1));
-      version = dictionary.nextVersion();
-    }
-    List<IndexDef> indexes = new ArrayList<>(stored.def().indexes());
-    indexes.add(index);
-    TableDef def = TableDefinitions.with(stored.def(), stored.id(), version, indexes);
-    TableDefinitions.require(def);
-    long builtLsn = publishedLsn();
-    int root = createTree(stored.spaceId(), index.id());
-    BTree tree = new BTree(kernel, latches, stored.spaceId(), root, index.id());
-    try {
-      new IndexBuild(tables.of(stored).data(), def, index, tree).run();
-      statement.lock(List.of(name), MetadataMode.EXCLUSIVE);
-    } catch (RuntimeException e) {
-      freeTree(tree);
-      throw e;
-    }
-    List<StoredIndex> roots = new ArrayList<>(stored.indexes());
-    roots.add(new StoredIndex(index.id(), root, builtLsn));
-    commit(statement, () -> dictionary.putTable(new StoredTable(def, roots)));
+    alterIndexes(
+        new ObjectName(schema, table),
+        (_, indexes) -> indexes.add(TableDefinitions.withId(given, 0)),
+        waitMillis);
   }
 
   void dropIndex(String schema, String table, String index, long waitMillis) {
-    require(schema, table);
-    losers.await(waitMillis);
+    alterIndexes(
+        new ObjectName(schema, table),
+        (def, indexes) -> indexes.remove(TableDefinitions.secondaryIndex(def, index)),
+        waitMillis);
+  }
+
+  private void alterIndexes(
+      ObjectName name, BiConsumer<TableDef, List<IndexDef>> edit, long waitMillis) {
+    UnaryOperator<TableDef> definition =
+        def -> {
+          List<IndexDef> indexes = new ArrayList<>(def.indexes());
+          edit.accept(def, indexes);
+          return def.withIndexes(indexes);
+        };
+    alterTable(name, definition, null, waitMillis);
+  }
+
+  private void alterTable(
+      ObjectName name,
+      UnaryOperator<TableDef> definition,
+      UnaryOperator<Object[]> conversion,
+      long waitMillis) {
     statements.run(
-        waitMillis, statement -> removeIndex(statement, new ObjectName(schema, table), index));
-  }
-
-  private void removeIndex(DdlStatement statement, ObjectName name, String index) {
-    statement.lock(List.of(name), MetadataMode.EXCLUSIVE);
-    StoredTable stored = require(name.schema(), name.table());
-    int at = TableDefinitions.secondaryIndex(stored.def(), index);
-    List<IndexDef> indexes = new ArrayList<>(stored.def().indexes());
-    List<StoredIndex> roots = new ArrayList<>(stored.indexes());
-    indexes.remove(at);
-    StoredIndex root = roots.remove(at);
-    commit(
-        statement,
-        () -> {
-          TableDef def =
-              TableDefinitions.with(stored.def(), stored.id(), dictionary.nextVersion(), indexes);
-          return dictionary.putTable(new StoredTable(def, roots));
+        waitMillis,
+        statement -> {
+          statement.lock(List.of(name), MetadataMode.SHARED_UPGRADABLE);
+          TableDef def = definition.apply(require(name.schema(), name.table()).def());
+          alterTables(List.of(new TableChange(name, def, conversion)), Verifier.NONE, waitMillis);
         });
-    TableData data = tables.of(require(name.schema(), name.table())).data();
-    BTree tree = new BTree(kernel, latches, stored.spaceId(), root.rootPageNo(), root.indexId());
-    statement.afterRelease(() -> {
-      // Purge may still be working with the old definition.
-      data.awaitBackgroundWork();
-      data.unlessDropped(() -> freeTree(tree));
-    });
   }
 
-  private void freeTree(BTree tree) {
-    TreePages.free(kernel, tree);
-    latches.remove(tree.indexId());
+  void renameTables(List<TableRename> steps, long waitMillis) {
+    List<ObjectName> names =
+        steps.stream().flatMap(step -> Stream.of(step.from(), step.to())).toList();
+    statements.run(
+        waitMillis,
+        statement -> {
+          statement.lock(names, MetadataMode.EXCLUSIVE);
+          statement.lock(
+              names.stream().flatMap(name -> catalog.relatedTables(name).stream()).toList(),
+              MetadataMode.SHARED_NO_WRITE);
+          CatalogEdit edit = new CatalogEdit(catalog);
+          steps.forEach(step -> edit.rename(step.from(), step.to()));
+          alterTables(edit.changes(), Verifier.NONE, waitMillis);
+        });
+  }
+
+  void alterTables(List<TableChange> changes, Verifier verifier, long waitMillis) {
+    statements.run(
+        waitMillis,
+        statement -> {
+          Collection<PreparedChange> prepared = prepare(statement, changes, verifier, waitMillis);
+          commit(statement, () -> store(prepared));
+          prepared.forEach(change ->
+              change.releaseOld(statement, catalog.view().byId().get(change.result().id())));
+        });
+    purge.wake();
+  }
+
+  /** Builds and verifies the changes while the tables are readable, then locks them exclusively. */
+  private Collection<PreparedChange> prepare(
+      DdlStatement statement, List<TableChange> changes, Verifier verifier, long waitMillis) {
+    List<ObjectName> names =
+        changes.stream()
+            .flatMap(change -> Stream.of(change.table(), ObjectName.of(change.definition())))
+            .toList();
+    statement.lock(names, MetadataMode.SHARED_NO_WRITE);
+    Map<ObjectName, PreparedChange> prepared = new LinkedHashMap<>();
+    try {
+      for (TableChange change : changes) {
+        StoredTable old = require(change.table().schema(), change.table().table());
+        PreparedChange storage = new PreparedChange(this, kernel, tables, change, old);
+        prepared.put(ObjectName.of(change.definition()), storage);
+        if (storage.touchesData()) {
+          losers.await(waitMillis);
+        }
+        storage.build();
+      }
+      verifier.verify(name -> {
+        statement.lock(List.of(name), MetadataMode.SHARED_NO_WRITE);
+        losers.await(waitMillis);
+        return prepared.containsKey(name)
+            ? prepared.get(name).contents()
+            : new TableContents(tables.of(require(name.schema(), name.table())).data());
+      });
+      statement.lock(names, MetadataMode.EXCLUSIVE);
+      prepared.values().forEach(PreparedChange::adjustCounter);
+    } catch (RuntimeException e) {
+      prepared.values().forEach(PreparedChange::abandon);
+      throw e;
+    }
+    return prepared.values();
+  }
+
+  private long store(Collection<PreparedChange> changes) {
+    long version = dictionary.nextVersion();
+    long lsn =
+        dictionary.putTables(
+            changes.stream().flatMap(change -> change.rows(version).stream()).toList());
+    changes.stream()
+        .filter(PreparedChange::copies)
+        .forEach(change -> dictionary.removeTable(change.oldId()));
+    return lsn;
+  }
+
+  /** Creates an empty table that the dictionary does not list yet. */
+  StoredTable createStorage(TableDef def) {
+    synchronized (dictionaryLock) {
+      return build(def);
+    }
+  }
+
+  /**
+   * Creates an empty index tree. Writers are locked out of the table, so an index of its current
+   * rows serves every snapshot from the latest commit on.
+   */
+  StoredIndex createIndexTree(StoredTable table) {
+    long id;
+    synchronized (dictionaryLock) {
+      id = dictionary.reserveIds(1);
+    }
+    long builtLsn = transactions.table().newestEnd();
+    kernel.waitDurable(builtLsn);
+    return new StoredIndex(id, createTree(table.spaceId(), id), builtLsn);
   }
 
   /** At start: removes what a crash left of creations and drops that did not get to their end. */

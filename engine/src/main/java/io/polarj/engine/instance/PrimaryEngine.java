@@ -11,6 +11,7 @@ import io.polarj.engine.api.MetadataLockInfo;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.PurgeStatus;
 import io.polarj.engine.api.Table;
+import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.TableRename;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.btree.BTree;
@@ -389,6 +390,25 @@ public final class PrimaryEngine implements Engine {
       String schema, String table, String newSchema, String newTable, int waitSeconds) {
     ObjectName from = new ObjectName(schema, table);
     renameTables(List.of(new TableRename(from, new ObjectName(newSchema, newTable))), waitSeconds);
+  }
+
+  @Override
+  public Optional<Long> nextAutoIncrement(TableDef table) {
+    return table.autoIncrementColumn() < 0
+        ? Optional.empty()
+        : Optional.of(tables.nextAutoIncrement(table.id()));
+  }
+
+  @Override
+  public void blockWriters(List<ObjectName> names, int waitSeconds) {
+    ddlStatements.run(
+        waitSeconds * 1000L, statement -> statement.lock(names, MetadataMode.SHARED_NO_WRITE));
+  }
+
+  @Override
+  public void alterTables(
+      List<TableChange> changes, TableChange.Verifier verifier, int waitSeconds) {
+    definition.alterTables(changes, verifier, waitSeconds * 1000L);
   }
 
   @Override

@@ -16,7 +16,7 @@ final class TableDefinitions {
   private static final int MAX_COLUMNS = 4096;
   private static final int MAX_INDEXES = 65;
 
-  private static final String AUTO_INCREMENT = "AUTO_INCREMENT";
+  static final String AUTO_INCREMENT = "AUTO_INCREMENT";
 
   private TableDefinitions() {}
 
@@ -24,7 +24,7 @@ final class TableDefinitions {
   static long firstAutoIncrement(TableDef given) {
     String first = given.options().get(AUTO_INCREMENT);
     try {
-      return first == null ? 1 : Long.parseLong(first);
+      return first == null ? 1 : Long.parseUnsignedLong(first);
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException(
           "table " + given.name() + ": AUTO_INCREMENT = " + first, e);
@@ -37,14 +37,7 @@ final class TableDefinitions {
     }
     Map<String, String> options = new LinkedHashMap<>(given.options());
     options.remove(AUTO_INCREMENT);
-    return new TableDef(
-        given.id(),
-        given.version(),
-        given.schema(),
-        given.name(),
-        given.columns(),
-        given.indexes(),
-        options);
+    return given.withOptions(options);
   }
 
   static void require(TableDef def) {
@@ -87,12 +80,26 @@ final class TableDefinitions {
 
   static TableDef with(TableDef def, long id, long version, List<IndexDef> indexes) {
     return new TableDef(
-        id, version, def.schema(), def.name(), def.columns(), indexes, def.options());
+        id,
+        version,
+        def.schema(),
+        def.name(),
+        def.columns(),
+        indexes,
+        def.options(),
+        def.constraints());
   }
 
   static TableDef renamed(TableDef def, String schema, String name, long version) {
     return new TableDef(
-        def.id(), version, schema, name, def.columns(), def.indexes(), def.options());
+        def.id(),
+        version,
+        schema,
+        name,
+        def.columns(),
+        def.indexes(),
+        def.options(),
+        def.constraints());
   }
 
   static int secondaryIndex(TableDef def, String name) {

@@ -1,12 +1,14 @@
 package io.polarj.engine.schema;
 
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
 /**
  * A table's definition; immutable, a change makes a new one with a higher {@code version}. {@code
  * id} is unique in the engine, 0 before creation. {@code options}: ENGINE, CHARSET, COMMENT and so
- * on as they were given.
+ * on as they were given. {@code constraints} are sorted by name.
  */
 public record TableDef(
     long id,
@@ -15,11 +17,31 @@ public record TableDef(
     String name,
     List<ColumnDef> columns,
     List<IndexDef> indexes,
-    Map<String, String> options) {
+    Map<String, String> options,
+    List<Constraint> constraints) {
+  private static final Comparator<IndexDef> LOOKUP_PREFERENCE =
+      Comparator.comparingInt((IndexDef index) -> index.columns().size())
+          .thenComparing(index -> !index.unique());
+
   public TableDef {
     columns = List.copyOf(columns);
     indexes = List.copyOf(indexes);
     options = Map.copyOf(options);
+    constraints =
+        constraints.stream()
+            .sorted(Comparator.comparing(Constraint::name, String.CASE_INSENSITIVE_ORDER))
+            .toList();
+  }
+
+  public TableDef(
+      long id,
+      long version,
+      String schema,
+      String name,
+      List<ColumnDef> columns,
+      List<IndexDef> indexes,
+      Map<String, String> options) {
+    this(id, version, schema, name, columns, indexes, options, List.of());
   }
 
   public IndexDef primary() {
@@ -36,11 +58,92 @@ public record TableDef(
     return -1;
   }
 
+  public int[] ordinals(List<String> columnNames) {
+    int[] ordinals = new int[columnNames.size()];
+    Arrays.setAll(ordinals, i -> column(columnNames.get(i)));
+    return ordinals;
+  }
+
+  /** The ordinal of the AUTO_INCREMENT column, or -1. */
+  public int autoIncrementColumn() {
+    for (int i = 0; i < columns.size(); i++) {
+      if (columns.get(i).autoIncrement()) {
+        return i;
+      }
+    }
+    return -1;
+  }
+
+  public boolean hasPrimaryKey() {
+    return !primary().columns().isEmpty();
+  }
+
+  /**
+   * The columns that identify a row: the primary key or, without one, the row id. The row id is a
+   * pseudo-column that follows the table's columns.
+   */
+  public int[] rowKeyColumns() {
+    return hasPrimaryKey()
+        ? primary().columns().stream().mapToInt(IndexColumn::column).toArray()
+        : new int[] {columns.size()};
+  }
+
+  /**
+   * The shortest index whose leading parts are these complete columns, or null. A unique index wins
+   * a tie.
+   */
+  public IndexDef indexStartingWith(int... ordinals) {
+    IndexDef best = null;
+    for (IndexDef index : indexes) {
+      if (startsWith(index, ordinals)
+          && (best == null || LOOKUP_PREFERENCE.compare(index, best) < 0)) {
+        best = index;
+      }
+    }
+    return best;
+  }
+
+  private static boolean startsWith(IndexDef index, int[] ordinals) {
+    for (int i = 0; i < ordinals.length; i++) {
+      if (i == index.columns().size()
+          || !index.columns().get(i).equals(new IndexColumn(ordinals[i], 0))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  public List<CheckConstraint> checks() {
+    return constraintsOf(CheckConstraint.class);
+  }
+
+  public List<ForeignKey> foreignKeys() {
+    return constraintsOf(ForeignKey.class);
+  }
+
+  private <T extends Constraint> List<T> constraintsOf(Class<T> kind) {
+    return constraints.isEmpty()
+        ? List.of()
+        : constraints.stream().filter(kind::isInstance).map(kind::cast).toList();
+  }
+
+  public TableDef withName(String newSchema, String newName) {
+    return new TableDef(id, version, newSchema, newName, columns, indexes, options, constraints);
+  }
+
+  public TableDef withIndexes(List<IndexDef> value) {
+    return new TableDef(id, version, schema, name, columns, value, options, constraints);
+  }
+
+  public TableDef withConstraints(List<? extends Constraint> value) {
+    return new TableDef(id, version, schema, name, columns, indexes, options, List.copyOf(value));
+  }
+
   public TableDef withColumns(List<ColumnDef> value) {
-    return new TableDef(id, version, schema, name, value, indexes, options);
+    return new TableDef(id, version, schema, name, value, indexes, options, constraints);
   }
 
   public TableDef withOptions(Map<String, String> value) {
-    return new TableDef(id, version, schema, name, columns, indexes, value);
+    return new TableDef(id, version, schema, name, columns, indexes, value, constraints);
   }
 }

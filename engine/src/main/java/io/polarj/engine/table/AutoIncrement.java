@@ -1,16 +1,20 @@
 package io.polarj.engine.table;
 
+import io.polarj.engine.schema.AutoIncrementSequence;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
+import java.util.function.LongUnaryOperator;
 
 /**
- * The AUTO_INCREMENT counter of a table. Values come from memory; on storage there is a bound above
- * all that were given, raised by many at once, from which a start after a crash goes on: values may
- * be left out then, but none comes twice. The redo of the raise precedes that of any row with such
- * a value, so it needs no sync of its own. Any thread.
+ * The unsigned AUTO_INCREMENT counter of a table. The dictionary stores a bound that runs ahead of
+ * it, and recovery continues from that bound: a crash can skip values but never repeats one. The
+ * bound is logged before the row commits, so it needs no flush of its own. Thread-safe.
  */
 public final class AutoIncrement {
-  private static final long AHEAD = 256;
+  private static final int AHEAD = 256;
+
+  /** Columns with at most this range have no values to spare, so their bound is exact. */
+  private static final long SMALL_RANGE = 65_535;
 
   private final AtomicLong next;
   private final LongConsumer store;
@@ -18,42 +22,41 @@ public final class AutoIncrement {
 
   /** {@code store} makes a bound part of the redo. */
   public AutoIncrement(long next, LongConsumer store) {
-    this.next = new AtomicLong(Math.max(1, next));
+    this.next = new AtomicLong(next == 0 ? 1 : next);
     this.bound = next;
     this.store = store;
   }
 
-  long reserve(int count) {
-    long first = next.getAndAdd(count);
-    raise(first + count);
-    return first;
-  }
-
-  void observe(long value) {
-    if (value == Long.MAX_VALUE) {
-      return;
+  long advance(LongUnaryOperator function, AutoIncrementSequence sequence) {
+    long previous = next.getAndUpdate(value -> max(value, function.applyAsLong(value)));
+    long needed = next.get();
+    if (Long.compareUnsigned(needed, bound) > 0) {
+      raiseBound(needed, sequence);
     }
-    long seen = next.get();
-    while (value >= seen && !next.compareAndSet(seen, value + 1)) {
-      seen = next.get();
-    }
-    raise(value + 1);
+    return previous;
   }
 
   long peek() {
     return next.get();
   }
 
-  private void raise(long above) {
-    if (above > bound) {
-      synchronized (this) {
-        if (above > bound) {
-          long raised = above + AHEAD < 0 ? Long.MAX_VALUE : above + AHEAD;
-          store.accept(raised);
-          bound = raised;
-        }
-      }
+  private synchronized void raiseBound(long needed, AutoIncrementSequence sequence) {
+    if (Long.compareUnsigned(needed, bound) > 0) {
+      long ahead = sequence.skip(needed, AHEAD);
+      long raised = sequence.allows(SMALL_RANGE + 1) && sequence.allows(ahead) ? ahead : needed;
+      store.accept(raised);
+      bound = raised;
     }
+  }
+
+  /** Sets the counter, possibly lowering it. The caller keeps writers out of the table. */
+  synchronized void reset(long value) {
+    next.set(value);
+    settle();
+  }
+
+  private static long max(long a, long b) {
+    return Long.compareUnsigned(a, b) > 0 ? a : b;
   }
 
   /** Stores the exact counter; for a clean stop. */

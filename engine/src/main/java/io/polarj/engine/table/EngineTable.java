@@ -9,12 +9,15 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.btree.TreeCursor;
 import io.polarj.engine.codec.KeyBounds;
+import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.Transactions;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The rows of a table, for any transaction that holds its metadata lock. A plain get by primary key
@@ -34,6 +37,7 @@ public final class EngineTable implements Table {
   private final RowWriter writer;
   private final RowCounts counts;
   private final boolean writable;
+  private final AutoIncrementSequence sequence;
 
   public EngineTable(
       TableData table, Transactions transactions, Definitions definitions, RowCounts counts) {
@@ -41,6 +45,7 @@ public final class EngineTable implements Table {
     this.reader = new VersionReader(table, transactions, definitions);
     this.writer = new RowWriter(table);
     this.counts = counts;
+    this.sequence = AutoIncrementSequence.of(table.def());
     this.writable = transactions.writable();
   }
 
@@ -89,8 +94,10 @@ public final class EngineTable implements Table {
         return null;
       }
     }
-    if (tree == table.clustered() && !table.hiddenKey()) {
-      Row row = getClustered(own, tree.codec().prefix(key), mode);
+    if (tree == table.clustered()) {
+      byte[] encoded =
+          table.hiddenKey() ? KeyCodec.rowIdKey((Long) key[0]) : tree.codec().prefix(key);
+      Row row = getClustered(own, encoded, mode);
       if (row != null) {
         counts.read.increment();
       }
@@ -193,15 +200,20 @@ public final class EngineTable implements Table {
 
   @Override
   public long reserveAutoIncrement(int count) {
+    return advanceAutoIncrement(next -> next + count);
+  }
+
+  @Override
+  public long advanceAutoIncrement(LongUnaryOperator function) {
     if (!writable) {
       throw new EngineException.ReadOnly("this node is a replica");
     }
-    return table.counters().autoIncrement.reserve(count);
+    return table.counters().autoIncrement.advance(function, sequence);
   }
 
   @Override
   public void observeAutoIncrement(long value) {
-    table.counters().autoIncrement.observe(value);
+    advanceAutoIncrement(_ -> sequence.after(value));
   }
 
   @Override

@@ -64,6 +64,11 @@ public final class TableRegistry {
                 : build(stored, present));
   }
 
+  /** The data of {@code current} under a definition that has not been committed. */
+  public TableData preview(StoredTable pending, StoredTable current) {
+    return build(pending, of(current)).data();
+  }
+
   private EngineTable build(StoredTable stored, EngineTable before) {
     TableDef def = stored.def();
     List<IndexTree> trees = new ArrayList<>(def.indexes().size());
@@ -107,6 +112,12 @@ public final class TableRegistry {
       latches.remove(table.data().clustered().id());
       table.data().secondaries().forEach(index -> latches.remove(index.id()));
     }
+  }
+
+  /** Reads a table's AUTO_INCREMENT counter without opening the table. */
+  public long nextAutoIncrement(long id) {
+    EngineTable table = open.get(id);
+    return table != null ? table.peekAutoIncrement() : autoIncrements.apply(id).peek();
   }
 
   /** Stores the exact AUTO_INCREMENT counters. */

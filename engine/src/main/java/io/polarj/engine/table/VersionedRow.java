@@ -1,6 +1,7 @@
 package io.polarj.engine.table;
 
 import io.polarj.engine.api.Row;
+import io.polarj.engine.codec.KeyCodec;
 
 /** A row version with its clustered key, so that it can be changed. Immutable. */
 final class VersionedRow implements Row {
@@ -34,7 +35,7 @@ final class VersionedRow implements Row {
 
   @Override
   public Object get(int column) {
-    return columns.get(column);
+    return column == columns() ? (Object) KeyCodec.rowId(key) : columns.get(column);
   }
 
   @Override

@@ -1,0 +1,61 @@
+package io.polarj.engine.table;
+
+import io.polarj.engine.api.KeyRange;
+import io.polarj.engine.api.TableChange;
+import io.polarj.engine.btree.TreeCursor;
+import io.polarj.engine.schema.AutoIncrementSequence;
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.TableDef;
+import java.util.function.Consumer;
+
+/**
+ * Reads the latest row versions without a transaction. They are all committed as long as the caller
+ * locks writers out and crash recovery has finished its rollbacks.
+ */
+public record TableContents(TableData table) implements TableChange.Contents {
+  @Override
+  public TableDef def() {
+    return table.def();
+  }
+
+  @Override
+  public void forEachRow(Consumer<Object[]> action) {
+    TreeCursor rows = table.clustered().tree().ascending(null, null);
+    while (rows.next()) {
+      byte[] version = Version.checked(rows.value());
+      if (!Version.deleted(version)) {
+        action.accept(table.rows().decode(version, Version.HEADER));
+      }
+    }
+  }
+
+  @Override
+  public boolean contains(IndexDef index, Object[] prefix) {
+    return firstKey(table.index(index), KeyRange.prefix(prefix), false) != null;
+  }
+
+  /** Sets the AUTO_INCREMENT counter to {@code next}, or above the largest stored value. */
+  public void resetAutoIncrement(long next) {
+    int column = def().autoIncrementColumn();
+    IndexDef index = column < 0 ? null : def().indexStartingWith(column);
+    byte[] key = index == null ? null : firstKey(table.index(index), KeyRange.ALL, true);
+    AutoIncrement counter = table.counters().autoIncrement;
+    long lowest = 1;
+    if (key != null) {
+      byte[] version = table.clustered().tree().get(table.index(index).codec().clusteredKey(key));
+      Object largest = table.rows().decode(version, Version.HEADER)[column];
+      lowest = AutoIncrementSequence.of(def()).after(largest);
+    }
+    counter.reset(Long.compareUnsigned(next, lowest) > 0 ? next : lowest);
+  }
+
+  private static byte[] firstKey(IndexTree index, KeyRange range, boolean reverse) {
+    TreeCursor entries = index.tree().scan(index.codec().bounds(range), reverse);
+    while (entries.next()) {
+      if (!index.deleted(entries.value())) {
+        return entries.key();
+      }
+    }
+    return null;
+  }
+}

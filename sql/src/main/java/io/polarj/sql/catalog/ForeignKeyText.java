@@ -1,0 +1,44 @@
+package io.polarj.sql.catalog;
+
+import io.polarj.engine.api.Reference;
+import io.polarj.engine.schema.ForeignKey;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Formats foreign keys for SHOW CREATE TABLE and for error messages. Drivers parse both. */
+public final class ForeignKeyText {
+  private ForeignKeyText() {}
+
+  /** The clause in the CREATE TABLE statement of a child in {@code schema}. */
+  static String definition(ForeignKey key, String schema) {
+    String qualifier = key.parentSchema().equals(schema) ? "" : quoted(key.parentSchema()) + ".";
+    return "CONSTRAINT %s FOREIGN KEY %s REFERENCES %s %s"
+            .formatted(
+                quoted(key.name()),
+                list(key.columns()),
+                qualifier + quoted(key.parentTable()),
+                list(key.parentColumns()))
+        + action("DELETE", key.onDelete())
+        + action("UPDATE", key.onUpdate());
+  }
+
+  /** The child table and the clause, as errors 1451 and 1452 report them. */
+  public static String describe(Reference reference) {
+    String schema = reference.child().schema();
+    return "%s.%s, %s"
+        .formatted(
+            quoted(schema), quoted(reference.child().name()), definition(reference.key(), schema));
+  }
+
+  private static String action(String event, ForeignKey.Action action) {
+    return action == ForeignKey.Action.NO_ACTION ? "" : " ON " + event + " " + action.sql();
+  }
+
+  private static String list(List<String> names) {
+    return names.stream().map(ForeignKeyText::quoted).collect(Collectors.joining(", ", "(", ")"));
+  }
+
+  private static String quoted(String name) {
+    return "`" + name.replace("`", "``") + "`";
+  }
+}
