@@ -112,7 +112,7 @@ SELECT USER() LIKE 'root@%', CURRENT_USER IS NOT NULL, SESSION_USER() IS NOT NUL
 = USER() LIKE 'root@%' | CURRENT_USER IS NOT NULL | SESSION_USER() IS NOT NULL
 = 1 | 1 | 1
 SELECT trx_id FROM information_schema.INNODB_TRX WHERE 0;
-=! error 1146 42S02: Table 'information_schema.INNODB_TRX' doesn't exist
+= trx_id
 SELECT * FROM performance_schema.global_variables WHERE variable_name = 'nothing';
 = error 1146 42S02: Table 'performance_schema.global_variables' doesn't exist
 SELECT * FROM performance_schema.session_variables WHERE variable_name = 'autocommit';

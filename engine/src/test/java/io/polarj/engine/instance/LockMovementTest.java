@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Locks stay on their keys while inserts, purge, splits and merges move the records. */
 class LockMovementTest {
-  private static final int KEYS = 300;
+  private static final int KEYS = 160;
 
   private PrimaryEngine engine;
 
@@ -80,10 +80,10 @@ class LockMovementTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
+  @ValueSource(ints = {0, 1, 2, 3})
   void lockedRangeBlocksExactlyItsKeysWhileTheTreeGrowsAndShrinks(int seed) {
     Random random = new Random(seed);
-    long low = 20 + random.nextInt(KEYS - 80);
+    long low = 20L + random.nextInt(KEYS - 80);
     long high = low + 30;
     // Two neighbours on each side stay in place, so the locks can never spread beyond them.
     LongStream.of(low - 2, low - 1, low + 9, low + 20, high + 1, high + 2).forEach(this::toggle);

@@ -1,8 +1,10 @@
 package io.polarj.replication.replica;
 
+import io.polarj.engine.api.Client;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.api.TransactionStatus;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
@@ -167,5 +169,15 @@ final class LeasedTransaction implements Transaction {
   @Override
   public long commitLsn() {
     return inner.commitLsn();
+  }
+
+  @Override
+  public void client(Client client) {
+    inner.client(client);
+  }
+
+  @Override
+  public TransactionStatus status() {
+    return inner.status();
   }
 }

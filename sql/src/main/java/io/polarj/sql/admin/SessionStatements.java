@@ -209,8 +209,8 @@ public final class SessionStatements {
   /** The value of an expression in this session. */
   private Object evaluate(String expression) {
     OneValue value = new OneValue();
-    engine.execute(
-        session, "SELECT (" + expression + ") LIMIT 1", value); // overrides sql_select_limit
+    String query = "SELECT (" + expression + ") LIMIT 1"; // overrides sql_select_limit
+    session.transactions().withLockingReads(() -> engine.execute(session, query, value));
     return value.value;
   }
 

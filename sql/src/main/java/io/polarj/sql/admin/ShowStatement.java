@@ -60,6 +60,7 @@ final class ShowStatement {
       case "WARNINGS", "ERRORS" -> warnings(what.equals("ERRORS"), sink);
       case "COUNT" -> countOfWarnings(sink);
       case "PROCESSLIST" -> processes(full, sink);
+      case "ENGINE" -> InnodbStatus.show(words, session, sink);
       case "ENGINES" -> engines(sink);
       case "STORAGE" -> {
         words.expect("ENGINES");

@@ -21,11 +21,11 @@ public final class CatalogTables implements TableLookup {
 
   @Override
   public TableDef table(String schema, String name) {
-    return virtual(schema) ? informationSchema.table(name) : catalog.table(schema, name);
+    return virtual(schema) ? informationSchema.table(schema, name) : catalog.table(schema, name);
   }
 
   @Override
   public boolean virtual(String schema) {
-    return SystemSchemas.INFORMATION_SCHEMA.equalsIgnoreCase(schema);
+    return SystemSchemas.is(schema);
   }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** The tables of information_schema. Any thread. */
+/** The tables of information_schema and the other system schemas. Any thread. */
 public final class InformationSchema {
   private final Map<String, VirtualTable> tables = new TreeMap<>();
 
@@ -24,10 +24,15 @@ public final class InformationSchema {
     for (VirtualTable table : ServerViews.tables(processes)) {
       add(table);
     }
+    LockViews.tables().forEach(this::add);
+  }
+
+  private static String key(String schema, String name) {
+    return (schema + "." + name).toUpperCase(Locale.ROOT);
   }
 
   private void add(VirtualTable table) {
-    tables.put(table.def().name(), table);
+    tables.put(key(table.def().schema(), table.def().name()), table);
   }
 
   private List<TableDef> definitions() {
@@ -35,12 +40,12 @@ public final class InformationSchema {
   }
 
   /** The table, its name in any case of letters; or null. */
-  public TableDef table(String name) {
-    VirtualTable table = tables.get(name.toUpperCase(Locale.ROOT));
+  public TableDef table(String schema, String name) {
+    VirtualTable table = tables.get(key(schema, name));
     return table == null ? null : table.def();
   }
 
   public List<Object[]> rows(TableDef table, SessionContext session) {
-    return tables.get(table.name()).rows().apply(session);
+    return tables.get(key(table.schema(), table.name())).rows().apply(session);
   }
 }

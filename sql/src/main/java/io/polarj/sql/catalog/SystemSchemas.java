@@ -3,7 +3,7 @@ package io.polarj.sql.catalog;
 import java.util.List;
 import java.util.Locale;
 
-/** The schemas that every MySQL server has. They hold no tables here but information_schema's. */
+/** The schemas that every MySQL server has. They hold only virtual tables. */
 public final class SystemSchemas {
   public static final String INFORMATION_SCHEMA = "information_schema";
   private static final List<String> NAMES =

@@ -23,8 +23,16 @@ record VirtualTable(TableDef def, Function<SessionContext, List<Object[]>> rows)
     private final String name;
     private final List<ColumnDef> columns = new ArrayList<>();
 
+    private String schema = SystemSchemas.INFORMATION_SCHEMA;
+
     private Builder(String name) {
       this.name = name;
+    }
+
+    /** Places the table in another system schema. */
+    Builder in(String systemSchema) {
+      schema = systemSchema;
+      return this;
     }
 
     /** Character columns. */
@@ -72,9 +80,7 @@ record VirtualTable(TableDef def, Function<SessionContext, List<Object[]>> rows)
     }
 
     VirtualTable rows(Function<SessionContext, List<Object[]>> rows) {
-      return new VirtualTable(
-          new TableDef(0, 0, SystemSchemas.INFORMATION_SCHEMA, name, columns, List.of(), Map.of()),
-          rows);
+      return new VirtualTable(new TableDef(0, 0, schema, name, columns, List.of(), Map.of()), rows);
     }
 
     VirtualTable empty() {

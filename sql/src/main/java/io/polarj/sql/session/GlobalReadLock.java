@@ -1,5 +1,6 @@
 package io.polarj.sql.session;
 
+import io.polarj.engine.api.Client;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Transaction;
@@ -12,9 +13,11 @@ import io.polarj.engine.error.EngineException;
 final class GlobalReadLock {
   private static final int PATIENCE_SECONDS = 1;
   private final Engine engine;
+  private final Client client;
   private Transaction holder;
 
-  GlobalReadLock(Engine engine) {
+  GlobalReadLock(Engine engine, Client client) {
+    this.client = client;
     this.engine = engine;
   }
 
@@ -26,6 +29,7 @@ final class GlobalReadLock {
     long deadline = System.nanoTime() + waitSeconds * 1_000_000_000L;
     while (holder == null && !engine.readOnly()) {
       Transaction transaction = engine.begin(IsolationLevel.REPEATABLE_READ, true);
+      transaction.client(client);
       transaction.lockWaitTimeout(PATIENCE_SECONDS);
       try {
         engine.lockAllTables(transaction);

@@ -1,9 +1,11 @@
 package io.polarj.sql.session;
 
 import io.polarj.engine.api.Client;
+import io.polarj.engine.api.LockMonitor;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.api.TransactionStatus;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.SystemVariable;
@@ -12,6 +14,7 @@ import io.polarj.sql.variable.VariableValues;
 import io.polarj.sql.variable.Variables;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 
@@ -39,6 +42,7 @@ public final class Session implements SessionContext, Client {
   private long rowCount = -1;
   private long foundRows;
   private String planKey;
+  private ReadLocking planKeyLocking;
   private VariableValues planKeyValues;
 
   public Session(long connectionId, SessionServices services, boolean readOnlyListener) {
@@ -49,10 +53,10 @@ public final class Session implements SessionContext, Client {
     this.warnings = new Warnings(variables);
     this.consistency = new SessionConsistency(services.engine(), this);
     this.tracker = new SessionTracker(this, variables.values());
-    TableLocks tableLocks = new TableLocks(services.engine());
+    TableLocks tableLocks = new TableLocks(services.engine(), this);
     this.locks = new SessionLocks(services.engine(), this, tableLocks);
     this.transaction =
-        new SessionTransaction(services.engine(), tableLocks, consistency, variables);
+        new SessionTransaction(services.engine(), this, tableLocks, consistency, variables);
     this.statement = new CurrentStatement(services.clock());
   }
 
@@ -122,6 +126,21 @@ public final class Session implements SessionContext, Client {
   /** Says what ROW_COUNT() returns next. */
   public void rowCount(long rows) {
     rowCount = rows;
+  }
+
+  @Override
+  public ReadLocking readLocking() {
+    return transaction.readLocking();
+  }
+
+  @Override
+  public LockMonitor lockMonitor() {
+    return services.engine().lockMonitor();
+  }
+
+  @Override
+  public Map<Long, TransactionStatus> activeTransactions() {
+    return services.sessions().activeTransactions(lockMonitor());
   }
 
   @Override
@@ -311,9 +330,11 @@ public final class Session implements SessionContext, Client {
 
   @Override
   public String planKey() {
-    if (planKey == null || planKeyValues != variables.values()) {
+    ReadLocking locking = readLocking();
+    if (planKey == null || planKeyLocking != locking || planKeyValues != variables.values()) {
       planKeyValues = variables.values();
-      planKey = currentSchema + "\0" + planKeyValues.planKey();
+      planKeyLocking = locking;
+      planKey = currentSchema + "\0" + locking.ordinal() + planKeyValues.planKey();
     }
     return planKey;
   }

@@ -1,7 +1,9 @@
 package io.polarj.sql.session;
 
+import io.polarj.engine.api.LockMonitor;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.api.TransactionStatus;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SystemVariable;
@@ -10,6 +12,7 @@ import io.polarj.sql.variable.Variables;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongSupplier;
 
 /** What running statements see of their session. One thread at a time. */
@@ -130,6 +133,20 @@ public interface SessionContext {
    * is the statement's own and ended by the session after the statement.
    */
   Transaction transaction();
+
+  /** Part of the {@link #planKey}. */
+  default ReadLocking readLocking() {
+    return ReadLocking.ALL_DML;
+  }
+
+  default LockMonitor lockMonitor() {
+    return LockMonitor.NONE;
+  }
+
+  /** The transactions of this node that have used a table, by their reported id. */
+  default Map<Long, TransactionStatus> activeTransactions() {
+    return Map.of();
+  }
 
   /** The transaction, ready to open a statement's tables at the session's read consistency. */
   default Transaction statementTransaction() {

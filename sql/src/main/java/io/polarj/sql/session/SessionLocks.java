@@ -28,7 +28,7 @@ public final class SessionLocks {
     this.engine = engine;
     this.session = session;
     this.tableLocks = tableLocks;
-    this.globalLock = new GlobalReadLock(engine);
+    this.globalLock = new GlobalReadLock(engine, session);
   }
 
   /**

@@ -1,9 +1,15 @@
 package io.polarj.sql.session;
 
+import io.polarj.engine.api.LockMonitor;
+import io.polarj.engine.api.TransactionStatus;
 import io.polarj.sql.error.SqlError;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /** The sessions of a node. Any thread. */
 public final class SessionRegistry {
@@ -33,6 +39,17 @@ public final class SessionRegistry {
 
   public List<ProcessInfo> processes() {
     return sessions.values().stream().map(entry -> entry.session().process()).toList();
+  }
+
+  /** The transactions of all sessions and the engine's writers without one, by reported id. */
+  Map<Long, TransactionStatus> activeTransactions(LockMonitor engine) {
+    Map<Long, TransactionStatus> active = new TreeMap<>();
+    Stream.concat(
+            engine.writers().stream(),
+            sessions.values().stream().map(entry -> entry.session().transactions().status()))
+        .filter(Objects::nonNull)
+        .forEach(status -> active.put(status.owner().transactionId(), status));
+    return active;
   }
 
   /** KILL [QUERY] id. */

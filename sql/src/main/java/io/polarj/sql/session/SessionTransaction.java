@@ -1,9 +1,11 @@
 package io.polarj.sql.session;
 
+import io.polarj.engine.api.Client;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.api.TransactionStatus;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.variable.SystemVariable;
 import io.polarj.sql.variable.VariableValues;
@@ -19,11 +21,14 @@ public final class SessionTransaction {
   private record Named(String name, Savepoint savepoint) {}
 
   private final Engine engine;
+  private final Client client;
   private final TableLocks tableLocks;
   private final SessionConsistency consistency;
   private final SessionVariables variables;
   private final List<Named> savepoints = new ArrayList<>();
   private volatile Transaction current;
+  private volatile boolean used;
+  private boolean locksAllReads;
   private boolean explicit;
 
   /**
@@ -34,10 +39,12 @@ public final class SessionTransaction {
 
   SessionTransaction(
       Engine engine,
+      Client client,
       TableLocks tableLocks,
       SessionConsistency consistency,
       SessionVariables variables) {
     this.engine = engine;
+    this.client = client;
     this.tableLocks = tableLocks;
     this.consistency = consistency;
     this.variables = variables;
@@ -46,6 +53,9 @@ public final class SessionTransaction {
   /** Returns the open transaction, beginning one if necessary. */
   Transaction require() {
     Transaction transaction = current == null ? begin() : current;
+    if (!used) {
+      used = true;
+    }
     transaction.lockWaitTimeout(Math.toIntExact(variables.get(Variables.INNODB_LOCK_WAIT_TIMEOUT)));
     transaction.metadataLockWaitTimeout(
         Math.toIntExact(variables.get(Variables.LOCK_WAIT_TIMEOUT)));
@@ -72,6 +82,7 @@ public final class SessionTransaction {
         holder == null
             ? engine.begin(isolation, readOnly)
             : engine.begin(isolation, readOnly, holder);
+    current.client(client);
     characteristics = chosen;
     return current;
   }
@@ -108,6 +119,7 @@ public final class SessionTransaction {
     explicit = true;
     if (withSnapshot) {
       transaction.openSnapshot();
+      used = true;
     }
   }
 
@@ -133,6 +145,33 @@ public final class SessionTransaction {
   /** Whether the open transaction, or else the next one, is READ ONLY. */
   public boolean readOnly() {
     return characteristics().get(Variables.TRANSACTION_READ_ONLY);
+  }
+
+  /** A replica has no row locks: its SERIALIZABLE transactions read from one snapshot. */
+  ReadLocking readLocking() {
+    IsolationLevel level = characteristics().get(Variables.TRANSACTION_ISOLATION).level();
+    boolean all =
+        locksAllReads || (level == IsolationLevel.SERIALIZABLE && (explicit || !autocommit()));
+    if (all && !engine.readOnly()) {
+      return ReadLocking.ALL;
+    }
+    return level.locksGaps() ? ReadLocking.ALL_DML : ReadLocking.SOME_DML;
+  }
+
+  /** Runs the expressions of SET or DO, whose subqueries take shared locks at every level. */
+  public void withLockingReads(Runnable work) {
+    locksAllReads = true;
+    try {
+      work.run();
+    } finally {
+      locksAllReads = false;
+    }
+  }
+
+  /** Null until the transaction has used a table or opened a snapshot. Thread-safe. */
+  TransactionStatus status() {
+    Transaction transaction = current;
+    return transaction != null && used && transaction.active() ? transaction.status() : null;
   }
 
   private boolean autocommit() {
@@ -215,6 +254,7 @@ public final class SessionTransaction {
     Transaction transaction = current;
     current = null;
     explicit = false;
+    used = false;
     characteristics = null;
     savepoints.clear();
     return transaction;

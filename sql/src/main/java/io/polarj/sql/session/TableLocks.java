@@ -1,5 +1,6 @@
 package io.polarj.sql.session;
 
+import io.polarj.engine.api.Client;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.ObjectName;
@@ -22,10 +23,12 @@ final class TableLocks {
   record Wanted(String schema, String table, boolean write) {}
 
   private final Engine engine;
+  private final Client client;
   private final Map<ObjectName, Boolean> held = new LinkedHashMap<>();
   private volatile Transaction holder;
 
-  TableLocks(Engine engine) {
+  TableLocks(Engine engine, Client client) {
+    this.client = client;
     this.engine = engine;
   }
 
@@ -34,6 +37,7 @@ final class TableLocks {
     List<Wanted> ordered = new ArrayList<>(wanted);
     ordered.sort(Comparator.comparing(table -> new ObjectName(table.schema(), table.table())));
     Transaction transaction = engine.begin(IsolationLevel.REPEATABLE_READ, true);
+    transaction.client(client);
     transaction.lockWaitTimeout(waitSeconds);
     holder = transaction;
     try {
