@@ -334,7 +334,7 @@ public final class Session implements SessionContext, Client {
     if (planKey == null || planKeyLocking != locking || planKeyValues != variables.values()) {
       planKeyValues = variables.values();
       planKeyLocking = locking;
-      planKey = currentSchema + "\0" + locking.ordinal() + planKeyValues.planKey();
+      planKey = currentSchema + "\0" + locking + planKeyValues.planKey();
     }
     return planKey;
   }
