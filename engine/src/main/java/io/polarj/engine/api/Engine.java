@@ -140,6 +140,10 @@ public interface Engine extends AutoCloseable {
     return Optional.empty();
   }
 
+  default XaBranches xaBranches() {
+    throw new EngineException.NotSupported("XA");
+  }
+
   /** The position that a snapshot opened now would see. */
   default LogPosition visiblePosition() {
     return LogPosition.NONE;

@@ -14,6 +14,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.TableRename;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.api.XaBranches;
 import io.polarj.engine.btree.BTree;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.buffer.Tablespaces;
@@ -39,6 +40,7 @@ import io.polarj.engine.table.TableData;
 import io.polarj.engine.table.TableRegistry;
 import io.polarj.engine.trx.CommitLog;
 import io.polarj.engine.trx.EngineTransaction;
+import io.polarj.engine.trx.PreparedTransactions;
 import io.polarj.engine.trx.Purge;
 import io.polarj.engine.trx.PurgeHorizon;
 import io.polarj.engine.trx.TransactionTable;
@@ -82,6 +84,7 @@ public final class PrimaryEngine implements Engine {
   private final DdlRunner ddlStatements;
   private final Purge purge;
   private final LoserRollback losers;
+  private final PreparedTransactions prepared;
   private final Bounds bounds;
   private volatile boolean closed;
 
@@ -201,7 +204,12 @@ public final class PrimaryEngine implements Engine {
     purge = new Purge(transactions, history);
     purge.remoteBound(bounds.purge);
     transactions.onEnd(purge::wake);
-    losers = new LoserRollback(transactions, found.get(0).losers());
+    prepared = new PreparedTransactions(transactions, kernel::newestLsn);
+    losers =
+        new LoserRollback(
+            transactions,
+            prepared.recover(
+                found.get(0).losers(), lock -> tableById(lock.tableId()).index(lock.indexId())));
     participant.ddlLocks = new DdlLockLog(kernel);
     ddlStatements =
         new DdlRunner(
@@ -348,6 +356,11 @@ public final class PrimaryEngine implements Engine {
   @Override
   public List<MetadataLockInfo> metadataLocks() {
     return transactions.metadataLocks().list();
+  }
+
+  @Override
+  public XaBranches xaBranches() {
+    return prepared;
   }
 
   @Override

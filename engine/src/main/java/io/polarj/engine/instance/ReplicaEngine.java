@@ -272,6 +272,9 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   public Transaction begin(IsolationLevel isolation, boolean readOnly, Transaction holder) {
     EngineTransaction transaction = (EngineTransaction) begin(isolation, readOnly);
     transaction.lockOwner().under(((EngineTransaction) holder).lockOwner());
+    // LOCK TABLES cannot stop the primary's writers. One snapshot keeps the tables unchanged
+    // instead.
+    transaction.shareSnapshotOf((EngineTransaction) holder);
     return transaction;
   }
 

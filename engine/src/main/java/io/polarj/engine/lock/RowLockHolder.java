@@ -66,6 +66,11 @@ public final class RowLockHolder {
     return pages.size();
   }
 
+  /** The list only grows until the transaction ends. */
+  synchronized LockBits lockedPage(int position) {
+    return pages.get(position);
+  }
+
   /** Thread-safe. */
   public TransactionStatus status() {
     List<LockBits> held;

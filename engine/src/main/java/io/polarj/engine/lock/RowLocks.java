@@ -141,7 +141,7 @@ public final class RowLocks implements LeafListener {
     return needsRecord ? Outcome.ACQUIRED : Outcome.GRANTED;
   }
 
-  private PageLocks page(long pageId, LockedIndex index) {
+  PageLocks page(long pageId, LockedIndex index) {
     PageLocks page = pages.get(pageId);
     if (page != null) {
       return page;

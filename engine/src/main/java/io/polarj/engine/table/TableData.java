@@ -93,10 +93,14 @@ public final class TableData {
   }
 
   IndexTree index(IndexDef index) {
-    if (index.id() == clustered.id()) {
+    return index(index.id());
+  }
+
+  public IndexTree index(long indexId) {
+    if (indexId == clustered.id()) {
       return clustered;
     }
-    IndexTree found = secondary(index.id());
+    IndexTree found = secondary(indexId);
     if (found == null) {
       throw new EngineException.TableChanged(def.schema() + "." + def.name());
     }

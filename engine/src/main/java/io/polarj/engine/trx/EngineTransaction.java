@@ -7,6 +7,7 @@ import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.lock.KeyRangeLocks;
 import io.polarj.engine.lock.LockOwner;
 import io.polarj.engine.lock.MetadataMode;
 import io.polarj.engine.lock.RowLockHolder;
@@ -29,6 +30,7 @@ public final class EngineTransaction implements Transaction {
   private int slot = -1;
   private long snapshot;
   private boolean snapshotProvisional;
+  private EngineTransaction snapshotSource;
   private long id;
   private UndoLease lease;
   private boolean victim;
@@ -67,7 +69,7 @@ public final class EngineTransaction implements Transaction {
     requireActive();
     owner.clearInterrupt();
     statements++;
-    if ((snapshotProvisional || isolation.snapshotPerStatement()) && snapshot != 0) {
+    if ((snapshotProvisional || isolation.snapshotPerStatement()) && slot >= 0) {
       // Cursors of earlier statements keep their snapshot's number, but no longer its versions.
       snapshot = 0;
       shared.snapshots().close(slot);
@@ -83,7 +85,9 @@ public final class EngineTransaction implements Transaction {
   public void openSnapshot() {
     requireActive();
     snapshotProvisional = false;
-    if (snapshot == 0) {
+    if (snapshot == 0 && snapshotSource != null) {
+      snapshot = snapshotSource.snapshot();
+    } else if (snapshot == 0) {
       if (slot < 0) {
         slot = shared.snapshots().acquireSlot(owner);
       }
@@ -93,7 +97,14 @@ public final class EngineTransaction implements Transaction {
 
   @Override
   public boolean hasSnapshot() {
-    return snapshot != 0;
+    return snapshot != 0 || (snapshotSource != null && snapshotSource.hasSnapshot());
+  }
+
+  /**
+   * Reads from the snapshot of another transaction of the same session, which outlives this one.
+   */
+  public void shareSnapshotOf(EngineTransaction source) {
+    snapshotSource = source;
   }
 
   /** Opens a snapshot that the next {@link #beginStatement} discards unless a read has used it. */
@@ -214,12 +225,37 @@ public final class EngineTransaction implements Transaction {
 
   private void close() {
     open.set(false);
+    closeSnapshot();
+    shared.rowLocks().releaseAll(lockHolder);
+    shared.metadataLocks().releaseAll(owner);
+  }
+
+  private void closeSnapshot() {
     if (slot >= 0) {
       shared.snapshots().releaseSlot(slot);
       slot = -1;
     }
-    shared.rowLocks().releaseAll(lockHolder);
-    shared.metadataLocks().releaseAll(owner);
+  }
+
+  /** For XA PREPARE: gives up the session and the snapshot, and returns the undo segment. */
+  UndoSegment detach() {
+    requireActive();
+    assignId();
+    closeSnapshot();
+    owner.client(null);
+    return lease.segment();
+  }
+
+  /** Continues a prepared transaction that recovery found. */
+  void resume(UndoSegments.Loser found) {
+    id = found.trxId();
+    lease = new UndoLease(found.segment(), found.start(), found.records());
+    lease.markUndone(); // It may have rolled back to a savepoint.
+    shared.rowLocks().register(lockHolder, id);
+  }
+
+  KeyRangeLocks keyRangeLocks() {
+    return new KeyRangeLocks(shared.rowLocks(), lockHolder);
   }
 
   @Override
@@ -348,6 +384,10 @@ public final class EngineTransaction implements Transaction {
     if (readOnly) {
       throw new EngineException.ReadOnly("the transaction is read only");
     }
+    return assignId();
+  }
+
+  private long assignId() {
     shared.log().awaitRoom();
     if (lease == null) {
       UndoSegment segment = shared.leaseSegment();

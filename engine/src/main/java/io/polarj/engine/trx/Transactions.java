@@ -205,7 +205,9 @@ public final class Transactions {
     for (UndoLog.Entry entry = undoLog.backward(segment.end(), limit);
         entry != null && !entry.isEnd();
         entry = undoLog.backward(entry.position(), limit)) {
-      undo(entry);
+      if (entry.isRowChange()) {
+        undo(entry);
+      }
     }
   }
 

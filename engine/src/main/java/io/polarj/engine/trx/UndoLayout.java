@@ -20,6 +20,8 @@ import io.polarj.engine.page.PageLayout;
  *   kind 1..3: a row change, see UndoRecord; flag 1: the body is elsewhere,
  *              here {u32 bytes, u32 first page}; purge frees the pages from the first on, so
  *              a chain that is shorter (0xffffffff: no page) is one that is purged
+ *   kind 12:   explicit row locks of a prepared transaction, see PrepareRecord
+ *   kind 13:   the transaction is prepared, see PrepareRecord; 14 once its rollback has begun
  *   kind 15:   end of the transaction {u8 flags: 1 rolled back, 2 something was undone; u64 LSN}
  * page of a long body (OVERFLOW), linked by NEXT: 32 u32 bytes, 64 the bytes
  * </pre>
@@ -40,6 +42,9 @@ final class UndoLayout {
   static final int RECORD_BODY = 12;
   static final int FRAME = 14;
   static final int FLAG_LONG = 1;
+  static final int KIND_LOCKS = 12;
+  static final int KIND_PREPARE = 13;
+  static final int KIND_PREPARE_ABORTED = 14;
   static final int KIND_END = 15;
   static final int END_ROLLED_BACK = 1;
   static final int END_UNDONE = 2;

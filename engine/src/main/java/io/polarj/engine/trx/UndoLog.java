@@ -58,7 +58,11 @@ public final class UndoLog {
 
   /** Appends a record in an mtr of its own and returns its position. */
   long append(UndoSegment segment, UndoRecord record) {
-    byte[] body = record.encode();
+    return append(segment, record.kind().code, record.trxId(), record.encode());
+  }
+
+  long append(UndoSegment segment, int kind, long trxId, byte[] content) {
+    byte[] body = content;
     int flags = 0;
     if (body.length > UndoLayout.MAX_BODY) {
       body = writeLong(body);
@@ -66,9 +70,21 @@ public final class UndoLog {
     }
     Mtr mtr = begin();
     try {
-      long position = append(mtr, segment, record.kind().code, flags, record.trxId(), body);
+      long position = append(mtr, segment, kind, flags, trxId, body);
       mtr.commit();
       return position;
+    } finally {
+      mtr.close();
+    }
+  }
+
+  /** Changes the kind of a record in place, which needs no free space. */
+  void changeKind(long position, int kind) {
+    Mtr mtr = begin();
+    try {
+      PageRef page = fix(mtr, page(position), PageType.UNDO, Latch.EXCLUSIVE);
+      mtr.putByte(page, offset(position) + UndoLayout.RECORD_KIND, kind);
+      mtr.commit();
     } finally {
       mtr.close();
     }
@@ -249,8 +265,13 @@ public final class UndoLog {
       return body[0];
     }
 
+    boolean isRowChange() {
+      return kind < UndoLayout.KIND_LOCKS || kind > UndoLayout.KIND_END;
+    }
+
+    /** The row change, or null for another kind of record or a purged body. */
     UndoRecord record() {
-      return body == null ? null : UndoRecord.decode(kind, trxId, body);
+      return body == null || !isRowChange() ? null : UndoRecord.decode(kind, trxId, body);
     }
   }
 

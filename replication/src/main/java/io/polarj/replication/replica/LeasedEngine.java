@@ -144,7 +144,7 @@ final class LeasedEngine implements ReadOnlyEngine {
       throw ReadOnlyEngine.refused();
     }
     openTable(holder, schema, table);
-    holder.beginStatement(); // Discards the unused snapshot, which would hold purge back.
+    holder.beginStatement(); // Discards the unused snapshot; the first read opens it.
   }
 
   @Override

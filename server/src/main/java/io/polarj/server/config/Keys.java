@@ -108,6 +108,45 @@ public final class Keys {
           "Time that open transactions get to finish during a switchover or when a replica"
               + " stops. They are rolled back after it.");
 
+  // Readers on replicas
+
+  public static final Setting<String> READ_CONSISTENCY =
+      declare(
+          "read.consistency",
+          oneOf("eventual", "session", "strict"),
+          "eventual",
+          "Which commits a read on a replica must see: the default of polarj_read_consistency.");
+  public static final Setting<Duration> DDL_REPLICA_TIMEOUT =
+      declare(
+          "ddl.replica.timeout",
+          duration(SECONDS, "0s", "31536000s")
+              .where(wait -> wait.toMillisPart() == 0, "in whole seconds"),
+          "50",
+          "How long DDL waits for replica transactions that use its tables: the default of"
+              + " polarj_ddl_replica_timeout.");
+  public static final Setting<String> DDL_REPLICA_POLICY =
+      declare(
+          "ddl.replica.policy",
+          oneOf("fail", "preempt"),
+          "fail",
+          "Whether DDL fails or aborts those transactions at ddl.replica.timeout: the default of"
+              + " polarj_ddl_replica_policy.");
+  public static final Setting<String> PURGE_REPLICA_POLICY =
+      declare(
+          "purge.replica.policy",
+          oneOf("hold", "expire"),
+          "hold",
+          "Whether snapshots on replicas and standbys hold undo purge back indefinitely or expire"
+              + " after purge.replica.timeout: the default of polarj_purge_replica_policy.");
+  public static final Setting<Duration> PURGE_REPLICA_TIMEOUT =
+      declare(
+          "purge.replica.timeout",
+          duration(SECONDS, "1s", "31536000s")
+              .where(wait -> wait.toMillisPart() == 0, "in whole seconds"),
+          "300",
+          "How long purge waits for such a snapshot under the policy expire: the default of"
+              + " polarj_purge_replica_timeout.");
+
   // Volume and disks
 
   public static final Setting<Long> VOLUME_SIZE =

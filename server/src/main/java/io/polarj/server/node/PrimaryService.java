@@ -2,6 +2,7 @@ package io.polarj.server.node;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.EngineStatus;
+import io.polarj.engine.api.PurgeStatus;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
@@ -11,6 +12,7 @@ import io.polarj.replication.primary.PrimaryReplication;
 import io.polarj.server.config.StartException;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** The read-write engine and the announcer that its replicas follow. */
 final class PrimaryService implements WriterService {
@@ -65,7 +67,22 @@ final class PrimaryService implements WriterService {
   public NodeReport report() {
     EngineStatus status = engine.status();
     return new NodeReport(
-        ServiceKind.PRIMARY, status.durableLsn(), status.newestLsn(), epoch, "running", Map.of());
+        ServiceKind.PRIMARY, status.durableLsn(), status.newestLsn(), epoch, "running", details());
+  }
+
+  private Map<String, String> details() {
+    Map<String, String> details = new TreeMap<>();
+    PurgeStatus purge = engine.purgeStatus().orElseThrow();
+    details.put("purge_backlog", String.valueOf(purge.backlog()));
+    if (!purge.holder().isEmpty()) {
+      details.put("purge_held_by", purge.holder());
+      details.put("purge_held_seconds", String.valueOf(purge.heldSeconds()));
+    }
+    int prepared = engine.xaBranches().prepared().size();
+    if (prepared > 0) {
+      details.put("xa_prepared", String.valueOf(prepared));
+    }
+    return details;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.polarj.server.node;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.polarj.engine.api.Engine;
+import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.server.config.Keys;
@@ -19,6 +20,7 @@ import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.session.SessionServices;
 import io.polarj.sql.variable.GlobalVariables;
+import io.polarj.sql.variable.ReplicationVariables;
 import java.io.File;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +54,13 @@ final class SqlFront {
     globals.define("max_connections", (long) settings.maxConnections());
     globals.define("innodb_lock_wait_timeout", (long) settings.primaryEngine().lockWaitSeconds());
     globals.define("default_authentication_plugin", settings.text("authentication"));
+    globals.define("polarj_read_consistency", settings.get(Keys.READ_CONSISTENCY));
+    globals.define("polarj_ddl_replica_policy", settings.get(Keys.DDL_REPLICA_POLICY));
+    globals.define(
+        "polarj_ddl_replica_timeout", settings.get(Keys.DDL_REPLICA_TIMEOUT).toSeconds());
+    globals.define("polarj_purge_replica_policy", settings.get(Keys.PURGE_REPLICA_POLICY));
+    globals.define(
+        "polarj_purge_replica_timeout", settings.get(Keys.PURGE_REPLICA_TIMEOUT).toSeconds());
     if (tls != null) {
       globals.define("have_ssl", "YES");
       globals.define("have_openssl", "YES");
@@ -71,6 +80,9 @@ final class SqlFront {
   /** Creates the server of an engine. See {@link ServerInfo} for the other parameters. */
   MySqlServer serve(
       Engine engine, Runnable requireCurrent, Supplier<Optional<ReplicationSource>> source) {
+    if (engine instanceof PrimaryEngine primary) {
+      primary.purgeHorizon().waitLimit(() -> ReplicationVariables.purgeWaitLimit(globals.values()));
+    }
     ServerInfo info =
         new ServerInfo() {
           @Override

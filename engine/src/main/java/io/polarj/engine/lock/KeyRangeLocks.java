@@ -1,0 +1,157 @@
+package io.polarj.engine.lock;
+
+import io.polarj.engine.btree.LatchedLeaf;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Converts a transaction's explicit row locks to {@link KeyRangeLock}s and back. Pages may split,
+ * merge and be purged in between, so a restored gap lock covers the whole gap between two records
+ * even if the original stopped at a page boundary. Used by the transaction's thread.
+ */
+public final class KeyRangeLocks {
+  private static final byte[] UNBOUNDED = new byte[0];
+
+  private final RowLocks table;
+  private final RowLockHolder holder;
+
+  public KeyRangeLocks(RowLocks table, RowLockHolder holder) {
+    this.table = table;
+    this.holder = holder;
+  }
+
+  /** Passes every lock to the sink at least once. No latch is held while the sink runs. */
+  public void export(Consumer<KeyRangeLock> sink) {
+    long merged;
+    do {
+      merged = mergedPages();
+      // A split appends to the list. A merge may move locks to a page that was already visited.
+      for (int i = 0; i < holder.lockedPages(); i++) {
+        rangesOf(holder.lockedPage(i)).forEach(sink);
+      }
+    } while (merged != mergedPages());
+  }
+
+  private long mergedPages() {
+    long merged = 0;
+    for (int i = 0; i < holder.lockedPages(); i++) {
+      merged += retired(holder.lockedPage(i).page) ? 1 : 0;
+    }
+    return merged;
+  }
+
+  private static boolean retired(PageLocks page) {
+    synchronized (page) {
+      return page.retired();
+    }
+  }
+
+  private List<KeyRangeLock> rangesOf(LockBits locks) {
+    PageLocks page = locks.page;
+    try (LatchedLeaf leaf = page.index.tree().latchPage(page.pageId, _ -> !retired(page))) {
+      if (leaf == null) {
+        return List.of();
+      }
+      int[] bits = new int[leaf.count() + 1];
+      synchronized (page) {
+        Arrays.setAll(bits, locks::get);
+      }
+      return rangesOf(page.index, leaf, bits);
+    }
+  }
+
+  private List<KeyRangeLock> rangesOf(LockedIndex index, LatchedLeaf leaf, int[] bits) {
+    List<KeyRangeLock> ranges = new ArrayList<>();
+    int count = leaf.count();
+    int first = 0;
+    while (first < count) {
+      int last = first;
+      // Only locked gaps can join records into a range: other transactions insert into the rest.
+      boolean gaps = (bits[first] & LockBits.GAP) != 0;
+      while (gaps && last + 1 < count && bits[last + 1] == bits[first]) {
+        last++;
+      }
+      if (gaps || (bits[first] != 0 && !lockedImplicitly(index, leaf, first))) {
+        ranges.add(range(index, bits[first], leaf.key(first), leaf.key(last)));
+      }
+      first = last + 1;
+    }
+    if (bits[count] != 0) {
+      byte[] inGap = count == 0 ? UNBOUNDED : successor(leaf.key(count - 1));
+      ranges.add(range(index, bits[count], inGap, inGap));
+    }
+    return ranges;
+  }
+
+  private boolean lockedImplicitly(LockedIndex index, LatchedLeaf leaf, int slot) {
+    return index.target(leaf.pageId(), slot, leaf.key(slot), leaf.value(slot)).writer()
+        == holder.transactionId;
+  }
+
+  private static byte[] successor(byte[] key) {
+    return Arrays.copyOf(key, key.length + 1);
+  }
+
+  private static KeyRangeLock range(LockedIndex index, int bits, byte[] first, byte[] last) {
+    return new KeyRangeLock(index.table().id(), index.def().id(), bits, first, last);
+  }
+
+  /**
+   * Grants an exported lock again. Only during startup, while no other thread changes the index.
+   */
+  public void restore(LockedIndex index, KeyRangeLock range) {
+    int gapBits = range.bits() & LockBits.GAP;
+    if (gapBits == 0) {
+      try (LatchedLeaf leaf = index.tree().latchLeaf(range.first())) {
+        int slot = leaf.find(range.first());
+        if (slot >= 0) {
+          grant(index, leaf, slot, range.bits());
+          return;
+        }
+      }
+      // The record was purged, so the gap around its key inherits the lock.
+      gapBits = holder.locksGaps() ? LockBits.SHARED_GAP : 0;
+    }
+    lockGapBelow(index, range.first(), gapBits);
+    lockForward(index, range, gapBits);
+  }
+
+  private void lockGapBelow(LockedIndex index, byte[] key, int gapBits) {
+    byte[] below = key;
+    while (below != null && below.length > 0) {
+      try (LatchedLeaf leaf = index.tree().latchLeafBelow(below)) {
+        int slot = leaf.lowerBound(below);
+        grant(index, leaf, slot, gapBits);
+        below = slot == 0 ? leaf.lowFence() : null;
+      }
+    }
+  }
+
+  private void lockForward(LockedIndex index, KeyRangeLock range, int gapBits) {
+    byte[] from = range.first();
+    while (from != null) {
+      try (LatchedLeaf leaf = index.tree().latchLeafFrom(from)) {
+        for (int slot = leaf.lowerBound(from); slot < leaf.count(); slot++) {
+          int order =
+              range.last().length == 0 ? -1 : Arrays.compareUnsigned(leaf.key(slot), range.last());
+          grant(index, leaf, slot, order <= 0 ? range.bits() : gapBits);
+          if (order >= 0) {
+            return;
+          }
+        }
+        grant(index, leaf, leaf.count(), gapBits);
+        from = leaf.highFence();
+      }
+    }
+  }
+
+  private void grant(LockedIndex index, LatchedLeaf leaf, int slot, int bits) {
+    PageLocks page = table.page(leaf.pageId(), index);
+    synchronized (page) {
+      page.grant(holder, slot, bits);
+      page.retireIfUnused();
+    }
+  }
+}
