@@ -94,7 +94,7 @@ final class StatementRunner {
       // A primary that was replaced meanwhile may have read its successor's pages.
       engine.server().requireCurrent();
       failed = false;
-    } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+    } catch (RuntimeException | StackOverflowError | AssertionError | OutOfMemoryError e) {
       throw toSql(sql, e);
     } finally {
       end(sql, failed);

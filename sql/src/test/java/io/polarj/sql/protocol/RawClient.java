@@ -18,7 +18,7 @@ import java.util.List;
 /** A minimal MySQL client for tests that need control over single packets. Logs in as root. */
 final class RawClient implements AutoCloseable {
   static final int QUERY = 0x03;
-  static final int PING = 0x0e;
+  static final int CLOSE = 0x19;
   static final int PREPARE = 0x16;
   static final int EXECUTE = 0x17;
   static final int LONG_DATA = 0x18;
