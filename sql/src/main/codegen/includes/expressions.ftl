@@ -79,9 +79,21 @@ SqlNode Predicate(ExprContext exprContext) :
         <IS> e = IsPredicate(e)
     |
         LOOKAHEAD(1)
+        <SOUNDS> <LIKE> e = SoundsLike(e)
+    |
+        LOOKAHEAD(1)
         e = NegatablePredicate(e)
     )*
     { return e; }
+}
+
+SqlNode SoundsLike(SqlNode left) :
+{
+    final SqlNode right;
+}
+{
+    right = BitOrExpression(ExprContext.ACCEPT_SUB_QUERY)
+    { return call(SqlStdOperatorTable.EQUALS, function("SOUNDEX", getPos(), left), function("SOUNDEX", getPos(), right)); }
 }
 
 SqlNode Comparison(SqlNode left) :
@@ -305,9 +317,22 @@ SqlNode StringLiteral() :
 {
 }
 {
-    <MYSQL_STRING> { return text(token.image); }
+    <MYSQL_STRING> { return introduced(text(token.image)); }
 |
-    <MYSQL_BYTES> { return SqlLiteral.createBinaryString((byte[]) lexed(0).value(), getPos()); }
+    <MYSQL_BYTES> { return introduced(SqlLiteral.createBinaryString((byte[]) lexed(0).value(), getPos())); }
+}
+
+/** Gives the literal that was just read the character set of its introducer, if it has one. */
+JAVACODE SqlNode introduced(SqlLiteral literal)
+{
+    return lexed(0).introducer() == null ? literal : labeled(literal, lexed(0).introducer().sqlName());
+}
+
+/** A cast to a character set whose result is as coercible as a literal. */
+JAVACODE SqlNode labeled(SqlNode value, String charset)
+{
+    final ColumnType type = WrittenType.CHARACTERS.cast(charset).withCoercibility(Coercibility.COERCIBLE);
+    return call(SqlStdOperatorTable.CAST, value, CastType.spec(type, getPos()));
 }
 
 /** DATE '2026-01-01' and so on. */
@@ -321,7 +346,7 @@ SqlNode TemporalLiteral() :
     <MYSQL_TEMPORAL> { kind = token.image; pos = getPos(); }
     value = StringLiteral()
     {
-        final ColumnType type = TemporalWords.literal(kind, ((SqlLiteral) value).toValue());
+        final ColumnType type = TemporalWords.literal(kind, token.image);
         return SqlStdOperatorTable.CAST.createCall(pos, value, CastType.spec(type, pos));
     }
 }
@@ -383,7 +408,7 @@ SqlNode BuiltinFunctionCall() :
 |
     <CHAR_FUNCTION> { s = span(); } <LPAREN> AddExpressions(args, ExprContext.ACCEPT_SUB_QUERY)
     { value = function("CHAR", s.end(this), args.toArray(new SqlNode[0])); }
-    [ <USING> type = CharacterSetType() { value = SqlStdOperatorTable.CAST.createCall(s.end(this), value, type); } ]
+    [ <USING> Word() { value = labeled(value, token.image); } ]
     <RPAREN>
     { return value; }
 |

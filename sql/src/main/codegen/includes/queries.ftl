@@ -64,6 +64,9 @@ void AddSelectItem(List<SqlNode> list) :
 /** A string is its own name, without its quotes. */
 JAVACODE String nameOf(SqlNode e, String written)
 {
+    if (lexed(0).kind() == TokenKind.STRING && lexed(0).end() - lexed(0).start() == written.length()) {
+        return token.image;
+    }
     return e instanceof SqlCharStringLiteral ? ((SqlLiteral) e).getValueAs(String.class) : written;
 }
 

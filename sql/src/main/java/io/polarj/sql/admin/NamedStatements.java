@@ -1,13 +1,14 @@
 package io.polarj.sql.admin;
 
+import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.PreparedPlan;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.lex.LexerOptions;
-import io.polarj.sql.lex.SqlText;
 import io.polarj.sql.lex.StatementKind;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.variable.CharsetVariables;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +45,7 @@ final class NamedStatements {
     statements.remove(name);
     String sql =
         text instanceof byte[] bytes
-            ? SqlText.decode(bytes, 0, bytes.length)
+            ? TextCodec.of(session.variable(CharsetVariables.CHARACTER_SET_CLIENT)).decode(bytes)
             : Objects.toString(text, "NULL");
     StatementKind kind = StatementKind.of(sql, LexerOptions.DEFAULT);
     if (kind == StatementKind.PREPARE

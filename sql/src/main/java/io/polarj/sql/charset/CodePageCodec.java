@@ -4,6 +4,7 @@ import io.polarj.engine.codec.CollationTable;
 import io.polarj.engine.schema.CharacterSet;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -59,6 +60,10 @@ final class CodePageCodec extends TextCodec {
 
   @Override
   public byte[] encode(String text) {
+    byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+    if (utf8.length == text.length() && firstInvalid(text) < 0) {
+      return utf8; // ASCII
+    }
     ByteArrayOutputStream out = new ByteArrayOutputStream(text.length());
     text.codePoints().forEach(codePoint -> encode(codePoint, out));
     return out.toByteArray();
@@ -80,11 +85,11 @@ final class CodePageCodec extends TextCodec {
   }
 
   @Override
-  String decodeNonAscii(byte[] bytes, int from, int to, boolean backslashEscapes) {
-    StringBuilder text = new StringBuilder(to - from);
+  String decodeNonAscii(byte[] bytes, boolean backslashEscapes) {
+    StringBuilder text = new StringBuilder(bytes.length);
     boolean escaped = false;
-    for (int at = from; at < to; ) {
-      int length = escaped || bytes[at] >= 0 ? 1 : sequenceLength(bytes, at, to);
+    for (int at = 0; at < bytes.length; ) {
+      int length = escaped || bytes[at] >= 0 ? 1 : sequenceLength(bytes, at);
       append(text, bytes, at, length);
       escaped = backslashEscapes && !escaped && bytes[at] == '\\';
       at += length;
@@ -116,7 +121,8 @@ final class CodePageCodec extends TextCodec {
    * The length of a well-formed sequence, assigned or not, else 1. Drivers escape strings by these
    * ranges: they leave a second byte 0x5C alone, so it must never be read as a backslash.
    */
-  private int sequenceLength(byte[] bytes, int at, int to) {
+  private int sequenceLength(byte[] bytes, int at) {
+    int to = bytes.length;
     int lead = bytes[at] & 0xff;
     int second = at + 1 < to ? bytes[at + 1] & 0xff : 0;
     int third = at + 2 < to ? bytes[at + 2] & 0xff : 0;

@@ -4,6 +4,7 @@ import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -47,17 +48,17 @@ public abstract sealed class TextCodec permits UnicodeCodec, CodePageCodec {
   /** Encodes text; characters outside the character set become question marks. */
   public abstract byte[] encode(String text);
 
-  abstract String decodeNonAscii(byte[] bytes, int from, int to, boolean backslashEscapes);
+  abstract String decodeNonAscii(byte[] bytes, boolean backslashEscapes);
 
   public final String decode(byte[] bytes) {
-    return decodeStatement(bytes, 0, bytes.length, false);
+    return decodeStatement(bytes, false);
   }
 
   /** With {@code backslashEscapes}, a backslash escapes one byte, as it does in MySQL's lexer. */
-  public final String decodeStatement(byte[] bytes, int from, int to, boolean backslashEscapes) {
-    return characterSet.minBytes() == 1 && isAscii(bytes, from, to)
-        ? new String(bytes, from, to - from, StandardCharsets.ISO_8859_1)
-        : decodeNonAscii(bytes, from, to, backslashEscapes);
+  public final String decodeStatement(byte[] bytes, boolean backslashEscapes) {
+    return characterSet.minBytes() == 1 && isAscii(bytes)
+        ? new String(bytes, StandardCharsets.ISO_8859_1)
+        : decodeNonAscii(bytes, backslashEscapes);
   }
 
   /** Reads a binary string as text. Leading zeros complete a first character that is too short. */
@@ -72,8 +73,7 @@ public abstract sealed class TextCodec permits UnicodeCodec, CodePageCodec {
   /** Converts the UTF-8 of a stored value to this character set. */
   public final byte[] fromUtf8(byte[] utf8) {
     boolean same =
-        characterSet == CharacterSet.UTF8MB4
-            || (characterSet.minBytes() == 1 && isAscii(utf8, 0, utf8.length));
+        characterSet == CharacterSet.UTF8MB4 || (characterSet.minBytes() == 1 && isAscii(utf8));
     return same ? utf8 : encode(new String(utf8, StandardCharsets.UTF_8));
   }
 
@@ -111,6 +111,14 @@ public abstract sealed class TextCodec permits UnicodeCodec, CodePageCodec {
     return quoted + (bytes.length > BYTES_IN_MESSAGE ? "..." : "");
   }
 
+  /** The first invalid bytes of the text in hexadecimal, as error 1300 quotes them. */
+  public final String invalidBytes(String text) {
+    byte[] rest = encode(text.substring(firstInvalid(text)));
+    return HexFormat.of()
+        .withUpperCase()
+        .formatHex(rest, 0, Math.min(rest.length, BYTES_IN_MESSAGE / 2));
+  }
+
   public static boolean isRawByte(int codePoint) {
     return (codePoint & ~0xff) == RAW_BYTE;
   }
@@ -119,9 +127,9 @@ public abstract sealed class TextCodec permits UnicodeCodec, CodePageCodec {
     return (char) (RAW_BYTE | (value & 0xff));
   }
 
-  private static boolean isAscii(byte[] bytes, int from, int to) {
-    for (int i = from; i < to; i++) {
-      if (bytes[i] < 0) {
+  private static boolean isAscii(byte[] bytes) {
+    for (byte value : bytes) {
+      if (value < 0) {
         return false;
       }
     }

@@ -32,7 +32,7 @@ final class UnicodeCodec extends TextCodec {
     if (firstInvalid(text) < 0) {
       return text.getBytes(charset);
     }
-    ByteArrayOutputStream out = new ByteArrayOutputStream(text.length());
+    ByteArrayOutputStream out = new ByteArrayOutputStream(text.length() + text.length() / 8);
     int written = 0;
     for (int i = 0; i < text.length(); ) {
       int codePoint = text.codePointAt(i);
@@ -55,10 +55,10 @@ final class UnicodeCodec extends TextCodec {
   }
 
   @Override
-  String decodeNonAscii(byte[] bytes, int from, int to, boolean backslashEscapes) {
+  String decodeNonAscii(byte[] bytes, boolean backslashEscapes) {
     CharsetDecoder decoder = charset.newDecoder();
-    ByteBuffer in = ByteBuffer.wrap(bytes, from, to - from);
-    CharBuffer out = CharBuffer.allocate(to - from);
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    CharBuffer out = CharBuffer.allocate(bytes.length);
     while (decoder.decode(in, out, true).isError()) {
       for (int i = 0; i < characterSet.minBytes() && in.hasRemaining(); i++) {
         out.put(rawByte(in.get()));

@@ -1,5 +1,6 @@
 package io.polarj.sql.lex;
 
+import io.polarj.engine.schema.CharacterSet;
 import java.math.BigDecimal;
 import java.util.Arrays;
 
@@ -91,10 +92,12 @@ public final class Digest {
   }
 
   private void literal() {
+    // A parameter cannot carry a character set of its own.
+    literalNext |= lexer.introducer() != null && lexer.introducer() != CharacterSet.BINARY;
     if (literalNext || (literal[depth] && lexer.end() - lexer.start() <= MAX_INLINE_LITERAL)) {
       copy();
     } else {
-      Object value = lexer.value();
+      Object value = lexer.expressionValue();
       if (signAt >= 0 && value instanceof Long number) {
         value = -number;
         text.setLength(signAt);

@@ -1,6 +1,9 @@
 package io.polarj.sql.lex;
 
+import io.polarj.engine.schema.CharacterSet;
+import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.type.Collations;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -29,7 +32,11 @@ public final class Lexer {
   private int end;
   private int bodyStart;
   private char quote;
-  private boolean binaryString;
+  private CharacterSet introducer;
+
+  /** Where a hexadecimal or bit literal starts, after its introducer. */
+  private int bytesStart;
+
   private String operator;
 
   public Lexer(String source, LexerOptions options) {
@@ -96,11 +103,11 @@ public final class Lexer {
   public Token token() {
     return switch (kind) {
       case WORD -> {
-        String text = source.substring(start, end);
+        String text = valid(source.substring(start, end), CharacterSet.UTF8MB4);
         yield new Token(kind, text, text.toUpperCase(Locale.ROOT), null, start, end);
       }
       case QUOTED_IDENTIFIER -> {
-        String text = unquote(bodyStart, end - 1, quote, false);
+        String text = valid(unquote(bodyStart, end - 1, quote, false), CharacterSet.UTF8MB4);
         yield new Token(kind, text, text, null, start, end);
       }
       case OPERATOR -> new Token(kind, operator, operator, null, start, end);
@@ -111,7 +118,7 @@ public final class Lexer {
       case END -> new Token(kind, "", "", null, start, end);
       default -> {
         String text = source.substring(start, end);
-        yield new Token(kind, text, text, value(), start, end);
+        yield new Token(kind, text, text, value(), start, end, introducer);
       }
     };
   }
@@ -122,10 +129,38 @@ public final class Lexer {
       case INTEGER -> integer(number());
       case DECIMAL -> new BigDecimal(number());
       case DOUBLE -> approximate(number());
-      case STRING -> binaryString ? SqlText.encode(stringValue()) : stringValue();
-      case BYTES -> bytes();
+      case STRING ->
+          introducer == null ? stringValue() : introduced(options.charsets().bytes(stringValue()));
+      case BYTES -> introducer == null ? bytes() : introduced(bytes());
       default -> null;
     };
+  }
+
+  /** The character set written before the current literal, or null. */
+  CharacterSet introducer() {
+    return introducer;
+  }
+
+  /** The value that the current literal has in an expression. */
+  Object expressionValue() {
+    return kind == TokenKind.STRING && introducer == null
+        ? options.charsets().value(stringValue())
+        : value();
+  }
+
+  private Object introduced(byte[] bytes) {
+    if (introducer == CharacterSet.BINARY) {
+      return bytes;
+    }
+    return valid(TextCodec.of(introducer).reinterpret(bytes), introducer);
+  }
+
+  private static String valid(String text, CharacterSet charset) {
+    TextCodec codec = TextCodec.of(charset);
+    if (codec.firstInvalid(text) >= 0) {
+      throw SqlError.INVALID_CHARACTER_STRING.with(charset.sqlName(), codec.invalidBytes(text));
+    }
+    return text;
   }
 
   private String number() {
@@ -219,7 +254,8 @@ public final class Lexer {
   }
 
   private void scan(char c) {
-    binaryString = false;
+    introducer = null;
+    bytesStart = position;
     if (isDigit(c) || (c == '.' && isDigit(peek(1)) && !afterName())) {
       scanNumber();
     } else if (isWordPart(c)) {
@@ -265,6 +301,7 @@ public final class Lexer {
         return;
       }
       if (first == 'n' || first == 'N') {
+        introducer = CharacterSet.UTF8MB3;
         scanString('\'');
         return;
       }
@@ -274,23 +311,25 @@ public final class Lexer {
     }
   }
 
-  /** A string after a character set introducer such as _utf8mb4. */
+  /** Continues with the literal if the word is a character set introducer such as _utf8mb4. */
   private void scanIntroduced(int wordStart, int size) {
-    int after = position;
-    while (after < length && source.charAt(after) <= ' ') {
-      after++;
-    }
-    if (after >= length || (source.charAt(after) != '\'' && source.charAt(after) != '"')) {
+    int wordEnd = wordStart + size;
+    CharacterSet characterSet =
+        Collations.findCharacterSet(source.substring(wordStart + 1, wordEnd));
+    if (characterSet == null) {
       return;
     }
-    String name = source.substring(wordStart + 1, wordStart + size).toLowerCase(Locale.ROOT);
-    if (name.startsWith("utf8")
-        || name.equals("latin1")
-        || name.equals("ascii")
-        || name.equals("binary")) {
-      position = after;
-      scanString(source.charAt(after));
-      binaryString = name.equals("binary");
+    while (position < length && source.charAt(position) <= ' ') {
+      position++;
+    }
+    if (position < length && peek(0) != '_') {
+      scan(peek(0));
+    }
+    if (kind == TokenKind.STRING || kind == TokenKind.BYTES) {
+      introducer = characterSet;
+    } else {
+      position = wordEnd;
+      kind = TokenKind.WORD;
     }
   }
 
@@ -514,13 +553,13 @@ public final class Lexer {
   }
 
   private byte[] bytes() {
-    char prefix = source.charAt(start);
-    boolean quoted = source.charAt(start + 1) == '\'';
-    boolean hex = quoted ? prefix == 'x' || prefix == 'X' : source.charAt(start + 1) == 'x';
-    int from = start + 2;
+    char prefix = source.charAt(bytesStart);
+    boolean quoted = source.charAt(bytesStart + 1) == '\'';
+    boolean hex = quoted ? prefix == 'x' || prefix == 'X' : source.charAt(bytesStart + 1) == 'x';
+    int from = bytesStart + 2;
     int to = quoted ? end - 1 : end;
     if (quoted && hex && (to - from) % 2 != 0) {
-      throw new UnterminatedException(start);
+      throw new UnterminatedException(bytesStart);
     }
     int digitsPerByte = hex ? 2 : 8;
     int radix = hex ? 16 : 2;
@@ -528,7 +567,7 @@ public final class Lexer {
     for (int i = from; i < to; i++) {
       int digit = Character.digit(source.charAt(i), radix);
       if (digit < 0) {
-        throw new UnterminatedException(start);
+        throw new UnterminatedException(bytesStart);
       }
       int target = bytes.length - 1 - (to - 1 - i) / digitsPerByte;
       bytes[target] = (byte) (bytes[target] * radix + digit);

@@ -1,6 +1,10 @@
 package io.polarj.sql.lex;
 
-/** What sql_mode says about tokens. */
-public record LexerOptions(boolean ansiQuotes, boolean noBackslashEscapes) {
-  public static final LexerOptions DEFAULT = new LexerOptions(false, false);
+import io.polarj.sql.charset.ConnectionCharsets;
+
+/** The session settings that affect tokens. */
+public record LexerOptions(
+    boolean ansiQuotes, boolean noBackslashEscapes, ConnectionCharsets charsets) {
+  public static final LexerOptions DEFAULT =
+      new LexerOptions(false, false, ConnectionCharsets.UTF8);
 }

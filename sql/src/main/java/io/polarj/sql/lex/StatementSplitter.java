@@ -51,6 +51,11 @@ public final class StatementSplitter {
     return statement;
   }
 
+  /** The text after the last statement returned. */
+  public String rest() {
+    return sql.substring(position);
+  }
+
   private int statementEnd(LexerOptions options) {
     Lexer lexer = new Lexer(sql, position, options);
     try {

@@ -1,11 +1,25 @@
 package io.polarj.sql.lex;
 
+import io.polarj.engine.schema.CharacterSet;
+
 /**
  * A token. {@code text}: a word, operator or variable as written, an identifier without quotes;
  * {@code upper}: a word in upper case, else the same as {@code text}; {@code value}: of a literal.
- * {@code start} and {@code end} are offsets in the source.
+ * {@code start} and {@code end} are offsets in the source. {@code introducer}: the character set
+ * written before a literal, or null.
  */
-public record Token(TokenKind kind, String text, String upper, Object value, int start, int end) {
+public record Token(
+    TokenKind kind,
+    String text,
+    String upper,
+    Object value,
+    int start,
+    int end,
+    CharacterSet introducer) {
+  public Token(TokenKind kind, String text, String upper, Object value, int start, int end) {
+    this(kind, text, upper, value, start, end, null);
+  }
+
   public boolean is(String word) {
     return kind == TokenKind.WORD && upper.equals(word);
   }

@@ -32,7 +32,7 @@ final class GeneratedParser {
       throw SqlError.syntax(sql, e.offset());
     }
     checkNesting(tokens);
-    this.source = new MySqlTokenSource(tokens, options.modes());
+    this.source = new MySqlTokenSource(tokens, options);
     this.parser = new SqlParserImpl(source);
     parser.setUnquotedCasing(Casing.UNCHANGED);
     parser.setQuotedCasing(Casing.UNCHANGED);

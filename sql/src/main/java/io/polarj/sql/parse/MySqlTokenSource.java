@@ -1,5 +1,7 @@
 package io.polarj.sql.parse;
 
+import io.polarj.engine.schema.CharacterSet;
+import io.polarj.sql.charset.ConnectionCharsets;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
@@ -47,6 +49,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
   private static final Map<String, Integer> KINDS = kinds();
 
   private final List<Token> tokens;
+  private final ConnectionCharsets charsets;
   private final SqlModes modes;
   private final List<String> targets = new ArrayList<>();
   private boolean definition;
@@ -60,10 +63,11 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
   private boolean duplicates;
 
   /** {@code tokens}: all of a text; a semicolon at its end is not handed over. */
-  MySqlTokenSource(List<Token> tokens, SqlModes modes) {
+  MySqlTokenSource(List<Token> tokens, ParserOptions parserOptions) {
     super(null);
     this.tokens = tokens;
-    this.modes = modes;
+    this.modes = parserOptions.modes();
+    this.charsets = parserOptions.charsets();
     this.definition =
         switch (tokens.get(0).upper()) {
           case "CREATE", "ALTER", "DROP", "RENAME", "EXPLAIN", "DESCRIBE", "DESC" -> true;
@@ -133,7 +137,24 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
     int kind = kind(token);
     Token last = tokens.get(index);
     index = Math.min(index + 1, tokens.size() - 1);
-    return new Lexed(kind, token, last.end());
+    return new Lexed(kind, inConnectionCharset(token), last.end());
+  }
+
+  /** Strings in DDL, such as comments and ENUM members, stay as the client sent them. */
+  private Token inConnectionCharset(Token token) {
+    if (definition || token.introducer() != null || !(token.value() instanceof String text)) {
+      return token;
+    }
+    CharacterSet introducer =
+        charsets.connection() == CharacterSet.BINARY ? CharacterSet.BINARY : null;
+    return new Token(
+        token.kind(),
+        token.text(),
+        token.upper(),
+        charsets.convert(text),
+        token.start(),
+        token.end(),
+        introducer);
   }
 
   private Token ahead(int distance) {
@@ -152,11 +173,11 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
     return switch (token.kind()) {
       case WORD -> word(token);
       case QUOTED_IDENTIFIER -> SqlParserImplConstants.IDENTIFIER;
-      case STRING ->
+      case STRING, BYTES ->
           token.value() instanceof String
               ? SqlParserImplConstants.MYSQL_STRING
               : SqlParserImplConstants.MYSQL_BYTES;
-      case BYTES -> SqlParserImplConstants.MYSQL_BYTES;
+
       case INTEGER -> SqlParserImplConstants.UNSIGNED_INTEGER_LITERAL;
       case DECIMAL -> SqlParserImplConstants.DECIMAL_NUMERIC_LITERAL;
       case DOUBLE -> SqlParserImplConstants.APPROX_NUMERIC_LITERAL;
@@ -270,7 +291,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
           case "NOT" -> next.is("ENFORCED");
           case "MATCH" -> next.isOperator("(");
           case "MEMBER" -> next.is("OF");
-          case "SOUNDS" -> next.is("LIKE");
+
           case "OVER" -> next.isOperator("(") || next.kind() == TokenKind.WORD;
           case "INTO" -> !intoTable() && next.kind() != TokenKind.USER_VARIABLE;
           default -> definition && index == 1 && isOtherObject(word);
@@ -454,6 +475,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
       case "SKIP" -> locks && ahead(1).is("LOCKED") ? SqlParserImplConstants.SKIP_ : -1;
       case "LOCKED" -> locks && after("SKIP") ? KINDS.get(word) : -1;
       case "NOWAIT" -> locks ? KINDS.get(word) : -1;
+      case "SOUNDS" -> ahead(1).is("LIKE") && operandBefore() ? KINDS.get(word) : -1;
       case "ROLLUP" -> after("WITH") ? KINDS.get(word) : -1;
       case "QUICK" -> after("DELETE") || after("LOW_PRIORITY") ? KINDS.get(word) : -1;
       case "CHARSET" -> afterCharacterType() ? KINDS.get(word) : -1;

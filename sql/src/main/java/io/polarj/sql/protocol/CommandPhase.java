@@ -2,6 +2,7 @@ package io.polarj.sql.protocol;
 
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.StatementSplitter;
@@ -9,6 +10,8 @@ import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.variable.CharsetVariables;
+import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.Variables;
 import java.util.List;
 
@@ -112,21 +115,21 @@ final class CommandPhase {
 
   private void fail(SqlException error) {
     channel.writer().abandon();
-    reply.error(error.code(), error.sqlState(), error.getMessage());
+    reply.error(session, error.code(), error.sqlState(), error.getMessage());
   }
 
   private void dispatch(int command, PacketReader in) throws PacketChannel.Closed {
     switch (command) {
-      case QUERY -> query(in.readRestAsSql());
+      case QUERY -> query(decodeStatement(in.readRest()));
 
-      case STMT_PREPARE -> prepared.prepare(in.readRestAsSql());
+      case STMT_PREPARE -> prepared.prepare(decodeStatement(in.readRest()));
 
       case STMT_RESET -> prepared.reset(in.readInt());
 
       case STMT_FETCH -> prepared.fetch(in);
       case PING -> reply.ok(session, 0, 0, 0, "");
       case INIT_DB -> {
-        session.currentSchema(in.readRestAsString());
+        session.currentSchema(clientCodec().decode(in.readRest()));
         reply.ok(session, 0, 0, 0, "");
       }
       case FIELD_LIST -> fieldList(in);
@@ -142,6 +145,7 @@ final class CommandPhase {
       case RESET_CONNECTION -> {
         prepared.clear();
         session.reset();
+        handshake.applyClientCollation();
         reply.ok(session, 0, 0, 0, "");
       }
       case CHANGE_USER -> changeUser(in);
@@ -156,6 +160,15 @@ final class CommandPhase {
     ended = true;
     welcome(handshake.changeUser(in));
     ended = false;
+  }
+
+  private TextCodec clientCodec() {
+    return TextCodec.of(session.variable(CharsetVariables.CHARACTER_SET_CLIENT));
+  }
+
+  private String decodeStatement(byte[] bytes) {
+
+    return clientCodec().decodeStatement(bytes, !session.sqlMode(SqlMode.NO_BACKSLASH_ESCAPES));
   }
 
   private void query(String text) {
@@ -173,14 +186,19 @@ final class CommandPhase {
       if (more && !multiStatements) {
         throw SqlError.syntax(text, statement.length() + 1);
       }
+      TextCodec before = clientCodec();
       ResultWriter writer = new ResultWriter(reply, session, new TextRowWriter());
       runner.run(statement, writer);
       writer.finish(more ? ReplyWriter.MORE_RESULTS : 0);
+      if (more && clientCodec() != before) {
+        // SET NAMES also applies to the remaining statements of the packet.
+        statements = new StatementSplitter(decodeStatement(before.encode(statements.rest())));
+      }
     }
   }
 
   private void fieldList(PacketReader in) {
-    String table = in.readNulTerminated();
+    String table = in.readNulTerminated(clientCodec());
     String schema = session.currentSchema();
     if (schema == null) {
       throw SqlError.NO_DB.with();
@@ -191,6 +209,7 @@ final class CommandPhase {
     }
     for (ColumnDef column : definition.columns()) {
       reply.column(
+          session,
           new ResultColumn(schema, table, table, column.name(), column.name(), column.type(), 0),
           true);
     }

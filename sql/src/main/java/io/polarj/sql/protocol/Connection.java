@@ -89,7 +89,7 @@ final class Connection implements Runnable {
       commands.welcome(client.schema());
     } catch (SqlException e) {
       new ReplyWriter(packets.writer(), Capabilities.OFFERED)
-          .error(e.code(), e.sqlState(), e.getMessage());
+          .error(session, e.code(), e.sqlState(), e.getMessage());
       return;
     }
     commands.run();

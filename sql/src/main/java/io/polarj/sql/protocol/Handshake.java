@@ -1,10 +1,15 @@
 package io.polarj.sql.protocol;
 
+import io.polarj.engine.schema.CharacterSet;
+import io.polarj.engine.schema.Collation;
+import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.protocol.auth.Accounts;
 import io.polarj.sql.protocol.auth.AuthPlugin;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.type.Collations;
+import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.Variables;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -29,6 +34,9 @@ final class Handshake {
   private final ServerContext server;
   private final Session session;
   private final String remoteHost;
+
+  /** The collation that the client asked for, or null to use the global defaults. */
+  private Collation clientCollation;
 
   Handshake(PacketChannel channel, ServerContext server, Session session, String remoteHost) {
     this.channel = channel;
@@ -109,22 +117,41 @@ final class Handshake {
     }
   }
 
-  private static Response parse(PacketReader in, int capabilities) {
-    in.skip(4 + 1 + 23); // max packet, collation, filler
-    String user = in.readNulTerminated();
+  private Response parse(PacketReader in, int capabilities) {
+    in.skip(4); // max packet
+    clientCollation = Collations.byId(in.readByte());
+    in.skip(23); // filler
+    applyClientCollation();
+    TextCodec codec = TextCodec.of(session.variable(CharsetVariables.CHARACTER_SET_CLIENT));
+    String user = in.readNulTerminated(codec);
     byte[] given =
         (capabilities & Capabilities.PLUGIN_AUTH_LENENC) != 0
             ? in.readLengthEncodedBytes()
             : in.readBytes(in.readByte());
     String schema = "";
     if ((capabilities & Capabilities.CONNECT_WITH_DB) != 0 && in.remaining() > 0) {
-      schema = in.readNulTerminated();
+      schema = in.readNulTerminated(codec);
     }
     String plugin = AuthPlugin.NATIVE.pluginName();
     if ((capabilities & Capabilities.PLUGIN_AUTH) != 0 && in.remaining() > 0) {
       plugin = in.readNulTerminated();
     }
     return new Response(capabilities, user, withoutZero(given), schema, plugin);
+  }
+
+  /** Has the effect of SET NAMES with the collation that the client logged in with. */
+  void applyClientCollation() {
+    if (clientCollation == null) {
+      return;
+    }
+    CharacterSet charset = clientCollation.characterSet();
+    if (charset.minBytes() > 1) {
+      throw SqlError.WRONG_VALUE_FOR_VAR.with(
+          CharsetVariables.CHARACTER_SET_CLIENT, charset.sqlName());
+    }
+    session.variables().set(CharsetVariables.CHARACTER_SET_CLIENT, charset);
+    session.variables().set(CharsetVariables.CHARACTER_SET_RESULTS, charset);
+    session.variables().set(CharsetVariables.COLLATION_CONNECTION, clientCollation);
   }
 
   private byte[] switchTo(AuthPlugin plugin, byte[] nonce) throws PacketChannel.Closed {
@@ -151,6 +178,9 @@ final class Handshake {
     String user = in.readNulTerminated();
     in.skip(in.readByte());
     String schema = in.remaining() > 0 ? in.readNulTerminated() : "";
+    if (in.remaining() >= 2) {
+      clientCollation = Collations.byId(in.readShort());
+    }
     byte[] nonce = Accounts.newNonce();
     AuthPlugin plugin = server.defaultPlugin();
     byte[] answer = switchTo(plugin, nonce);
@@ -161,6 +191,7 @@ final class Handshake {
       channel.writer().begin().writeByte(1).writeByte(3).end();
     }
     session.reset();
+    applyClientCollation();
     session.noSchema();
     session.user(user + "@" + remoteHost);
     return schema;

@@ -1,9 +1,10 @@
 package io.polarj.sql.protocol;
 
 import io.netty.buffer.ByteBuf;
+import io.polarj.engine.schema.CharacterSet;
+import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
-import io.polarj.sql.lex.SqlText;
 import java.nio.charset.StandardCharsets;
 
 /** Reads the fields of one packet's payload; every read checks what is left first. */
@@ -59,16 +60,6 @@ final class PacketReader {
     return readBytes(remaining());
   }
 
-  String readRestAsString() {
-    return new String(readRest(), StandardCharsets.UTF_8);
-  }
-
-  /** A statement: text that may hold any bytes in its literals. */
-  String readRestAsSql() {
-    byte[] bytes = readRest();
-    return SqlText.decode(bytes, 0, bytes.length);
-  }
-
   /** A length-encoded integer. */
   long readLengthEncoded() {
     int first = readByte();
@@ -94,12 +85,16 @@ final class PacketReader {
   }
 
   String readNulTerminated() {
+    return readNulTerminated(TextCodec.of(CharacterSet.UTF8MB4));
+  }
+
+  String readNulTerminated(TextCodec codec) {
     int length = payload.bytesBefore((byte) 0);
     if (length < 0) {
       throw malformed("unterminated string");
     }
-    String text = payload.toString(payload.readerIndex(), length, StandardCharsets.UTF_8);
-    payload.skipBytes(length + 1);
+    String text = codec.decode(readBytes(length));
+    payload.skipBytes(1);
     return text;
   }
 

@@ -1,9 +1,10 @@
 package io.polarj.sql.protocol;
 
 import io.netty.buffer.Unpooled;
+import io.polarj.sql.charset.ConnectionCharsets;
+import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -25,7 +26,7 @@ final class ParameterReader {
    * Reads the null bitmap, the types if they are given anew, and the values; long data stands in
    * for its parameter.
    */
-  static Object[] read(PacketReader in, PreparedHandle handle) {
+  static Object[] read(PacketReader in, PreparedHandle handle, ConnectionCharsets charsets) {
     int count = handle.parameterCount();
     Object[] values = new Object[count];
     if (count == 0) {
@@ -42,10 +43,10 @@ final class ParameterReader {
     for (int i = 0; i < count; i++) {
       byte[] longData = handle.takeLongData(i);
       if (longData != null) {
-        values[i] = isBinary(type(handle, i) & 0xff) ? longData : text(longData);
+        values[i] = isBinary(type(handle, i) & 0xff) ? longData : text(longData, charsets);
       } else if ((nulls[i / 8] & (1 << (i % 8))) == 0) {
         int type = type(handle, i);
-        values[i] = readValue(in, type & 0xff, (type >> 8 & UNSIGNED) != 0);
+        values[i] = readValue(in, charsets, type & 0xff, (type >> 8 & UNSIGNED) != 0);
       }
     }
     return values;
@@ -59,7 +60,8 @@ final class ParameterReader {
     return handle.parameterTypes()[parameter];
   }
 
-  private static Object readValue(PacketReader in, int type, boolean unsigned) {
+  private static Object readValue(
+      PacketReader in, ConnectionCharsets charsets, int type, boolean unsigned) {
     return switch (type) {
       case FieldType.NULL -> null;
       case FieldType.TINY -> unsigned ? (long) in.readByte() : (long) (byte) in.readByte();
@@ -79,7 +81,7 @@ final class ParameterReader {
           FieldType.ENUM,
           FieldType.SET,
           FieldType.JSON ->
-          text(in.readLengthEncodedBytes());
+          text(in.readLengthEncodedBytes(), charsets);
       case FieldType.BIT,
           FieldType.BLOB,
           FieldType.TINY_BLOB,
@@ -160,9 +162,9 @@ final class ParameterReader {
   }
 
   /** Connector/J sends byte arrays as strings: bytes that are no text stay bytes. */
-  private static Object text(byte[] bytes) {
-    String text = new String(bytes, StandardCharsets.UTF_8);
-    boolean replaced = text.indexOf('\ufffd') >= 0;
-    return replaced && !Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes) ? bytes : text;
+  private static Object text(byte[] bytes, ConnectionCharsets charsets) {
+    TextCodec codec = TextCodec.of(charsets.client());
+    String text = codec.decode(bytes);
+    return codec.firstInvalid(text) >= 0 ? bytes : charsets.value(text);
   }
 }

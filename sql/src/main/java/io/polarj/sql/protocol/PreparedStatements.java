@@ -50,13 +50,13 @@ final class PreparedStatements {
     if (parameters > 0) {
       ResultColumn parameter = ResultColumn.of("?", ColumnType.of(TypeKind.VARBINARY));
       for (int i = 0; i < parameters; i++) {
-        reply.column(parameter);
+        reply.column(session, parameter);
       }
       reply.endOfDefinitions(session, 0);
     }
     if (!columns.isEmpty()) {
       for (ResultColumn column : columns) {
-        reply.column(column);
+        reply.column(session, column);
       }
       reply.endOfDefinitions(session, 0);
     }
@@ -73,7 +73,7 @@ final class PreparedStatements {
       }
       flags = in.readByte();
       in.skip(4); // iteration count, always 1
-      parameters = ParameterReader.read(in, handle);
+      parameters = ParameterReader.read(in, handle, ParserOptions.of(session).charsets());
     } finally {
       handle.reset(); // long data must not carry over into the next execution
     }
@@ -97,7 +97,7 @@ final class PreparedStatements {
     handle.cursor(rows);
     reply.out().begin().writeLengthEncoded(rows.columns().size()).end();
     for (ResultColumn column : rows.columns()) {
-      reply.column(column);
+      reply.column(session, column);
     }
     // with a cursor the definitions end with an EOF for every client: it carries the flag
     if (reply.deprecatesEof()) {
@@ -116,7 +116,10 @@ final class PreparedStatements {
     }
     RowWriter rows = new BinaryRowWriter();
     for (long i = 0; i < wanted && !cursor.isEmpty(); i++) {
-      rows.write(reply.out(), cursor.columns(), cursor.poll());
+      rows.write(
+          reply.out(),
+          cursor.columns(),
+          ResultEncoding.of(session).row(cursor.columns(), cursor.poll()));
     }
     int status =
         cursor.isEmpty()

@@ -1,5 +1,6 @@
 package io.polarj.sql.protocol;
 
+import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.Session;
@@ -92,25 +93,31 @@ final class ReplyWriter {
     out.writeShort(status(session, extraStatus)).end();
   }
 
-  void error(int code, String sqlState, String message) {
+  void error(Session session, int code, String sqlState, String message) {
     out.begin().writeByte(0xff).writeShort(code);
     out.writeRest("#" + sqlState)
-        .writeRest(message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH)))
+        .writeBytes(
+            ResultEncoding.of(session)
+                .metadata(message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH))))
         .end();
   }
 
-  void column(ResultColumn column) {
-    column(column, false);
+  void column(Session session, ResultColumn column) {
+    column(session, column, false);
   }
 
   /** {@code withDefault}: as COM_FIELD_LIST wants it. */
-  void column(ResultColumn column, boolean withDefault) {
+  void column(Session session, ResultColumn column, boolean withDefault) {
     ColumnType type = column.type();
+    ResultEncoding encoding = ResultEncoding.of(session);
+    Collation collation = encoding.announced(type);
     out.begin().writeLengthEncoded("def");
-    out.writeLengthEncoded(column.schema()).writeLengthEncoded(column.table());
-    out.writeLengthEncoded(column.originalTable()).writeLengthEncoded(column.name());
-    out.writeLengthEncoded(column.originalName());
-    out.writeByte(0x0c).writeShort(FieldType.charset(type));
+    out.writeLengthEncoded(encoding.metadata(column.schema()))
+        .writeLengthEncoded(encoding.metadata(column.table()));
+    out.writeLengthEncoded(encoding.metadata(column.originalTable()))
+        .writeLengthEncoded(encoding.metadata(column.name()));
+    out.writeLengthEncoded(encoding.metadata(column.originalName()));
+    out.writeByte(0x0c).writeShort(collation.id());
     out.writeInt((int) FieldType.displayBytes(type));
     out.writeByte(FieldType.of(type.kind())).writeShort(FieldType.flags(column));
     out.writeByte(FieldType.decimals(type)).writeZeros(2);

@@ -15,6 +15,7 @@ final class ResultWriter implements ResultSink {
   private final ReplyWriter reply;
   private final Session session;
   private final RowWriter rows;
+  private final ResultEncoding encoding;
   private List<ResultColumn> columns;
   private boolean ended;
   private long affected;
@@ -25,6 +26,7 @@ final class ResultWriter implements ResultSink {
     this.reply = reply;
     this.session = session;
     this.rows = rows;
+    this.encoding = ResultEncoding.of(session);
   }
 
   @Override
@@ -32,14 +34,14 @@ final class ResultWriter implements ResultSink {
     columns = resultColumns;
     reply.out().begin().writeLengthEncoded(resultColumns.size()).end();
     for (ResultColumn column : resultColumns) {
-      reply.column(column);
+      reply.column(session, column);
     }
     reply.endOfDefinitions(session, 0);
   }
 
   @Override
   public void row(Object[] values) {
-    rows.write(reply.out(), columns, values);
+    rows.write(reply.out(), columns, encoding.row(columns, values));
   }
 
   @Override

@@ -107,7 +107,7 @@ public final class RecordCollations {
   private String weightExpression() {
     if (collation == Collation.BIG5_CHINESE_CI) {
       // MySQL compares and indexes big5 by code; its WEIGHT_STRING only counts strokes.
-      return "IF(n < 128, WEIGHT_STRING(c), c)";
+      return "IF(n < 128, WEIGHT_STRING(c), CAST(c AS BINARY))";
     }
     if (collation.characterSet() == CharacterSet.SJIS) {
       // CONVERT turns a backslash into the full-width one, but clients send 0x5C.

@@ -2,6 +2,8 @@ package io.polarj.sql.lex;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.engine.schema.CharacterSet;
+import io.polarj.sql.charset.TextCodec;
 import java.math.BigDecimal;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +67,7 @@ class DigestTest {
   @Test
   void bytesOfBinaryLiteralsSurvive() {
     byte[] raw = {'x', (byte) 0xff, (byte) 0xc3, (byte) 0xa4, (byte) 0x80};
-    assertThat(SqlText.encode(SqlText.decode(raw, 0, raw.length))).containsExactly(raw);
+    TextCodec utf8 = TextCodec.of(CharacterSet.UTF8MB4);
+    assertThat(utf8.encode(utf8.decode(raw))).containsExactly(raw);
   }
 }
