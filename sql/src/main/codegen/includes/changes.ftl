@@ -174,6 +174,7 @@ SqlNode SqlDelete() :
         <FROM> targets = DeleteTargets() <USING> table = FromClause()
     |
         <FROM> table = FromClause()
+        { require((table.getKind() == SqlKind.AS ? ((SqlCall) table).operand(0) : table) instanceof SqlIdentifier); }
     |
         targets = DeleteTargets() <FROM> table = FromClause()
     )

@@ -64,36 +64,41 @@ SqlNode NotExpression(ExprContext exprContext) :
     }
 }
 
-/** Comparisons and predicates are of one level, read from left to right. */
+/** Comparisons and IS, read from left to right. */
 SqlNode Predicate(ExprContext exprContext) :
 {
     SqlNode e;
 }
 {
-    e = BitOrExpression(exprContext)
+    e = ComparisonOperand(exprContext)
     (
         LOOKAHEAD(1)
         e = Comparison(e)
     |
         LOOKAHEAD(1)
         <IS> e = IsPredicate(e)
-    |
-        LOOKAHEAD(1)
-        <SOUNDS> <LIKE> e = SoundsLike(e)
-    |
-        LOOKAHEAD(1)
-        e = NegatablePredicate(e)
     )*
     { return e; }
 }
 
-SqlNode SoundsLike(SqlNode left) :
+/** IN, BETWEEN, LIKE and REGEXP bind tighter than a comparison. */
+SqlNode ComparisonOperand(ExprContext exprContext) :
 {
-    final SqlNode right;
+    SqlNode e;
+    SqlNode pattern;
+    SqlOperator regexp;
 }
 {
-    right = BitOrExpression(ExprContext.ACCEPT_SUB_QUERY)
-    { return call(SqlStdOperatorTable.EQUALS, function("SOUNDEX", getPos(), left), function("SOUNDEX", getPos(), right)); }
+    e = BitOrExpression(exprContext)
+    (
+        LOOKAHEAD(1)
+        e = NegatablePredicate(e)
+    |
+        LOOKAHEAD(1)
+        ( <REGEXP> { regexp = MySqlOperators.REGEXP; } | <NOT_REGEXP> { regexp = MySqlOperators.NOT_REGEXP; } )
+        pattern = BitOrExpression(ExprContext.ACCEPT_SUB_QUERY) { e = call(regexp, e, pattern); }
+    )*
+    { return e; }
 }
 
 SqlNode Comparison(SqlNode left) :
@@ -109,10 +114,11 @@ SqlNode Comparison(SqlNode left) :
         <LPAREN> right = OrderedQueryOrExpr(ExprContext.ACCEPT_QUERY) <RPAREN>
         {
             final SqlKind kind = operator.getKind();
+            require(kind != SqlKind.IS_NOT_DISTINCT_FROM);
             return call(all ? SqlStdOperatorTable.all(kind) : SqlStdOperatorTable.some(kind), left, right);
         }
     |
-        right = BitOrExpression(ExprContext.ACCEPT_SUB_QUERY) { return call(operator, left, right); }
+        right = ComparisonOperand(ExprContext.ACCEPT_SUB_QUERY) { return call(operator, left, right); }
     )
 }
 
@@ -127,8 +133,6 @@ SqlBinaryOperator ComparisonOperator() :
 |   <LT> { return SqlStdOperatorTable.LESS_THAN; }
 |   <LE> { return SqlStdOperatorTable.LESS_THAN_OR_EQUAL; }
 |   <GE> { return SqlStdOperatorTable.GREATER_THAN_OR_EQUAL; }
-|   <REGEXP> { return MySqlOperators.REGEXP; }
-|   <NOT_REGEXP> { return MySqlOperators.NOT_REGEXP; }
 }
 
 SqlNode IsPredicate(SqlNode e) :
@@ -163,7 +167,7 @@ SqlNode NegatablePredicate(SqlNode e) :
         }
     |
         <BETWEEN> first = BitOrExpression(ExprContext.ACCEPT_SUB_QUERY)
-        <AND> second = BitOrExpression(ExprContext.ACCEPT_SUB_QUERY)
+        <AND> second = ComparisonOperand(ExprContext.ACCEPT_SUB_QUERY)
         { return call(not ? SqlStdOperatorTable.NOT_BETWEEN : SqlStdOperatorTable.BETWEEN, e, first, second); }
     |
         <LIKE> first = BitOrExpression(ExprContext.ACCEPT_SUB_QUERY)

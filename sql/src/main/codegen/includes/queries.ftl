@@ -217,6 +217,11 @@ SqlNode JoinTable(SqlNode left) :
     natural = Natural()
     type = MySqlJoinType()
     right = TableRef3(ExprContext.ACCEPT_QUERY_OR_JOIN, false)
+    {
+        if (natural.booleanValue()) {
+            return new SqlJoin(getPos(), left, natural, type, right, conditionType.symbol(getPos()), null);
+        }
+    }
     // In "a JOIN b JOIN c ON x ON y" the second join is an operand of the first.
     ( LOOKAHEAD({ operandIsJoin() }) right = JoinTable(right) )*
     [
@@ -230,7 +235,7 @@ SqlNode JoinTable(SqlNode left) :
     ]
     {
         final JoinType joinType = type.getValueAs(JoinType.class);
-        if (condition == null && joinType != JoinType.INNER && !natural.booleanValue()) {
+        if (condition == null && joinType != JoinType.INNER) {
             throw new ParseException("a join without a condition");
         }
         return new SqlJoin(type.getParserPosition(), left, natural, type, right,
@@ -244,6 +249,7 @@ JAVACODE boolean operandIsJoin()
     int open = 1;
     int depth = 0;
     boolean first = true;
+    boolean natural = false;
     for (int i = 1; open > 0; i++) {
         final int kind = getToken(i).kind;
         if (kind == LPAREN) {
@@ -258,9 +264,12 @@ JAVACODE boolean operandIsJoin()
                     return false;
                 }
                 open--;
+            } else if (kind == NATURAL) {
+                natural = true;
             } else if (kind == JOIN || kind == STRAIGHT_JOIN) {
                 first = false;
-                open++;
+                open += natural ? 0 : 1;
+                natural = false;
             } else if (kind == EOF || kind == COMMA || kind == WHERE || kind == GROUP || kind == HAVING || kind == ORDER
                 || kind == LIMIT || kind == FOR || kind == LOCK || kind == UNION || kind == EXCEPT || kind == INTERSECT
                 || kind == SET || kind == ON_DUPLICATE_KEY_UPDATE) {
@@ -299,6 +308,9 @@ SqlNode TableRef3(ExprContext exprContext, boolean lateral) :
 {
     (
         table = CompoundTableIdentifier()
+    |
+        // ODBC's escape for outer joins
+        <LBRACE> { require(lexed(1).is("OJ")); } <IDENTIFIER> table = JoinedTable() <RBRACE>
     |
         <LPAREN> table = ExprOrJoinOrOrderedQuery(ExprContext.ACCEPT_QUERY_OR_JOIN) <RPAREN>
     )

@@ -102,3 +102,30 @@ SELECT * FROM lft RIGHT JOIN rgt ON p = q;
 = NULL | NULL | NULL | 2 | 300 | 1
 SELECT k FROM lft JOIN rgt USING (k), lft AS third;
 = error 1052 23000: Column 'k' in field list is ambiguous
+SELECT n, q FROM sale LEFT JOIN lft NATURAL JOIN rgt ON n = k + j ORDER BY n;
+= n | q
+= 3 | 300
+= 5 | NULL
+= 8 | NULL
+
+# FOUND_ROWS() includes skipped rows and survives SET.
+SELECT n FROM sale ORDER BY -n LIMIT 1, 1;
+= n
+= 5
+SET @x = 1;
+= rows 0
+SELECT FOUND_ROWS();
+= FOUND_ROWS()
+= 2
+SELECT n FROM sale LIMIT 7, 1;
+= n
+SELECT FOUND_ROWS();
+= FOUND_ROWS()
+= 3
+
+# Operator precedence and adjacent strings
+SELECT 1 BETWEEN 0 AND 2 BETWEEN 0 AND 1, 0 = 1 IN (2), 0 = 'a' LIKE 'b', 0 = 'a' REGEXP 'b', 'a' "b" AS s;
+= 1 BETWEEN 0 AND 2 BETWEEN 0 AND 1 | 0 = 1 IN (2) | 0 = 'a' LIKE 'b' | 0 = 'a' REGEXP 'b' | s
+= 0 | 1 | 1 | 1 | ab
+WITH x AS (SELECT 1), x AS (SELECT 2) SELECT * FROM x;
+= error 1066 42000: Not unique table/alias: 'x'

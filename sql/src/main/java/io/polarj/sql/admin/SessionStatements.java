@@ -209,8 +209,10 @@ public final class SessionStatements {
   /** The value of an expression in this session. */
   private Object evaluate(String expression) {
     OneValue value = new OneValue();
+    long foundRows = session.foundRows();
     String query = "SELECT (" + expression + ") LIMIT 1"; // overrides sql_select_limit
     session.transactions().withLockingReads(() -> engine.execute(session, query, value));
+    session.foundRows(foundRows);
     return value.value;
   }
 

@@ -178,7 +178,7 @@ final class SelectBinder {
     boolean rollup = written.size() == 1 && written.get(0).getKind() == SqlKind.ROLLUP;
     for (SqlNode expression : rollup ? ((SqlCall) written.get(0)).getOperandList() : written) {
       RexNode group = binder.bind(expression);
-      if (!groups.contains(group)) {
+      if (rollup || !groups.contains(group)) {
         groups.add(group);
       }
     }

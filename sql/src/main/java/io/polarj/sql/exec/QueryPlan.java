@@ -1,16 +1,20 @@
 package io.polarj.sql.exec;
 
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.operator.Execution;
 import io.polarj.sql.exec.operator.Limits;
 import io.polarj.sql.exec.operator.PlanNode;
 import io.polarj.sql.exec.operator.RowSource;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.variable.Variables;
 import java.util.List;
 
 /**
  * A query. {@code limited}: it has a LIMIT, and so none from sql_select_limit. {@code counted} (may
- * be null): the limits of a SELECT SQL_CALC_FOUND_ROWS, whose node gives all rows.
+ * be null): the limits to apply here, because the node also returns rows that only FOUND_ROWS()
+ * counts.
  */
 record QueryPlan(
     Basis basis,
@@ -25,6 +29,11 @@ record QueryPlan(
 
   @Override
   public void run(Execution execution, ResultSink client) {
+    SessionContext session = execution.session();
+    if (!session.variable(Variables.SQL_BIG_SELECTS)
+        && largestEstimate(node) > session.variable(Variables.MAX_JOIN_SIZE)) {
+      throw SqlError.TOO_BIG_SELECT.with();
+    }
     ResultSink sink = LocalTimes.of(columns, execution.session(), client);
     try (RowSource rows = node.open(execution)) {
       // The first row comes before the columns: most errors then reach the client in place of a
@@ -37,6 +46,12 @@ record QueryPlan(
       execution.session().foundRows(found);
     }
     sink.end();
+  }
+
+  private static double largestEstimate(PlanNode node) {
+    return node.inputs().stream()
+        .mapToDouble(QueryPlan::largestEstimate)
+        .reduce(node.estimatedRows(), Math::max);
   }
 
   private static long all(Object[] first, RowSource rows, long most, ResultSink sink) {

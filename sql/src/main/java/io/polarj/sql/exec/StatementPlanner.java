@@ -112,6 +112,17 @@ final class StatementPlanner {
       counted = new QueryPlan.CountedLimits(limits);
     }
     PlanNode node = QueryPlanner.query(locking, rel, true);
+    // FOUND_ROWS() includes the rows that OFFSET skips, so the plan's root skips them.
+    if (counted == null && rel instanceof Sort root && root.offset != null) {
+      if (node instanceof LimitNode limit) {
+        counted = new QueryPlan.CountedLimits(limit.limits());
+        node =
+            new LimitNode(limit.input(), limit.limits().includingSkipped(), limit.estimatedRows());
+      } else if (node instanceof SortNode sort) {
+        counted = new QueryPlan.CountedLimits(sort.limits());
+        node = new SortNode(sort.input(), sort.order(), sort.limits().includingSkipped());
+      }
+    }
     int width = query.columns().size();
     if (rel.getRowType().getFieldCount() > width) {
       int[] from = new int[width];

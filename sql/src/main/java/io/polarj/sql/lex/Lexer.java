@@ -260,7 +260,7 @@ public final class Lexer {
       scanNumber();
     } else if (isWordPart(c)) {
       scanWord(c);
-    } else if (c == '\'' || (c == '"' && !options.ansiQuotes())) {
+    } else if (opensString(c)) {
       scanString(c);
     } else if (c == '`' || c == '"') {
       kind = TokenKind.QUOTED_IDENTIFIER;
@@ -273,6 +273,10 @@ public final class Lexer {
     } else {
       scanOperator();
     }
+  }
+
+  private boolean opensString(char c) {
+    return c == '\'' || (c == '"' && !options.ansiQuotes());
   }
 
   private boolean afterName() {
@@ -395,12 +399,12 @@ public final class Lexer {
     bodyStart = position;
     kind = TokenKind.STRING;
     while (true) {
-      scanQuoted(delimiter);
+      scanQuoted(source.charAt(position));
       int after = position;
       while (after < length && source.charAt(after) <= ' ') {
         after++;
       }
-      if (after >= length || source.charAt(after) != delimiter) {
+      if (after >= length || !opensString(source.charAt(after))) {
         return;
       }
       position = after;
@@ -478,6 +482,7 @@ public final class Lexer {
     int at = bodyStart;
     String first = null;
     while (at < end) {
+      quote = source.charAt(at);
       int close = closing(at + 1);
       String part = unquote(at + 1, close, quote, true);
       if (first == null) {

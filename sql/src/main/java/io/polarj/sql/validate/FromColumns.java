@@ -41,7 +41,7 @@ record FromColumns(
       String schema, String alias, RelDataType rowType, PolarTable table, SelectValidation query) {
     boolean named(ColumnName column) {
       return alias.equals(column.table())
-          && (column.schema() == null || column.schema().equals(schema));
+          && (column.schema() == null || table == null || column.schema().equals(schema));
     }
   }
 

@@ -32,8 +32,8 @@ final class NameExpander extends SqlShuttle {
 
   @Override
   public SqlNode visit(SqlCall call) {
-    if (call.getOperator() == MySqlOperators.INSERTED_VALUE
-        || call.getOperator() == MySqlOperators.DEFAULT_OF) {
+    if (call.getOperator().equals(MySqlOperators.INSERTED_VALUE)
+        || call.getOperator().equals(MySqlOperators.DEFAULT_OF)) {
       return call;
     }
     if (call.getKind() == SqlKind.SCALAR_QUERY) {

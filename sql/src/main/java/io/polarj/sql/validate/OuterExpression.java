@@ -48,8 +48,9 @@ public final class OuterExpression extends SqlCall {
 
   @Override
   public boolean equalsDeep(SqlNode node, Litmus litmus) {
-    return node instanceof OuterExpression other && Objects.equals(owner, other.owner)
-        ? expression.equalsDeep(other.expression, litmus)
-        : litmus.fail("{} != {}", this, node);
+    if (node instanceof OuterExpression other && Objects.equals(owner, other.owner)) {
+      return expression.equalsDeep(other.expression, litmus);
+    }
+    return litmus.fail("different outer expressions");
   }
 }

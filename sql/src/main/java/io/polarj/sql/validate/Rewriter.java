@@ -5,7 +5,9 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.StatementLimits;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlHint;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -17,6 +19,7 @@ import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlWith;
+import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlShuttle;
@@ -80,6 +83,9 @@ final class Rewriter extends SqlShuttle {
       rest = link.operand(0);
     }
     operands.add(rest.accept(this));
+    if (call.getKind() == SqlKind.UNION) {
+      operands.forEach(Rewriter::requireQuery);
+    }
     Collections.reverse(operands);
     return balanced(call.getOperator(), operands);
   }
@@ -123,8 +129,34 @@ final class Rewriter extends SqlShuttle {
     } else if (result instanceof SqlJoin join) {
       requireName(join.getLeft());
       requireName(join.getRight());
+    } else if (result instanceof SqlWith with) {
+      check(with);
+    } else if (result.isA(SqlKind.SET_QUERY)) {
+      ((SqlCall) result).getOperandList().forEach(Rewriter::requireQuery);
+    } else if (result.getKind() == SqlKind.EXISTS) {
+      requireQuery(((SqlCall) result).operand(0));
     }
     return result.getKind() == SqlKind.VALUES ? values((SqlCall) result) : result;
+  }
+
+  /** Calcite's grammar accepts an expression in most places that need a query. */
+  static SqlNode requireQuery(SqlNode node) {
+    if (!Expressions.isQuery(node)) {
+      throw SqlError.PARSE.with("expected a query, but found an expression or a table");
+    }
+    return node;
+  }
+
+  private static void check(SqlWith with) {
+    requireQuery(with.body);
+    Set<String> names = new HashSet<>();
+    for (SqlNode node : with.withList) {
+      SqlWithItem item = (SqlWithItem) node;
+      requireQuery(item.query);
+      if (!names.add(item.name.getSimple())) {
+        throw SqlError.NONUNIQ_TABLE.with(item.name.getSimple());
+      }
+    }
   }
 
   private static void requireName(SqlNode item) {
@@ -142,6 +174,7 @@ final class Rewriter extends SqlShuttle {
   }
 
   private static SqlNode ordered(SqlNode query, SqlNodeList keys, SqlNode offset, SqlNode fetch) {
+    requireQuery(query);
     SqlParserPos pos = query.getParserPosition();
     if (query instanceof SqlWith with) {
       return new SqlWith(pos, with.withList, ordered(with.body, keys, offset, fetch));

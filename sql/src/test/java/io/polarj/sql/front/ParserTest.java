@@ -47,7 +47,7 @@ class ParserTest {
         "NOT 2 = 0 ~ NOT (2 = 0)",
         "! 2 = 0 ~ (! 2) = 0",
         "3 = 2 IS NULL ~ (3 = 2) IS NULL",
-        "1 = 2 LIKE 0 ~ (1 = 2) LIKE 0",
+        "1 = 2 LIKE 0 ~ 1 = (2 LIKE 0)",
         "2 BETWEEN 1 AND 3 = 1 ~ (2 BETWEEN 1 AND 3) = 1",
         "1 IN (1, 2) = 1 ~ (1 IN (1, 2)) = 1",
         "1 | 2 & 3 << 1 + 2 * 3 ^ 1 ~ 1 | (2 & (3 << (1 + (2 * (3 ^ 1)))))",

@@ -1,5 +1,7 @@
 package io.polarj.sql.exec.operator;
 
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Expr;
 
 /** LIMIT and OFFSET, each null when absent. */
@@ -12,7 +14,17 @@ public record Limits(Expr limit, Expr offset) {
     return value(offset, 0, execution);
   }
 
-  private static long value(Expr expr, long absent, Execution execution) {
+  /** Limits that end at the same row but skip none. */
+  public Limits includingSkipped() {
+    return new Limits(
+        (row, context) -> {
+          long end = value(limit, Long.MAX_VALUE, context) + value(offset, 0, context);
+          return end < 0 ? Long.MAX_VALUE : end;
+        },
+        null);
+  }
+
+  private static long value(Expr expr, long absent, EvalContext execution) {
     if (expr == null) {
       return absent;
     }
@@ -20,10 +32,10 @@ public record Limits(Expr limit, Expr offset) {
     if (value == null) {
       return 0;
     }
-    if (!(value instanceof Number number)) {
-      throw io.polarj.sql.error.SqlError.PARSE.with("LIMIT takes a number");
+    if (!(value instanceof Number number) || number.doubleValue() < 0) {
+      throw SqlError.WRONG_ARGUMENTS.with("LIMIT");
     }
     // A limit of 18446744073709551615 is the customary "all".
-    return number.longValue() < 0 ? Long.MAX_VALUE : number.longValue();
+    return number.doubleValue() >= 0x1p63 ? Long.MAX_VALUE : number.longValue();
   }
 }
