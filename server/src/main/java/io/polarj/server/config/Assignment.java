@@ -46,8 +46,9 @@ record Assignment(String origin, String key, String value, String source) {
                   + " write \\\\ for a backslash, or put the value on one line"));
     }
     if (!type.verbatim().test(value)) {
-      Matcher quoted = QUOTED.matcher(value);
-      return (quoted.matches() ? quoted.group(2) : COMMENT.matcher(value).replaceFirst("")).strip();
+      String text = value.replaceAll("\\h", " ").strip(); // pasted text may have no-break spaces
+      Matcher quoted = QUOTED.matcher(text);
+      return (quoted.matches() ? quoted.group(2) : COMMENT.matcher(text).replaceFirst("")).strip();
     }
     String unescaped = CLEAR_ESCAPE.matcher(source.strip()).replaceAll("_");
     for (Ambiguity ambiguity : AMBIGUITIES) {

@@ -42,6 +42,7 @@ final class SettingsTest {
         "[polarj] ; section\r\n; comment \\\r\nBuffer.Pool.SIZE=1.5g\r\n",
         "buffer.pool.size: \"1.5 GiB\" # quoted",
         "\tbuffer.pool.size '1536MB'",
+        "buffer.pool.size =\u00A01.5\u00A0G",
         "buffer.pool.size = 1610612736; bytes"
       })
   void commonSpellingsMeanTheSame(String text) throws IOException {
