@@ -61,7 +61,7 @@ final class Site implements AutoCloseable {
   Site(Path directory, long id) throws IOException {
     this.directory = Files.createDirectories(directory);
     files = new LocalFileSystem(directory, false);
-    settings = new ShippingSettings(id, "site:" + id, false, 1L << 30);
+    settings = new ShippingSettings(id, new Address("site", 1), false, 1L << 30);
   }
 
   void startPrimary() throws IOException {

@@ -116,7 +116,7 @@ class StandbyTest {
 
   @Test
   void aSynchronousCommitIsInvisibleUntilConfirmedAndSurvivesTheSource() throws Exception {
-    standby.settings = new ShippingSettings(2, "site:2", true, 1L << 30);
+    standby.settings = new ShippingSettings(2, standby.settings.address(), true, 1L << 30);
     standby.follow(source);
     standby.await(status -> status.mode() == CommitMode.SYNCHRONOUS);
     standby.crash();
@@ -180,7 +180,7 @@ class StandbyTest {
     standby.crash();
     write(source, 400);
     source.primary.kernel().flushAndCheckpoint();
-    source.settings = new ShippingSettings(1, "site:1", false, 1 << 20);
+    source.settings = new ShippingSettings(1, source.settings.address(), false, 1 << 20);
     source.startPrimary();
     source.primary.kernel().flushAndCheckpoint();
     standby.follow(source);

@@ -8,6 +8,7 @@ import io.polarj.server.command.ReaderCommand;
 import io.polarj.server.command.RoleCommand;
 import io.polarj.server.command.SettingsCommand;
 import io.polarj.server.command.SimulationCommand;
+import io.polarj.server.command.StandbyCommand;
 import io.polarj.server.command.StatusCommand;
 import io.polarj.server.command.SwitchoverCommand;
 import io.polarj.server.command.UpCommand;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Command;
       UpCommand.class,
       DownCommand.class,
       StatusCommand.class,
+      StandbyCommand.class,
       SwitchoverCommand.class,
       ReaderCommand.class,
       SqlCommand.class,

@@ -1,5 +1,6 @@
 package io.polarj.replication.shipping;
 
+import io.polarj.platform.net.Address;
 import io.polarj.replication.shipping.ShippingMessage.CommitMode;
 
 /**
@@ -10,7 +11,7 @@ import io.polarj.replication.shipping.ShippingMessage.CommitMode;
  */
 public record AttachedStandby(
     String name,
-    String address,
+    Address address,
     String state,
     CommitMode mode,
     long receivedLsn,

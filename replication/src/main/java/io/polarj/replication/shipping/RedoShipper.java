@@ -78,7 +78,7 @@ public final class RedoShipper {
   public boolean remove(String nameOrAddress) throws IOException {
     return registry.remove(standby ->
         nameOrAddress.equals(RedoHold.name(standby.id()))
-            || nameOrAddress.equals(standby.address()));
+            || nameOrAddress.equals(standby.address().toString()));
   }
 
   private void heartbeat() {

@@ -4,6 +4,7 @@ import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.redo.Timelines;
 import io.polarj.engine.replay.BaseCopy;
+import io.polarj.platform.net.Address;
 import io.polarj.platform.net.MalformedMessageException;
 import io.polarj.platform.net.Message;
 import io.polarj.platform.net.MessageCodec;
@@ -177,7 +178,9 @@ public final class ShippingCodec implements MessageCodec {
 
   private static void put(MessageWriter out, Standby standby) {
     out.putLong(standby.id()).putLong(standby.epoch());
-    out.putString(standby.address()).putBoolean(standby.synchronous());
+    out.putString(standby.address().host())
+        .putInt(standby.address().port())
+        .putBoolean(standby.synchronous());
   }
 
   /** Omits the sequence and the epochs, which belong to the source's volume. */
@@ -195,7 +198,8 @@ public final class ShippingCodec implements MessageCodec {
   }
 
   private static Standby standby(MessageReader in) {
-    return new Standby(in.getLong(), in.getLong(), in.getString(), in.getBoolean());
+    return new Standby(
+        in.getLong(), in.getLong(), new Address(in.getString(), in.getInt()), in.getBoolean());
   }
 
   private static Checkpoint checkpoint(MessageReader in) {

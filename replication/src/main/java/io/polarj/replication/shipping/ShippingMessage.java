@@ -2,6 +2,7 @@ package io.polarj.replication.shipping;
 
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.replay.BaseCopy;
+import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Message;
 import java.util.List;
 
@@ -24,7 +25,7 @@ public sealed interface ShippingMessage extends Message {
    * @param address of its SQL listener, for display
    * @param synchronous whether it asks for synchronous commits
    */
-  record Standby(long id, long epoch, String address, boolean synchronous) {}
+  record Standby(long id, long epoch, Address address, boolean synchronous) {}
 
   /** Asks whether a volume at this position could follow the source. Registers nothing. */
   record Inquire(long requestId, LogPosition position) implements ShippingMessage {}

@@ -1,5 +1,7 @@
 package io.polarj.replication.shipping;
 
+import io.polarj.platform.net.Address;
+
 /**
  * A cluster's settings as a source and as a standby.
  *
@@ -9,4 +11,4 @@ package io.polarj.replication.shipping;
  * @param maxHeldBytes the most redo before the checkpoint that is kept for a standby
  */
 public record ShippingSettings(
-    long clusterId, String address, boolean synchronous, long maxHeldBytes) {}
+    long clusterId, Address address, boolean synchronous, long maxHeldBytes) {}

@@ -69,7 +69,7 @@ final class StandbyRegistry {
       return Optional.of(
           "the source has the same cluster id; a standby needs its own, new data directory");
     }
-    if (standby.address().getBytes(StandardCharsets.UTF_8).length > MAX_ADDRESS_BYTES) {
+    if (standby.address().host().getBytes(StandardCharsets.UTF_8).length > MAX_ADDRESS_BYTES) {
       return Optional.of("the standby's address is longer than " + MAX_ADDRESS_BYTES + " bytes");
     }
     if (known == null && entries.size() >= MAX_STANDBYS) {

@@ -2,6 +2,7 @@ package io.polarj.replication.standby;
 
 import io.polarj.engine.replay.ControlFile;
 import io.polarj.pfs.file.FileSystem;
+import io.polarj.platform.net.Address;
 import io.polarj.platform.net.MessageWriter;
 import io.polarj.replication.shipping.RedoHold;
 import io.polarj.replication.shipping.ShippingMessage.Standby;
@@ -21,7 +22,11 @@ final class HoldFile {
         .ifPresent(in -> {
           while (in.remaining() > 0) {
             Standby standby =
-                new Standby(in.getLong(), in.getLong(), in.getString(), in.getBoolean());
+                new Standby(
+                    in.getLong(),
+                    in.getLong(),
+                    new Address(in.getString(), in.getInt()),
+                    in.getBoolean());
             holds.add(new RedoHold(standby, in.getLong(), in.getBoolean()));
           }
         });
@@ -33,7 +38,9 @@ final class HoldFile {
     for (RedoHold hold : holds) {
       Standby standby = hold.standby();
       out.putLong(standby.id()).putLong(standby.epoch());
-      out.putString(standby.address()).putBoolean(standby.synchronous());
+      out.putString(standby.address().host())
+          .putInt(standby.address().port())
+          .putBoolean(standby.synchronous());
       out.putLong(hold.lsn()).putBoolean(hold.blocksCommits());
     }
     FILE.write(fileSystem, out);

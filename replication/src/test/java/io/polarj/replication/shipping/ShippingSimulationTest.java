@@ -123,7 +123,7 @@ class ShippingSimulationTest {
             scheduler,
             fabric,
             random.split("source"),
-            new ShippingSettings(100, "source:1", synchronous, HELD_BYTES));
+            new ShippingSettings(100, SimSource.ADDRESS, synchronous, HELD_BYTES));
     standbys.clear();
   }
 

@@ -42,7 +42,7 @@ final class SimStandby implements StandbyStore {
     this.scheduler = scheduler;
     this.fabric = fabric;
     address = new Address("standby", id);
-    settings = new ShippingSettings(id, address.toString(), synchronous, 0);
+    settings = new ShippingSettings(id, address, synchronous, 0);
     restart();
   }
 

@@ -7,11 +7,14 @@ import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.SupportedPlatform;
+import io.polarj.server.role.Networks;
+import io.polarj.server.standby.StandbySetup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +23,8 @@ import org.slf4j.LoggerFactory;
  * What {@code polarj up} was asked for, and its start: directory locked, settings and ports
  * checked, identity made if the cluster is new, then the roles.
  */
-public record ClusterStart(Path data, int readers, int port, boolean processes) {
+public record ClusterStart(
+    Path data, int readers, int port, boolean processes, Optional<StandbySetup> standby) {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterStart.class);
   private static final int INTERNAL_PORT_DISTANCE = 100;
   private static final int HIGHEST_READERS = 15;
@@ -29,6 +33,10 @@ public record ClusterStart(Path data, int readers, int port, boolean processes) 
     if (readers < 0 || readers > HIGHEST_READERS) {
       throw new StartException("--readers " + readers + " is not in 0.." + HIGHEST_READERS);
     }
+  }
+
+  public ClusterStart(Path data, int readers, int port, boolean processes) {
+    this(data, readers, port, processes, Optional.empty());
   }
 
   /** Returns when the cluster serves. */
@@ -52,13 +60,19 @@ public record ClusterStart(Path data, int readers, int port, boolean processes) 
                   + "): stop what uses it");
       if (known == null) {
         checkSpace(settings.newClusterBytes());
+        standby.ifPresent(setup -> setup.checkSource(settings));
         create(directory, identity);
       }
       directory.writeSqlAddress(new Address(ports.host(), port));
+      Consumer<Networks> prepareVolume =
+          networks ->
+              standby.ifPresent(setup ->
+                  setup.prepare(
+                      identity, settings, networks, new Address(ports.host(), port), progress));
       Cluster cluster =
           processes
-              ? ProcessCluster.start(data, identity, settings, ports, progress)
-              : EmbeddedCluster.start(data, identity, settings, ports, progress);
+              ? ProcessCluster.start(data, identity, settings, ports, prepareVolume, progress)
+              : EmbeddedCluster.start(data, identity, settings, ports, prepareVolume, progress);
       return new Locked(cluster, directory);
     } catch (RuntimeException e) {
       directory.close();

@@ -62,6 +62,14 @@ public final class Detached {
     if (start.processes()) {
       arguments.add("--processes");
     }
+    start
+        .standby()
+        .ifPresent(standby -> {
+          arguments.addAll(List.of("--standby-of", standby.source().toString()));
+          if (standby.reseed()) {
+            arguments.add("--reseed");
+          }
+        });
     return JavaCommand.of(options, arguments);
   }
 
@@ -74,7 +82,10 @@ public final class Detached {
       String text = textFrom(output, before);
       int line = text.lastIndexOf('\n') + 1;
       System.out.print(text.substring(printed, Math.max(printed, line)));
-      printed = Math.max(printed, line);
+      if (line > printed) {
+        deadline = System.nanoTime() + LIMIT_NANOS; // A base copy can take much longer.
+        printed = line;
+      }
       if (text.contains("\n" + READY)) {
         return 0;
       }
@@ -83,7 +94,7 @@ public final class Detached {
         return process.exitValue() == 0 ? 1 : process.exitValue();
       }
       if (System.nanoTime() > deadline) {
-        throw new StartException("the cluster is not ready after 10 minutes; see " + output);
+        throw new StartException("the cluster has made no progress for 10 minutes; see " + output);
       }
     }
   }

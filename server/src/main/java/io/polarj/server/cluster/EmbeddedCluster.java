@@ -40,10 +40,11 @@ public final class EmbeddedCluster implements Cluster {
       ClusterIdentity cluster,
       Settings settings,
       Ports ports,
+      Consumer<Networks> prepareVolume,
       Consumer<String> progress) {
     EmbeddedCluster embedded = new EmbeddedCluster();
     try {
-      embedded.run(dataDirectory, cluster, settings, ports, progress);
+      embedded.run(dataDirectory, cluster, settings, ports, prepareVolume, progress);
       return embedded;
     } catch (RuntimeException e) {
       embedded.close();
@@ -56,6 +57,7 @@ public final class EmbeddedCluster implements Cluster {
       ClusterIdentity cluster,
       Settings settings,
       Ports ports,
+      Consumer<Networks> prepareVolume,
       Consumer<String> progress) {
     Networks networks = Networks.together(cluster, settings);
     progress.accept("polarctrl");
@@ -63,6 +65,7 @@ public final class EmbeddedCluster implements Cluster {
     ThreadLoop storageLoop = sharedLoop(settings, "storage");
     progress.accept("chunkservers");
     startStorage(dataDirectory, cluster, settings, networks, storageLoop).forEach(this::started);
+    prepareVolume.accept(networks);
     Map<String, ClientAcceptor> acceptors = new ConcurrentHashMap<>();
     NodeSupervisor nodes =
         new NodeSupervisor(

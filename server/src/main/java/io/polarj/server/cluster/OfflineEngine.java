@@ -1,20 +1,35 @@
 package io.polarj.server.cluster;
 
 import io.polarj.engine.api.Catalog;
+import io.polarj.engine.buffer.FlushBound;
+import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.page.PageId;
+import io.polarj.engine.replay.BaseCopy;
+import io.polarj.engine.replay.StandbyKernel;
+import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.PolarCtrlRole;
 import io.polarj.server.role.VolumeAccess;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The database of a stopped cluster, opened in this process without any listener for clients. */
 public final class OfflineEngine {
+  private static final Logger LOG = LoggerFactory.getLogger(OfflineEngine.class);
+  private static final int PAGES_PER_READ = 64;
+
   private OfflineEngine() {}
 
   /** Recovers the database if it needs that, and walks it; returns the findings. */
@@ -42,6 +57,12 @@ public final class OfflineEngine {
               settings.chunkBytes(),
               () -> {});
       running.push(access);
+      Optional<StandbyMarker> standby = StandbyMarker.read(access.fileSystem());
+      if (standby.isPresent()) {
+        return standby.get().consistent()
+            ? checkStandby(access.fileSystem(), settings)
+            : List.of("the standby's base copy is not complete; start the cluster to repeat it");
+      }
       if (!PrimaryEngine.exists(access.fileSystem())) {
         return List.of();
       }
@@ -50,8 +71,31 @@ public final class OfflineEngine {
       engine.awaitRollbackOfLosers();
       inspection.accept(engine.catalog());
       return engine.check();
+    } catch (IOException e) {
+      return List.of(e.getMessage());
     } finally {
       EmbeddedCluster.stop(running);
+    }
+  }
+
+  /**
+   * Verifies redo and pages only: checking trees needs a rollback, which would fork the standby's
+   * log.
+   */
+  private static List<String> checkStandby(FileSystem volume, Settings settings)
+      throws IOException {
+    LOG.warn("this is a standby: redo and pages are checked, but trees and indexes are not");
+    try (StandbyKernel kernel = StandbyKernel.open(volume, settings.get(Keys.REDO_AGE_MAX))) {
+      kernel.bounds(FlushBound.NONE, () -> 0);
+      kernel.replayAll();
+      for (BaseCopy.DataFile file : BaseCopy.list(volume)) {
+        for (long page = 0; page < file.pages(); page += PAGES_PER_READ) {
+          BaseCopy.read(volume, PageId.of(file.spaceId(), (int) page), PAGES_PER_READ);
+        }
+      }
+      return List.of();
+    } catch (EngineException.Corruption e) {
+      return List.of(e.getMessage());
     }
   }
 }

@@ -45,6 +45,7 @@ final class ProcessCluster implements Cluster {
       ClusterIdentity cluster,
       Settings settings,
       Ports ports,
+      Consumer<Networks> prepareVolume,
       Consumer<String> progress) {
     ProcessCluster processes;
     try {
@@ -53,7 +54,7 @@ final class ProcessCluster implements Cluster {
       throw new StartException("can't make the log directory in " + data + ": " + e, e);
     }
     try {
-      processes.run(cluster, ports, progress);
+      processes.run(cluster, ports, prepareVolume, progress);
       return processes;
     } catch (RuntimeException e) {
       processes.close();
@@ -61,7 +62,11 @@ final class ProcessCluster implements Cluster {
     }
   }
 
-  private void run(ClusterIdentity cluster, Ports ports, Consumer<String> progress) {
+  private void run(
+      ClusterIdentity cluster,
+      Ports ports,
+      Consumer<Networks> prepareVolume,
+      Consumer<String> progress) {
     progress.accept("polarctrl");
     await(role("polarctrl", 0, 0, List.of("polarctrl")));
     progress.accept("chunkservers");
@@ -82,10 +87,12 @@ final class ProcessCluster implements Cluster {
       Path socket = settings.switchSocket(data);
       switchWatch = HangWatch.start("polarswitch", daemon, () -> SwitchDaemon.alive(socket));
     }
+    Networks networks = Networks.separate(cluster, settings);
+    prepareVolume.accept(networks);
     nodes =
         new NodeSupervisor(
             cluster,
-            Networks.separate(cluster, settings),
+            networks,
             ports,
             new DescriptorHandoff(cluster.polarCtrl()),
             (spec, onExit) -> launchNode(spec, ports, onExit));

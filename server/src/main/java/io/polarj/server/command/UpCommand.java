@@ -3,6 +3,10 @@ package io.polarj.server.command;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.Detached;
+import io.polarj.server.config.StartException;
+import io.polarj.server.standby.SiteClient;
+import io.polarj.server.standby.StandbySetup;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -37,9 +41,27 @@ public final class UpCommand implements Callable<Integer> {
   @Option(names = "--detach", description = "Return when the cluster is ready to serve.")
   private boolean detach;
 
+  @Option(
+      names = "--standby-of",
+      paramLabel = "HOST:PORT",
+      description =
+          "Run as a read-only standby of the cluster with this SQL port. The role is kept across restarts.")
+  private String standbyOf;
+
+  @Option(
+      names = "--reseed",
+      description = "With --standby-of: discard the database in --data and copy the source's.")
+  private boolean reseed;
+
   @Override
   public Integer call() throws InterruptedException {
-    ClusterStart start = new ClusterStart(data.path(), readers, port, processes);
+    if (reseed && standbyOf == null) {
+      throw new StartException("--reseed requires --standby-of HOST:PORT");
+    }
+    Optional<StandbySetup> standby =
+        Optional.ofNullable(standbyOf)
+            .map(source -> new StandbySetup(SiteClient.parseAddress(source), reseed));
+    ClusterStart start = new ClusterStart(data.path(), readers, port, processes, standby);
     if (detach) {
       return Detached.start(start);
     }
@@ -56,6 +78,7 @@ public final class UpCommand implements Callable<Integer> {
     }
     running.complete(cluster);
     cluster.endpoints().forEach(System.out::println);
+    standby.ifPresent(setup -> System.out.println(setup.awaitStreaming(data.path())));
     System.out.println("ready; stop with Ctrl-C or `polarj down --data " + data.path() + "`");
     System.out.flush();
     stopped.await();

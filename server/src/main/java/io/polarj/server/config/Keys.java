@@ -20,6 +20,7 @@ import io.polarj.platform.disk.DeviceMode;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.sql.protocol.auth.AuthPlugin;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +87,42 @@ public final class Keys {
 
   // Failover
 
+  public static final Setting<Boolean> STANDBY_SYNC =
+      declare(
+          "standby.sync",
+          flag(),
+          "off",
+          "Commits on the source wait until the standby has stored them. Set it on the source for all its standbys, or on one standby.");
+  public static final Setting<Long> STANDBY_REDO_MAX =
+      declare(
+          "standby.redo.max",
+          size("1M"),
+          "2G",
+          "Redo before the checkpoint that a source keeps for a standby, capped at a quarter of the volume. A standby that falls further behind must be reseeded.");
+  public static final Setting<String> STANDBY_USER =
+      declare(
+          "standby.user",
+          ValueType.text("a user name"),
+          "root",
+          "Account on the source that a standby logs in with.");
+  public static final Setting<String> STANDBY_PASSWORD =
+      declare(
+          "standby.password",
+          ValueType.text("a password"),
+          "",
+          "Password of standby.user. If empty, that user's password in this file is used.");
+  public static final Setting<String> STANDBY_TLS_CA =
+      declare(
+          "standby.tls.ca",
+          inputFile(),
+          "",
+          "PEM certificate. If set, a standby uses TLS and verifies its source against it.");
+  public static final Setting<Duration> STANDBY_TIMEOUT =
+      declare(
+          "standby.timeout",
+          duration(ChronoUnit.SECONDS, "1s", "300s"),
+          "5s",
+          "Time without a response after which a standby reconnects to its source.");
   public static final Setting<Duration> FAILOVER_TIMEOUT =
       declare(
           "failover.timeout",

@@ -157,7 +157,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     if (now == null) {
       return List.of(replica.report().of(agent.self(), volumeId));
     }
-    List<ServiceInfo> services = new ArrayList<>(now.service().remoteServices());
+    List<ServiceInfo> services = new ArrayList<>(now.service().standbyRequests().report());
     services.add(now.report().of(agent.self(), volumeId));
     return services;
   }

@@ -11,6 +11,7 @@ import io.polarj.replication.replica.ReplicaStatus;
 import io.polarj.server.config.Keys;
 import io.polarj.server.role.VolumeAccess;
 import io.polarj.sql.exec.ReplicationSource;
+import io.polarj.sql.exec.StandbyEndpoint;
 import io.polarj.sql.protocol.MySqlServer;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -66,7 +67,14 @@ public final class LocalReplica {
     hasServed = false;
     running =
         new Running(
-            access, replica, front.serve(replica.engine(), () -> {}, () -> source(replica)));
+            access,
+            replica,
+            front.serve(
+                replica.engine(),
+                () -> {},
+                () -> source(replica),
+                StandbyEndpoint.NONE,
+                node.primarySqlAddress()));
   }
 
   boolean started() {

@@ -40,7 +40,11 @@ public record NodeEnvironment(
 
   /** A node's {@code server_id}: stable, and derived from the cluster so that standbys differ. */
   long serverId(int number) {
-    return (cluster.clusterId() >>> 44) * 100 + number + 1;
+    return serverId(cluster.clusterId(), number);
+  }
+
+  static long serverId(long clusterId, int number) {
+    return (clusterId >>> 44) * 100 + number + 1;
   }
 
   String serverUuid(int number) {

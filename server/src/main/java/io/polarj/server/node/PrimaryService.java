@@ -9,22 +9,36 @@ import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.replication.primary.PrimaryReplication;
+import io.polarj.replication.standby.RedoSource;
 import io.polarj.server.config.StartException;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
 /** The read-write engine and the announcer that its replicas follow. */
 final class PrimaryService implements WriterService {
+  private static final Duration FINAL_SHIPPING_LIMIT = Duration.ofSeconds(10);
+
   private final PrimaryEngine engine;
+  private final RedoSource shipper;
+  private final StandbyRequests standbyRequests;
   private final PrimaryReplication replication;
   private final long epoch;
 
-  PrimaryService(WriterContext context) {
+  PrimaryService(WriterContext context) throws IOException {
     NodeEnvironment node = context.node();
     boolean fresh = !PrimaryEngine.exists(context.access().fileSystem());
     epoch = context.access().epoch();
     engine = openEngine(context, fresh);
+    try {
+      shipper = RedoSource.start(engine, context.access().fileSystem(), context.shipping());
+    } catch (IOException | RuntimeException e) {
+      engine.abandon();
+      throw e;
+    }
+    standbyRequests = StandbyRequests.ofPrimary(context, engine, shipper);
     replication =
         PrimaryReplication.start(
             engine,
@@ -51,6 +65,16 @@ final class PrimaryService implements WriterService {
   @Override
   public Engine engine() {
     return engine;
+  }
+
+  @Override
+  public StandbyRequests standbyRequests() {
+    return standbyRequests;
+  }
+
+  @Override
+  public void abortCommitWaits() {
+    engine.kernel().log().remote().abort();
   }
 
   @Override
@@ -96,13 +120,16 @@ final class PrimaryService implements WriterService {
 
   @Override
   public void abandon() {
+    shipper.close();
     engine.abandon();
   }
 
   @Override
   public void close() {
-    try {
+    try (shipper) {
       engine.close();
+      // With the complete log, a standby can be promoted and this cluster can then follow it.
+      shipper.awaitShipped(engine.kernel().log().durableLsn(), FINAL_SHIPPING_LIMIT);
     } finally {
       replication.close();
     }

@@ -5,6 +5,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.platform.clock.SystemClock;
+import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
@@ -12,6 +13,7 @@ import io.polarj.server.config.StartException;
 import io.polarj.sql.exec.ReplicationSource;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.exec.StandbyEndpoint;
 import io.polarj.sql.expr.StatementMemory;
 import io.polarj.sql.protocol.MySqlServer;
 import io.polarj.sql.protocol.ServerContext;
@@ -79,7 +81,11 @@ final class SqlFront {
 
   /** Creates the server of an engine. See {@link ServerInfo} for the other parameters. */
   MySqlServer serve(
-      Engine engine, Runnable requireCurrent, Supplier<Optional<ReplicationSource>> source) {
+      Engine engine,
+      Runnable requireCurrent,
+      Supplier<Optional<ReplicationSource>> source,
+      StandbyEndpoint standbys,
+      Address writesGoTo) {
     if (engine instanceof PrimaryEngine primary) {
       primary.purgeHorizon().waitLimit(() -> ReplicationVariables.purgeWaitLimit(globals.values()));
     }
@@ -92,7 +98,12 @@ final class SqlFront {
 
           @Override
           public String primaryAddress() {
-            return node.primarySqlAddress().toString();
+            return writesGoTo.toString();
+          }
+
+          @Override
+          public StandbyEndpoint standbyEndpoint() {
+            return standbys;
           }
 
           @Override

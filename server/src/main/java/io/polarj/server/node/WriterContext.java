@@ -2,7 +2,9 @@ package io.polarj.server.node;
 
 import io.polarj.platform.net.Network;
 import io.polarj.replication.failover.PrimaryLease;
+import io.polarj.replication.shipping.ShippingSettings;
 import io.polarj.server.role.VolumeAccess;
+import io.polarj.server.standby.StandbySetup;
 
 /**
  * What a {@link WriterService} gets from its node.
@@ -17,4 +19,8 @@ public record WriterContext(
     Network network,
     PrimaryLease lease,
     LocalReplica replica,
-    Runnable resign) {}
+    Runnable resign) {
+  ShippingSettings shipping() {
+    return StandbySetup.shipping(node.cluster(), node.settings(), node.primarySqlAddress(), access);
+  }
+}

@@ -1,9 +1,7 @@
 package io.polarj.server.node;
 
 import io.polarj.engine.api.Engine;
-import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.sql.exec.ReplicationSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -11,7 +9,7 @@ import java.util.Set;
  * What the elected node runs on its read-write mount. It ends either with {@link #close}, or with
  * {@link #halt} followed by {@link #abandon}.
  */
-public interface WriterService extends AutoCloseable {
+interface WriterService extends AutoCloseable {
   /** The engine behind the primary's ports. */
   Engine engine();
 
@@ -28,10 +26,10 @@ public interface WriterService extends AutoCloseable {
 
   NodeReport report();
 
-  /** Services outside this cluster that {@code polarj status} lists, such as standbys. */
-  default List<ServiceInfo> remoteServices() {
-    return List.of();
-  }
+  StandbyRequests standbyRequests();
+
+  /** Fails the commits that wait for a synchronous standby, so that their sessions can end. */
+  default void abortCommitWaits() {}
 
   /** Stops writing. {@code idle}: this is a planned handover, and all sessions have ended. */
   void halt(boolean idle);

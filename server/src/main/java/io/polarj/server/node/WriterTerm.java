@@ -1,19 +1,25 @@
 package io.polarj.server.node;
 
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.pfs.device.VolumeDevice;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.OpenMode;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.file.PolarFile;
+import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
 import io.polarj.replication.failover.PrimaryLease;
 import io.polarj.server.config.Keys;
+import io.polarj.server.config.StartException;
 import io.polarj.server.role.VolumeAccess;
+import io.polarj.sql.exec.ReplicationSource;
 import io.polarj.sql.protocol.MySqlServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -36,11 +42,27 @@ final class WriterTerm {
     this.context = context;
     service = openService(context);
     long waitNanos = context.node().settings().get(Keys.FAILOVER_READ_WAIT).toNanos();
-    server = front.serve(service.engine(), () -> context.lease().await(waitNanos), service::source);
+    server =
+        front.serve(
+            service.engine(),
+            () -> context.lease().await(waitNanos),
+            service::source,
+            service.standbyRequests(),
+            service
+                .source()
+                .map(ReplicationSource::address)
+                .orElse(context.node().primarySqlAddress()));
   }
 
   private static WriterService openService(WriterContext context) {
-    return new PrimaryService(context);
+    try {
+      Optional<StandbyMarker> marker = StandbyMarker.read(context.access().fileSystem());
+      return marker.isPresent()
+          ? new StandbyService(context, Address.parse(marker.get().source()))
+          : new PrimaryService(context);
+    } catch (IOException | EngineException e) {
+      throw new StartException("the database can't be opened: " + e.getMessage(), e);
+    }
   }
 
   WriterService service() {
@@ -111,12 +133,14 @@ final class WriterTerm {
   /** Ends the sessions at shutdown, while the engines that they use are still open. */
   void closeClients() {
     serving = false;
-    server.close();
+    service.abortCommitWaits();
+    server.closeClients();
   }
 
   private void end(Runnable stopService) {
     try (VolumeAccess _ = context.access();
-        Network _ = context.network()) {
+        Network _ = context.network();
+        server) {
       closeClients();
       stopService.run();
     }

@@ -44,6 +44,7 @@ public final class SessionStatements {
           "PREPARE",
           "EXECUTE",
           "DEALLOCATE",
+          "STANDBY",
           "DO");
 
   /** Statements of MySQL's that are not built: error 1235 says so better than a syntax error. */
@@ -148,6 +149,7 @@ public final class SessionStatements {
           new ShowStatement(words, session, engine).describe(sink);
       case "ANALYZE", "CHECK", "OPTIMIZE" ->
           new TableMaintenance(words, session, engine.engine()).run(first, sink);
+      case "STANDBY" -> StandbyStatement.run(words, engine.server(), sink);
       case "EXECUTE" -> prepared.execute(words, sink);
       default -> {
         runWithoutRows(first, words);

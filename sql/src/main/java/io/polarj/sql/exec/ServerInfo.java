@@ -29,6 +29,10 @@ public interface ServerInfo {
   /** Waits until this node is known not to have been replaced. Throws {@code NotServing}. */
   default void requireCurrent() {}
 
+  default StandbyEndpoint standbyEndpoint() {
+    return StandbyEndpoint.NONE;
+  }
+
   /** The node that this node replicates from; empty on a primary. */
   default Optional<ReplicationSource> source() {
     return Optional.empty();

@@ -10,6 +10,7 @@ import io.polarj.sql.variable.Variables;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +28,7 @@ final class Connection implements Runnable {
   private final Session session;
   private volatile boolean draining;
   private volatile boolean closed;
+  private volatile boolean shipsRedo;
   private volatile PacketChannel channel;
 
   Connection(
@@ -73,7 +75,8 @@ final class Connection implements Runnable {
   }
 
   private void serve(PacketChannel packets) throws PacketChannel.Closed {
-    SqlException refusal = refusal();
+    long excess = server.services().sessions().size() - session.variable(Variables.MAX_CONNECTIONS);
+    SqlException refusal = refusal(excess);
     if (refusal != null) {
       Handshake.refuse(packets, refusal);
       return;
@@ -82,11 +85,16 @@ final class Connection implements Runnable {
     CommandPhase commands;
     try {
       Handshake.Result client = handshake.run();
+      Optional<StandbyChannel> standby = StandbyChannel.of(client.schema());
+      if (excess > 0 && standby.isEmpty()) {
+        throw SqlError.CON_COUNT.with();
+      }
+      shipsRedo = standby.equals(Optional.of(StandbyChannel.REDO));
       packets.trust(
           Math.toIntExact(session.variable(Variables.MAX_ALLOWED_PACKET)),
           () -> session.variable(Variables.NET_WRITE_TIMEOUT));
       commands = new CommandPhase(packets, server, session, handshake, client.capabilities());
-      commands.welcome(client.schema());
+      commands.welcome(standby.isPresent() ? "" : client.schema());
     } catch (SqlException e) {
       new ReplyWriter(packets.writer(), Capabilities.OFFERED)
           .error(session, e.code(), e.sqlState(), e.getMessage());
@@ -99,8 +107,9 @@ final class Connection implements Runnable {
    * Why this connection can't be served, or null. SQLSTATE 08004 makes drivers go to their next
    * host.
    */
-  private SqlException refusal() {
-    if (server.services().sessions().size() > session.variable(Variables.MAX_CONNECTIONS)) {
+  private SqlException refusal(long excessConnections) {
+    boolean reserve = server.engine().server().standbyEndpoint().hasStandbys();
+    if (excessConnections > (reserve ? StandbyChannel.RESERVED_CONNECTIONS : 0)) {
       return SqlError.CON_COUNT.with();
     }
     if (!readOnly && server.services().engine().readOnly()) {
@@ -119,6 +128,11 @@ final class Connection implements Runnable {
       return host.isLoopbackAddress() ? "localhost" : host.getHostAddress();
     }
     return "localhost";
+  }
+
+  /** See {@link StandbyChannel#REDO}. Thread-safe. */
+  boolean shipsRedo() {
+    return shipsRedo;
   }
 
   /** Ends the connection as soon as it is outside a transaction. Thread-safe. */

@@ -17,11 +17,14 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -113,8 +116,22 @@ public final class MySqlServer implements AutoCloseable {
    */
   public boolean drain(Duration limit) {
     refuseNewClients();
-    connections.keySet().forEach(Connection::drain);
-    return awaitIdle(limit);
+    return endClients(Connection::drain, limit);
+  }
+
+  /** Refuses new clients and ends all connections except those that ship redo. */
+  public void closeClients() {
+    refuseNewClients();
+    if (!endClients(Connection::close, CLOSE_LIMIT)) {
+      LOG.warn("some client connections did not end in time");
+    }
+  }
+
+  private boolean endClients(Consumer<Connection> end, Duration limit) {
+    Map<Connection, Thread> clients = new HashMap<>(connections);
+    clients.keySet().removeIf(Connection::shipsRedo);
+    clients.keySet().forEach(end);
+    return awaitEnd(clients.values(), limit);
   }
 
   /** Refuses new clients and interrupts all connections, without waiting for them. */
@@ -127,16 +144,16 @@ public final class MySqlServer implements AutoCloseable {
     closing = true;
   }
 
-  private boolean awaitIdle(Duration limit) {
+  private static boolean awaitEnd(Collection<Thread> threads, Duration limit) {
     long start = System.nanoTime();
     try {
-      for (Thread thread : connections.values()) {
+      for (Thread thread : threads) {
         thread.join(limit.minusNanos(System.nanoTime() - start));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    return idle();
+    return threads.stream().noneMatch(Thread::isAlive);
   }
 
   /** Stops listening, ends all connections and waits for their threads. */
@@ -144,7 +161,7 @@ public final class MySqlServer implements AutoCloseable {
   public void close() {
     listening.forEach(server -> server.close().awaitUninterruptibly());
     disconnect();
-    if (!awaitIdle(CLOSE_LIMIT)) {
+    if (!awaitEnd(connections.values(), CLOSE_LIMIT)) {
       LOG.warn("{} connections did not end in time", connections.size());
     }
     acceptLoop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();

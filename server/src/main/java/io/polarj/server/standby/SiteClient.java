@@ -1,0 +1,202 @@
+package io.polarj.server.standby;
+
+import io.polarj.platform.net.Address;
+import io.polarj.replication.standby.SourceConnection;
+import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.Keys;
+import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
+import io.polarj.sql.protocol.StandbyChannel;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.function.Predicate;
+import org.mariadb.jdbc.Configuration;
+import org.mariadb.jdbc.Driver;
+import org.mariadb.jdbc.HostAddress;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends {@link StandbyVerb}s to a cluster's SQL port. That port provides authentication and TLS,
+ * and it leads to the new primary after a failover. Not thread-safe.
+ */
+public final class SiteClient implements SourceConnection {
+  private static final Logger LOG = LoggerFactory.getLogger(SiteClient.class);
+  private static final int ACCESS_DENIED = 1045;
+  private static final int UNKNOWN_DATABASE = 1049;
+  private static final int WRONG_DATABASE_NAME = 1102;
+  private static final long POLL_MILLIS = 100;
+
+  private final Address address;
+  private final String user;
+  private final String password;
+  private final String certificate;
+  private final Duration timeout;
+  private final StandbyChannel channel;
+  private Connection connection;
+
+  private SiteClient(
+      Address address,
+      String user,
+      String password,
+      String certificate,
+      Duration timeout,
+      StandbyChannel channel) {
+    this.channel = channel;
+    this.address = address;
+    this.user = user;
+    this.password = password;
+    this.certificate = certificate;
+    this.timeout = timeout;
+  }
+
+  /** A client of another cluster, with the credentials in this cluster's settings. */
+  public static SiteClient remote(Address address, Settings settings) {
+    return remote(address, settings, StandbyChannel.CONTROL);
+  }
+
+  private static SiteClient remote(Address address, Settings settings, StandbyChannel channel) {
+    String user = settings.get(Keys.STANDBY_USER);
+    String password = settings.get(Keys.STANDBY_PASSWORD);
+    return new SiteClient(
+        address,
+        user,
+        password.isEmpty() ? settings.users().getOrDefault(user, "") : password,
+        settings.get(Keys.STANDBY_TLS_CA),
+        settings.get(Keys.STANDBY_TIMEOUT),
+        channel);
+  }
+
+  /** The connection of a standby's receiver. */
+  public static SourceConnection forRedo(Address address, Settings settings) {
+    return remote(address, settings, StandbyChannel.REDO);
+  }
+
+  /** A client of the cluster that runs in a data directory. */
+  public static SiteClient local(Path data) {
+    return new SiteClient(
+        DataDirectory.readSqlAddress(data),
+        "root",
+        Settings.read(data).users().get("root"),
+        "",
+        Duration.ofMinutes(5),
+        StandbyChannel.CONTROL);
+  }
+
+  /** Parses {@code HOST:PORT}. Throws {@code StartException}. */
+  public static Address parseAddress(String text) {
+    if (text.matches("[\\w.:%\\[\\]-]{1,253}:[1-9]\\d{0,4}")
+        && Address.parse(text).port() <= 65535) {
+      return Address.parse(text);
+    }
+    throw new StartException(
+        "'" + text + "' is not a valid address; use HOST:PORT, for example 127.0.0.1:3406");
+  }
+
+  public Address address() {
+    return address;
+  }
+
+  @Override
+  public byte[] exchange(byte[] request) throws IOException {
+    return send(StandbyVerb.SHIP, Base64.getEncoder().encodeToString(request));
+  }
+
+  public SiteState state() throws IOException {
+    return SiteState.fromBytes(send(StandbyVerb.STATE));
+  }
+
+  /**
+   * Polls, through lost connections, until the state meets the condition. Throws after the limit.
+   */
+  public SiteState await(Predicate<SiteState> condition, Duration limit)
+      throws IOException, InterruptedException {
+    Instant deadline = Instant.now().plus(limit);
+    String last;
+    do {
+      try {
+        SiteState state = state();
+        if (condition.test(state)) {
+          return state;
+        }
+        last = state.primary() ? "primary" : state.describe();
+      } catch (Rejected e) {
+        throw e;
+      } catch (IOException e) {
+        last = e.getMessage();
+      }
+      Thread.sleep(POLL_MILLIS);
+    } while (Instant.now().isBefore(deadline));
+    throw new IOException(
+        "timed out after %d s waiting for %s; its last state: %s"
+            .formatted(limit.toSeconds(), address, last));
+  }
+
+  public byte[] send(StandbyVerb verb, String... arguments) throws IOException {
+    try (PreparedStatement statement =
+        connection().prepareStatement("STANDBY " + verb + " ?".repeat(arguments.length))) {
+      for (int i = 0; i < arguments.length; i++) {
+        statement.setString(i + 1, arguments[i]);
+      }
+      try (ResultSet result = statement.executeQuery()) {
+        result.next();
+        return result.getBytes(1);
+      }
+    } catch (SQLException e) {
+      close();
+      throw translate(e);
+    }
+  }
+
+  private IOException translate(SQLException e) {
+    String message = String.valueOf(e.getMessage()).replaceFirst("^\\(conn=-?\\d+\\) ", "");
+    if (e.getErrorCode() == ACCESS_DENIED) {
+      return new Rejected(
+          message + "; set standby.user and standby.password to an account of " + address, e);
+    }
+    if (e.getErrorCode() == UNKNOWN_DATABASE || e.getErrorCode() == WRONG_DATABASE_NAME) {
+      return new Rejected(address + " is not a PolarJ server that supports standbys", e);
+    }
+    return new IOException(
+        e.getErrorCode() > 0 ? message : "no connection to " + address + " (" + message + ")", e);
+  }
+
+  private Connection connection() throws SQLException {
+    if (connection == null) {
+      int millis = Math.toIntExact(timeout.toMillis());
+      connection =
+          Driver.connect(
+              Configuration.parse("jdbc:mariadb://").toBuilder()
+                  .addresses(HostAddress.from(address.host(), address.port()))
+                  .database(channel.database())
+                  .user(user)
+                  .password(password)
+                  .sslMode(certificate.isEmpty() ? "disable" : "verify-full")
+                  .serverSslCert(certificate.isEmpty() ? null : certificate)
+                  .allowLocalInfile(false)
+                  .connectTimeout(millis)
+                  .socketTimeout(millis)
+                  .build());
+    }
+    return connection;
+  }
+
+  @Override
+  public void close() {
+    try {
+      if (connection != null) {
+        connection.close();
+      }
+    } catch (SQLException e) {
+      LOG.debug("closing the connection to {} failed", address, e);
+    }
+    connection = null;
+  }
+}

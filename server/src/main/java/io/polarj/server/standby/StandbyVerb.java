@@ -1,0 +1,39 @@
+package io.polarj.server.standby;
+
+import java.util.Arrays;
+
+/**
+ * The requests that clusters and {@code polarj standby} send as {@code STANDBY verb 'argument'...}.
+ */
+public enum StandbyVerb {
+  /** Carries a shipping request in Base64 and returns the encoded reply. */
+  SHIP(1),
+  /** Returns a {@link SiteState}. */
+  STATE(0),
+  /** Unregisters a standby by name or address. */
+  REMOVE(1),
+  /** Makes a primary the standby of the given address, which must have the given name. */
+  FOLLOW(2),
+  /** Makes a standby the primary. */
+  PROMOTE(0),
+  /** Swaps roles with the source, which reaches this cluster at the given address. */
+  SWITCHOVER(1),
+  /** Replaces a standby's database with a new base copy. */
+  RESEED(0);
+
+  private final int arguments;
+
+  StandbyVerb(int arguments) {
+    this.arguments = arguments;
+  }
+
+  /** Throws {@code IllegalArgumentException} for an unknown verb or a wrong argument count. */
+  public static StandbyVerb of(String name, int arguments) {
+    return Arrays.stream(values())
+        .filter(verb -> verb.name().equalsIgnoreCase(name) && verb.arguments == arguments)
+        .findFirst()
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "this is not a valid STANDBY request; use `polarj standby`"));
+  }
+}

@@ -1,0 +1,30 @@
+package io.polarj.sql.protocol;
+
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * A connection between a standby and its source, which announces itself by a reserved initial
+ * database. It is admitted past {@code max_connections}, because commits that wait for a
+ * synchronous standby can occupy every other connection.
+ */
+public enum StandbyChannel {
+  /** Ships redo. It stays open while clients are drained, since their commits may need it. */
+  REDO,
+  /** Carries administrative requests. */
+  CONTROL;
+
+  /** How many connections past the limit may start a handshake. */
+  static final int RESERVED_CONNECTIONS = 64;
+
+  /** The trailing space makes this an invalid name for a real database. */
+  public String database() {
+    return "polarj standby " + name() + " ";
+  }
+
+  static Optional<StandbyChannel> of(String database) {
+    return Arrays.stream(values())
+        .filter(channel -> channel.database().equals(database))
+        .findFirst();
+  }
+}
