@@ -51,16 +51,17 @@ SELECT LENGTH(UUID()), IS_UUID('6ccd780c-baba-1026-9564-5b8c656024db'), HEX(UUID
 =! LENGTH(UUID()) | IS_UUID('6ccd780c-baba-1026-9564-5b8c656024db') | HEX(UUID_TO_BIN('6ccd780c-baba-1026-9564-5b8c656024db')) | BIN_TO_UUID(UUID_TO_BIN('6ccd780c-baba-1026-9564-5b8c656024db'))
 =! 36 | 1 | 6CCD780CBABA102695645B8C656024DB | 6ccd780c-baba-1026-9564-5b8c656024db
 SELECT 1 || 0, 'a' || 'b', 1 && 1;
-=! 1 || 0 | 'a' || 'b' | 1 && 1
-=! 1 | 0 | 1
+= 1 || 0 | 'a' || 'b' | 1 && 1
+= 1 | 0 | 1
+= warning 1292: Truncated incorrect DOUBLE value: 'a'
+= warning 1292: Truncated incorrect DOUBLE value: 'b'
 SELECT 'x' AS a, 'y' b, 'z' AS 'c d', 1 `e f`, 'x';
 = a | b | c d | e f | x
 = x | y | z | 1 | x
 SELECT 'a' IN ('A', 'b'), 'a' BETWEEN 'A' AND 'B', 'a' IN (0), '' = 0, ' 1' = 1;
-=! 'a' IN ('A', 'b') | 'a' BETWEEN 'A' AND 'B' | 'a' IN (0) | '' = 0 | ' 1' = 1
-=! 1 | 1 | 1 | 1 | 1
-=! warning 1292: Truncated incorrect DOUBLE value: 'a'
-=! warning 1292: Truncated incorrect DOUBLE value: ''
+= 'a' IN ('A', 'b') | 'a' BETWEEN 'A' AND 'B' | 'a' IN (0) | '' = 0 | ' 1' = 1
+= 1 | 1 | 1 | 1 | 1
+= warning 1292: Truncated incorrect DOUBLE value: 'a'
 SELECT COMPRESS('') IS NOT NULL, UNCOMPRESS(COMPRESS('hello')), RANDOM_BYTES(4) IS NOT NULL, AES_DECRYPT(AES_ENCRYPT('secret', 'key'), 'key');
 = COMPRESS('') IS NOT NULL | UNCOMPRESS(COMPRESS('hello')) | RANDOM_BYTES(4) IS NOT NULL | AES_DECRYPT(AES_ENCRYPT('secret', 'key'), 'key')
 = 1 | 0x68656c6c6f | 1 | 0x736563726574

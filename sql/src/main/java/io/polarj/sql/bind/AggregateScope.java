@@ -15,6 +15,7 @@ import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlAggFunction;
@@ -123,10 +124,17 @@ final class AggregateScope implements ExpressionBinder.Hook {
     RelDataType type = bind.validator.typeOf(call);
     boolean distinct = quantified && !name.equals("MIN") && !name.equals("MAX");
     ColumnType shown = MySqlTypes.columnType(type);
-    if (name.equals("AVG") && shown.kind() == TypeKind.DECIMAL) {
-      RelDataType whole = MySqlTypes.of(MySqlTypes.average(shown), true);
-      RexNode value = add(new MySqlAggregate(name, whole, null), distinct, arguments, whole, order);
-      return bind.rounded(value, shown);
+    if (shown.kind() == TypeKind.DECIMAL
+        && (name.equals("AVG")
+            || (name.equals("SUM") && arguments.getFirst() instanceof RexCall))) {
+      // Sums and further arithmetic see the digits that a quotient does not show.
+      RelDataType exact = MySqlTypes.of(MySqlTypes.UNROUNDED, true);
+      List<RexNode> unrounded = List.of(bind.rex.cast(arguments.getFirst(), MySqlTypes.UNROUNDED));
+      return bind.rex.coerce(
+          add(new MySqlAggregate(name, exact, null), distinct, unrounded, exact, order), shown);
+    }
+    if (name.startsWith("STDDEV") || name.startsWith("VAR")) {
+      arguments = List.of(bind.rex.cast(arguments.getFirst(), MySqlTypes.DOUBLE));
     }
     return add(
         new MySqlAggregate(name, type, concat ? separator : null),

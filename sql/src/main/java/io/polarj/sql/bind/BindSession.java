@@ -4,12 +4,11 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.MySqlTypeFactory;
 import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.type.ParameterType;
 import io.polarj.sql.validate.MySqlValidator;
 import io.polarj.sql.validate.PolarTable;
 import io.polarj.sql.validate.TableLookup;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptPlanner;
 import org.apache.calcite.plan.hep.HepPlanner;
@@ -24,15 +23,15 @@ final class BindSession {
   final RelOptCluster cluster;
   final SessionContext session;
   final MySqlValidator validator;
-  private final Map<RexNode, RexNode> unrounded = new IdentityHashMap<>();
-  private final List<Class<?>> parameterClasses;
+
+  private final List<ParameterType> parameterTypes;
   private int parameterCount;
   private boolean cacheable = true;
 
-  BindSession(TableLookup lookup, SessionContext session, List<Class<?>> parameterClasses) {
-    this.validator = new MySqlValidator(lookup, session, types, parameterClasses);
+  BindSession(TableLookup lookup, SessionContext session, List<ParameterType> parameterTypes) {
+    this.validator = new MySqlValidator(lookup, session, types, parameterTypes);
     this.session = session;
-    this.parameterClasses = parameterClasses;
+    this.parameterTypes = parameterTypes;
     // Only to satisfy the cluster: planning is done elsewhere with a planner of its own.
     RelOptPlanner planner = new HepPlanner(HepProgram.builder().build());
     this.cluster = RelOptCluster.create(planner, rex);
@@ -48,20 +47,8 @@ final class BindSession {
     return MySqlTypes.columnType(validator.typeOf(expression));
   }
 
-  /** Shows no more digits than the type has; {@link #unrounded} still finds the others. */
-  RexNode rounded(RexNode value, ColumnType type) {
-    RexNode shown = rex.cast(value, type);
-    unrounded.put(shown, value);
-    return shown;
-  }
-
-  /** What arithmetic goes on with: AVG(a) * 100 has the digits that AVG(a) does not show. */
-  RexNode unrounded(RexNode value) {
-    return unrounded.getOrDefault(value, value);
-  }
-
   int parameterCount() {
-    return Math.max(parameterCount, parameterClasses.size());
+    return Math.max(parameterCount, parameterTypes.size());
   }
 
   List<PolarTable> tables() {

@@ -13,6 +13,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.type.ParameterType;
 import io.polarj.sql.validate.PolarTable;
 import io.polarj.sql.validate.TableLookup;
 import io.polarj.sql.validate.TableNames;
@@ -40,12 +41,12 @@ public final class Binder {
   }
 
   /**
-   * Binds a query, INSERT, UPDATE or DELETE. {@code parameterClasses}: the class of each
-   * parameter's value ({@code Void} for NULL); an empty list when they are not known.
+   * Binds a query, INSERT, UPDATE or DELETE. {@code parameterTypes}: the type of each parameter's
+   * value ; an empty list when they are not known.
    */
   public BoundStatement bind(
-      Statement statement, SessionContext session, List<Class<?>> parameterClasses) {
-    BindSession bind = new BindSession(tables, session, parameterClasses);
+      Statement statement, SessionContext session, List<ParameterType> parameterTypes) {
+    BindSession bind = new BindSession(tables, session, parameterTypes);
     QueryBinder queries = new QueryBinder(bind);
     return switch (statement) {
       case Statement.Query query -> query(query, bind, queries);

@@ -1,6 +1,5 @@
 package io.polarj.sql.bind;
 
-import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.error.SqlError;
@@ -40,6 +39,7 @@ final class ExpressionBinder {
   private final Hook hook;
   private final SubQueryBinder subQueries;
   private final FunctionBinder functions;
+  private final ComparisonBinder comparisons;
 
   ExpressionBinder(BindSession bind, QueryBinder queries, RowScope scope) {
     this(bind, queries, scope, null);
@@ -50,6 +50,7 @@ final class ExpressionBinder {
     this.scope = scope;
     this.hook = hook;
     this.subQueries = new SubQueryBinder(queries, scope, this);
+    this.comparisons = new ComparisonBinder(bind.rex, this, subQueries);
     this.functions = new FunctionBinder(bind, this);
   }
 
@@ -221,81 +222,11 @@ final class ExpressionBinder {
           case DIVIDE -> SqlStdOperatorTable.DIVIDE;
           default -> SqlStdOperatorTable.MOD;
         };
-    return arithmetic(bind.typeOf(e), operator, bind(left), bind(right));
-  }
-
-  private RexNode arithmetic(ColumnType type, SqlOperator operator, RexNode left, RexNode right) {
-    RexNode a = bind.unrounded(left);
-    RexNode b = bind.unrounded(right);
-    boolean longer = a != left || b != right;
-    if (!longer || type.kind() != TypeKind.DECIMAL) {
-      return bind.rex.call(type, operator, a, b);
-    }
-    if (type.scale() == MySqlTypes.MOST_SCALE) { // it stands for whatever the values have
-      return bind.rex.call(type, operator, left, right);
-    }
-    return bind.rex.cast(bind.rex.call(type, operator, a, b), type);
-  }
-
-  private static SqlOperator comparisonOperator(SqlKind kind) {
-    return switch (kind) {
-      case EQUALS -> SqlStdOperatorTable.EQUALS;
-      case NOT_EQUALS -> SqlStdOperatorTable.NOT_EQUALS;
-      case LESS_THAN -> SqlStdOperatorTable.LESS_THAN;
-      case LESS_THAN_OR_EQUAL -> SqlStdOperatorTable.LESS_THAN_OR_EQUAL;
-      case GREATER_THAN -> SqlStdOperatorTable.GREATER_THAN;
-      case GREATER_THAN_OR_EQUAL -> SqlStdOperatorTable.GREATER_THAN_OR_EQUAL;
-      case IS_NOT_DISTINCT_FROM -> SqlStdOperatorTable.IS_NOT_DISTINCT_FROM;
-      default -> throw new IllegalArgumentException(kind.name());
-    };
+    return bind.rex.call(bind.typeOf(e), operator, bind(left), bind(right));
   }
 
   RexNode comparison(SqlKind kind, SqlNode left, SqlNode right) {
-    if (left.getKind() == SqlKind.ROW || right.getKind() == SqlKind.ROW) {
-      return rowComparison(kind, left, right);
-    }
-    RexNode a = bind(left);
-    RexNode b = bind(right);
-    SqlOperator operator = comparisonOperator(kind);
-    if (kind == SqlKind.IS_NOT_DISTINCT_FROM) {
-      return bind.rex.makeCall(MySqlType.truth(false), operator, List.of(a, b));
-    }
-    return bind.rex.truth(operator, a, b);
-  }
-
-  private RexNode rowComparison(SqlKind kind, SqlNode left, SqlNode right) {
-    boolean leftRow = left.getKind() == SqlKind.ROW;
-    if (leftRow && Expressions.isQuery(right) && kind == SqlKind.EQUALS) {
-      return subQueries.in(left, right);
-    }
-    int columns = leftRow ? ((SqlCall) left).operandCount() : 1;
-    if (!leftRow || right.getKind() != SqlKind.ROW || columns != ((SqlCall) right).operandCount()) {
-      throw SqlError.OPERAND_COLUMNS.with(columns);
-    }
-    return rowComparison(
-        kind, ((SqlCall) left).getOperandList(), ((SqlCall) right).getOperandList());
-  }
-
-  private RexNode rowComparison(SqlKind kind, List<SqlNode> a, List<SqlNode> b) {
-    if (a.size() == 1) {
-      return comparison(kind, a.get(0), b.get(0));
-    }
-    RexNode rest = rowComparison(kind, a.subList(1, a.size()), b.subList(1, b.size()));
-    return switch (kind) {
-      case EQUALS, IS_NOT_DISTINCT_FROM ->
-          bind.rex.truth(SqlStdOperatorTable.AND, comparison(kind, a.get(0), b.get(0)), rest);
-      case NOT_EQUALS ->
-          bind.rex.truth(SqlStdOperatorTable.OR, comparison(kind, a.get(0), b.get(0)), rest);
-      default -> {
-        boolean less = kind == SqlKind.LESS_THAN || kind == SqlKind.LESS_THAN_OR_EQUAL;
-        SqlKind strict = less ? SqlKind.LESS_THAN : SqlKind.GREATER_THAN;
-        RexNode equal = comparison(SqlKind.EQUALS, a.get(0), b.get(0));
-        yield bind.rex.truth(
-            SqlStdOperatorTable.OR,
-            comparison(strict, a.get(0), b.get(0)),
-            bind.rex.truth(SqlStdOperatorTable.AND, equal, rest));
-      }
-    };
+    return comparisons.comparison(kind, left, right);
   }
 
   private RexNode like(SqlCall e) {
@@ -304,11 +235,7 @@ final class ExpressionBinder {
   }
 
   private RexNode between(SqlCall e) {
-    RexNode both =
-        bind.rex.truth(
-            SqlStdOperatorTable.AND,
-            comparison(SqlKind.GREATER_THAN_OR_EQUAL, e.operand(0), e.operand(1)),
-            comparison(SqlKind.LESS_THAN_OR_EQUAL, e.operand(0), e.operand(2)));
+    RexNode both = comparisons.between(e);
     return ((SqlBetweenOperator) e.getOperator()).isNegated() ? not(both) : both;
   }
 
@@ -317,20 +244,7 @@ final class ExpressionBinder {
     if (Expressions.isQuery(e.operand(1))) {
       return subQueries.in(value, e.operand(1));
     }
-    List<SqlNode> list = ((SqlNodeList) e.operand(1)).getList();
-    if (list.size() == 1) {
-      return comparison(SqlKind.EQUALS, value, list.get(0));
-    }
-    List<RexNode> operands = new ArrayList<>();
-    if (value.getKind() == SqlKind.ROW) {
-      for (SqlNode item : list) {
-        operands.add(comparison(SqlKind.EQUALS, value, item));
-      }
-      return bind.rex.truth(SqlStdOperatorTable.OR, operands);
-    }
-    operands.add(bind(value));
-    operands.addAll(bindAll(list));
-    return bind.rex.truth(MySqlFunction.IN_LIST, operands);
+    return comparisons.in(value, ((SqlNodeList) e.operand(1)).getList());
   }
 
   RexNode is(SqlKind kind, RexNode operand) {

@@ -129,6 +129,6 @@ final class FunctionBinder {
       return value;
     }
     ColumnType from = MySqlTypes.columnType(value.getType());
-    return ColumnAlignment.sameClass(from, type) ? value : bind.rex.cast(value, type);
+    return ColumnAlignment.sameClass(from, type) ? value : bind.rex.coerce(value, type);
   }
 }

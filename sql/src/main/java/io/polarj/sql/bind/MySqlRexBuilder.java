@@ -1,6 +1,8 @@
 package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.expr.MySqlFunction;
 import io.polarj.sql.type.MySqlType;
 import io.polarj.sql.type.MySqlTypes;
 import java.math.BigDecimal;
@@ -48,6 +50,13 @@ final class MySqlRexBuilder extends RexBuilder {
 
   RexNode truth(SqlOperator operator, RexNode... operands) {
     return truth(operator, List.of(operands));
+  }
+
+  /** An implicit conversion to a type that several expressions share. */
+  RexNode coerce(RexNode value, ColumnType type) {
+    return type.kind() == TypeKind.DECIMAL
+        ? call(type, MySqlFunction.AS_DECIMAL, value)
+        : cast(value, type);
   }
 
   RexNode cast(RexNode value, ColumnType type) {

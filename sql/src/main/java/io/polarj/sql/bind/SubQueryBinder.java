@@ -4,6 +4,11 @@ import com.google.common.collect.ImmutableList;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.validate.Expressions;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlCall;
@@ -40,10 +45,32 @@ final class SubQueryBinder {
     return RexSubQuery.scalar(query(query, 1).rel());
   }
 
+  /** The columns of a row or of a single-row subquery. Any other expression is one column. */
+  List<RexNode> columns(SqlNode value) {
+    if (value.getKind() == SqlKind.ROW) {
+      return expressions.bindAll(((SqlCall) value).getOperandList());
+    }
+    if (!Expressions.isQuery(value)) {
+      return List.of(expressions.bind(value));
+    }
+    RelNode rel = query(value, -1).rel();
+    int width = rel.getRowType().getFieldCount();
+    return IntStream.range(0, width)
+        .<RexNode>mapToObj(i -> RexSubQuery.scalar(width == 1 ? rel : column(rel, i)))
+        .toList();
+  }
+
+  private static RelNode column(RelNode rel, int field) {
+    return LogicalProject.create(
+        rel,
+        List.of(),
+        List.of(RexInputRef.of(field, rel.getRowType())),
+        List.of("column"),
+        Set.of());
+  }
+
   RexNode in(SqlNode value, SqlNode query) {
-    List<SqlNode> left =
-        value.getKind() == SqlKind.ROW ? ((SqlCall) value).getOperandList() : List.of(value);
-    List<RexNode> operands = expressions.bindAll(left);
+    List<RexNode> operands = columns(value);
     QueryResult result = query(query, operands.size());
     return RexSubQuery.in(result.rel(), ImmutableList.copyOf(operands));
   }

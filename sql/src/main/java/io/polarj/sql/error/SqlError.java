@@ -193,6 +193,25 @@ public enum SqlError {
       1295, "HY000", "This command is not supported in the prepared statement protocol yet"),
   SP_DOES_NOT_EXIST(1305, "42000", "%s %s does not exist"),
   QUERY_INTERRUPTED(1317, "70100", "Query execution was interrupted"),
+  CUT_VALUE_GROUP_CONCAT(1260, "HY000", "Row %d was cut by GROUP_CONCAT()"),
+  TOO_BIG_DISPLAYWIDTH(1439, "42000", "Display width out of range for column '%s' (max = %d)"),
+  DATETIME_FUNCTION_OVERFLOW(1441, "22008", "Datetime function: %s field overflow"),
+  WRONG_TEMPORAL_VALUE(1525, "HY000", "Incorrect %s value: '%s'"),
+  UNKNOWN_LOCALE(1649, "HY000", "Unknown locale: '%s'"),
+  INVALID_ARGUMENT_FOR_LOGARITHM(3020, "2201E", "Invalid argument for logarithm"),
+  INVALID_BITWISE_OPERANDS_SIZE(
+      3513, "HY000", "Binary operands of bitwise operators must be of equal length"),
+  INCORRECT_TYPE(3064, "HY000", "Incorrect type for argument %d in function %s."),
+  INVALID_JSON_CHARSET(
+      3144, "22032", "Cannot create a JSON value from a string with CHARACTER SET 'binary'."),
+  INVALID_TYPE_FOR_JSON(
+      3146,
+      "22032",
+      "Invalid data type for JSON data in argument %d to function %s; a JSON string or JSON type is required."),
+  JSON_BAD_ONE_OR_ALL(
+      3154, "42000", "The oneOrAll argument to %s may take these values: 'one' or 'all'."),
+  JSON_DOCUMENT_TOO_DEEP(3157, "22032", "The JSON document exceeds the maximum depth of %d."),
+  JSON_PATH_NOT_ARRAY_CELL(3165, "42000", "A path expression is not a path to a cell in an array."),
   DIVISION_BY_ZERO(1365, "22012", "Division by 0"),
   NO_DEFAULT_FOR_FIELD(1364, "HY000", "Field '%s' doesn't have a default value"),
   TRUNCATED_WRONG_VALUE_FOR_FIELD(

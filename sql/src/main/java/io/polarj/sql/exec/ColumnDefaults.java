@@ -12,7 +12,7 @@ import io.polarj.sql.exec.operator.Execution;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.RexCompiler;
 import io.polarj.sql.expr.StoreConversion;
-import io.polarj.sql.expr.Temporals;
+import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.session.SessionContext;
 import java.util.HexFormat;
@@ -66,9 +66,7 @@ final class ColumnDefaults implements Defaults {
     }
     return switch (type.kind()) {
       case BIT -> "b'" + Long.toBinaryString((Long) value) + "'";
-      case TIME, DATETIME, TIMESTAMP ->
-          TypeText.quote(Temporals.format(value, Math.max(0, type.scale())));
-      default -> TypeText.quote(StoreConversion.text(value, type));
+      default -> TypeText.quote(ValueText.of(value, type));
     };
   }
 

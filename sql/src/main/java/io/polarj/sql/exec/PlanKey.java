@@ -1,33 +1,34 @@
 package io.polarj.sql.exec;
 
+import io.polarj.sql.type.ParameterType;
 import java.util.Arrays;
 
 /**
  * What a cached plan depends on. {@code session} is {@link
- * io.polarj.sql.session.SessionContext#planKey()}; the classes are those of the parameters' values.
+ * io.polarj.sql.session.SessionContext#planKey()}; the types are those of the parameters' values.
  */
-record PlanKey(long catalogVersion, String session, String text, Class<?>[] parameterClasses) {
-  private static final Class<?>[] NONE = new Class<?>[0];
+record PlanKey(long catalogVersion, String session, String text, ParameterType[] parameterTypes) {
+  private static final ParameterType[] NONE = new ParameterType[0];
 
-  static Class<?>[] classes(Object[] parameters) {
+  static ParameterType[] types(Object[] parameters) {
     if (parameters.length == 0) {
       return NONE;
     }
-    Class<?>[] classes = new Class<?>[parameters.length];
-    for (int i = 0; i < classes.length; i++) {
-      classes[i] = parameters[i] == null ? Void.class : parameters[i].getClass();
+    ParameterType[] types = new ParameterType[parameters.length];
+    for (int i = 0; i < types.length; i++) {
+      types[i] = ParameterType.of(parameters[i]);
     }
-    return classes;
+    return types;
   }
 
-  /** Whether the values are of these classes. */
-  static boolean same(Class<?>[] classes, Object[] parameters) {
-    if (classes.length != parameters.length) {
+  /** Whether the values are of these types. */
+  static boolean same(ParameterType[] types, Object[] parameters) {
+    if (types.length != parameters.length) {
       return false;
     }
-    for (int i = 0; i < classes.length; i++) {
-      Class<?> given = parameters[i] == null ? Void.class : parameters[i].getClass();
-      if (classes[i] != given) {
+    for (int i = 0; i < types.length; i++) {
+      ParameterType given = ParameterType.of(parameters[i]);
+      if (!types[i].equals(given)) {
         return false;
       }
     }
@@ -40,7 +41,7 @@ record PlanKey(long catalogVersion, String session, String text, Class<?>[] para
         && catalogVersion == that.catalogVersion
         && text.equals(that.text)
         && session.equals(that.session)
-        && Arrays.equals(parameterClasses, that.parameterClasses);
+        && Arrays.equals(parameterTypes, that.parameterTypes);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.polarj.sql.exec;
 
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.type.ParameterType;
 import java.util.List;
 
 /**
@@ -17,7 +18,7 @@ final class PreparedStatementPlan implements PreparedPlan {
   private final List<ResultColumn> columns;
   private StatementPlan plan;
   private String planKey;
-  private Class<?>[] classes;
+  private ParameterType[] types;
 
   PreparedStatementPlan(
       String schema,
@@ -66,14 +67,14 @@ final class PreparedStatementPlan implements PreparedPlan {
             && plan.basis().cacheable()
             && plan.basis().catalogVersion() == catalogVersion
             && planKey.equals(sessionKey)
-            && PlanKey.same(classes, parameters)
+            && PlanKey.same(types, parameters)
         ? plan
         : null;
   }
 
-  void current(StatementPlan newPlan, String sessionKey, Class<?>[] newClasses) {
+  void current(StatementPlan newPlan, String sessionKey, ParameterType[] newTypes) {
     plan = newPlan;
     planKey = sessionKey;
-    classes = newClasses;
+    types = newTypes;
   }
 }

@@ -26,6 +26,7 @@ import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.type.ParameterType;
 import io.polarj.sql.variable.Variables;
 import java.util.Arrays;
 import java.util.Collections;
@@ -105,21 +106,22 @@ public final class SqlEngine {
         session.currentSchema(), sql, parsed.statement(), parsed.parameterCount(), columns);
   }
 
-  private static List<Class<?>> unknown(int count) {
+  private static List<ParameterType> unknown(int count) {
     return Collections.nCopies(count, null);
   }
 
-  private BoundStatement bind(Statement statement, SessionContext session, List<Class<?>> classes) {
+  private BoundStatement bind(
+      Statement statement, SessionContext session, List<ParameterType> types) {
     long version = engine.catalog().version();
     try {
-      return binder.bind(statement, session, classes);
+      return binder.bind(statement, session, types);
     } catch (SqlException e) {
       // A standby may not have applied the DDL that the statement depends on.
       session.awaitReadable();
       if (engine.catalog().version() == version) {
         throw e;
       }
-      return binder.bind(statement, session, classes);
+      return binder.bind(statement, session, types);
     }
   }
 
@@ -149,7 +151,7 @@ public final class SqlEngine {
           StatementPlan plan = fresh ? null : statement.current(version, session.planKey(), values);
           if (plan == null) {
             plan = plan(session, statement.sql(), statement::statement, values, version, fresh);
-            statement.current(plan, session.planKey(), PlanKey.classes(values));
+            statement.current(plan, session.planKey(), PlanKey.types(values));
           }
           return plan;
         });
@@ -210,7 +212,7 @@ public final class SqlEngine {
       Object[] parameters,
       long version,
       boolean fresh) {
-    PlanKey key = new PlanKey(version, session.planKey(), text, PlanKey.classes(parameters));
+    PlanKey key = new PlanKey(version, session.planKey(), text, PlanKey.types(parameters));
     StatementPlan plan = fresh ? null : cache.get(key);
     if (plan == null) {
       plan = planned(session, statement.get(), parameters, version);
@@ -224,7 +226,7 @@ public final class SqlEngine {
   private StatementPlan planned(
       SessionContext session, Statement statement, Object[] parameters, long version) {
     for (int attempt = 0; attempt < PLAN_ATTEMPTS; attempt++) {
-      BoundStatement bound = bind(statement, session, Arrays.asList(PlanKey.classes(parameters)));
+      BoundStatement bound = bind(statement, session, Arrays.asList(PlanKey.types(parameters)));
       if (StatementTables.lock(engine, session, bound)) {
         return planner.plan(bound, session, parameters, version);
       }

@@ -10,14 +10,12 @@ import io.polarj.sql.type.MySqlTypes;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.ByteBuffer;
-import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.AggregateCall;
 
@@ -51,7 +49,7 @@ public final class Aggregates {
       case "MAX" -> () -> new Extreme(first, 1);
       case "ANY_VALUE", "SINGLE_VALUE" ->
           () -> new First(call.getAggregation().getName().equals("SINGLE_VALUE"));
-      case "GROUP_CONCAT" -> () -> new Concat(call, types, input);
+      case "GROUP_CONCAT" -> () -> new GroupConcat(call, types, input);
       case "BIT_AND" -> () -> new Bits(first, '&');
       case "BIT_OR" -> () -> new Bits(first, '|');
       case "BIT_XOR" -> () -> new Bits(first, '^');
@@ -64,14 +62,14 @@ public final class Aggregates {
   }
 
   /** A value of a row as expressions take it. */
-  private static Object operand(Object value, ColumnType type) {
+  static Object operand(Object value, ColumnType type) {
     return value instanceof Long bits && MySqlTypes.isUnsigned64(type)
         ? Values.unsigned(bits)
         : value instanceof Float number ? (Object) number.doubleValue() : value;
   }
 
   /** The same where order matters: a JSON document is what it holds, not its text. */
-  private static Object compared(Object value, ColumnType type) {
+  static Object compared(Object value, ColumnType type) {
     return type.kind() == TypeKind.JSON ? JsonFunctions.stored(value) : operand(value, type);
   }
 
@@ -102,6 +100,7 @@ public final class Aggregates {
   /** SUM and AVG. Integers are added in a long until it overflows. */
   private static final class Sum implements Accumulator {
     private final ColumnType argument;
+    private final Converter toNumber;
     private final ColumnType result;
     private final boolean average;
     private long count;
@@ -111,6 +110,7 @@ public final class Aggregates {
 
     Sum(ColumnType argument, ColumnType result, boolean average) {
       this.argument = argument;
+      this.toNumber = Coercion.NUMBER.from(argument);
       this.result = result;
       this.average = average;
     }
@@ -121,7 +121,7 @@ public final class Aggregates {
         return;
       }
       count++;
-      Number number = Values.toNumber(operand(values[0], argument));
+      Number number = (Number) toNumber.convert(operand(values[0], argument), context);
       if (result.kind() == TypeKind.DOUBLE) {
         real += number.doubleValue();
       } else if (number instanceof Long value) {
@@ -143,18 +143,21 @@ public final class Aggregates {
         return null;
       }
       if (result.kind() == TypeKind.DOUBLE) {
+        if (Double.isInfinite(real)) {
+          throw SqlError.DATA_OUT_OF_RANGE.with("DOUBLE", average ? "avg" : "sum");
+        }
         return average ? real / count : real;
       }
       BigDecimal sum = exact.add(BigDecimal.valueOf(whole));
       if (average) {
-        int most = MySqlTypes.MOST_SCALE;
-        int scale = result.scale() == most ? Math.min(most, sum.scale() + 4) : result.scale();
-        return sum.divide(BigDecimal.valueOf(count), scale, RoundingMode.DOWN); // shown rounded
+        return Numbers.divide(sum, BigDecimal.valueOf(count), context);
       }
       if (MySqlTypes.isInteger(result)) {
         return sum.longValue();
       }
-      return result.scale() == 30 ? sum : sum.setScale(result.scale(), RoundingMode.HALF_UP);
+      return result.equals(MySqlTypes.UNROUNDED)
+          ? sum
+          : sum.setScale(result.scale(), RoundingMode.HALF_UP);
     }
   }
 
@@ -175,8 +178,7 @@ public final class Aggregates {
       Object value = values[0];
       if (value != null
           && (best == null
-              || Comparison.compare(compared(value, type), compared(best, type), collation, context)
-                      * sign
+              || Comparison.compare(compared(value, type), compared(best, type), collation) * sign
                   > 0)) {
         best = value;
       }
@@ -231,7 +233,7 @@ public final class Aggregates {
       if (values[0] == null) {
         return;
       }
-      long value = Values.toBits(operand(values[0], type));
+      long value = (Long) Coercion.BITS.from(type).convert(operand(values[0], type), context);
       switch (operator) {
         case '&' -> bits &= value;
         case '|' -> bits |= value;
@@ -277,103 +279,6 @@ public final class Aggregates {
       }
       double variance = squares / (sample ? count - 1 : count);
       return root ? Math.sqrt(variance) : variance;
-    }
-  }
-
-  private static final class Concat implements Accumulator {
-    private static final int DEFAULT_LIMIT = 1024;
-    private final String separator;
-    private final int arguments;
-    private final List<RelFieldCollation> order;
-    private final List<ColumnType> orderTypes = new ArrayList<>();
-    private final boolean binary;
-    private final List<ColumnType> types;
-    private final List<Object[]> rows = new ArrayList<>();
-
-    Concat(AggregateCall call, List<ColumnType> types, RelNode input) {
-      String given =
-          call.getAggregation() instanceof MySqlAggregate aggregate ? aggregate.separator() : null;
-      this.separator = given == null ? "," : given;
-      this.types = types;
-      this.arguments = types.size();
-      this.order = call.getCollation().getFieldCollations();
-      for (RelFieldCollation field : order) {
-        orderTypes.add(
-            MySqlTypes.columnType(
-                input.getRowType().getFieldList().get(field.getFieldIndex()).getType()));
-      }
-      this.binary = MySqlTypes.isBinary(MySqlTypes.columnType(call.getType()));
-    }
-
-    @Override
-    public void add(Object[] values, EvalContext context) {
-      for (int i = 0; i < arguments; i++) {
-        if (values[i] == null) {
-          return;
-        }
-      }
-      Object[] kept = values.clone();
-      for (int i = 0; i < arguments; i++) {
-        kept[i] = text(kept[i], types.get(i), context);
-      }
-      context.keep(kept);
-      rows.add(kept);
-    }
-
-    @Override
-    public Object result(EvalContext context) {
-      if (rows.isEmpty()) {
-        return null;
-      }
-      if (!order.isEmpty()) {
-        rows.sort((a, b) -> compare(a, b, context));
-      }
-      StringBuilder text = new StringBuilder();
-      for (int i = 0; i < rows.size(); i++) {
-        text.append(i == 0 ? "" : separator);
-        for (int k = 0; k < arguments; k++) {
-          text.append(rows.get(i)[k]);
-        }
-      }
-      int limit = limit(context);
-      if (text.length() > limit) {
-        text.setLength(limit);
-      }
-      return binary ? (Object) Values.toBytes(text.toString()) : text.toString();
-    }
-
-    private static String text(Object value, ColumnType type, EvalContext context) {
-      Object operand = operand(value, type);
-      return Values.toText(
-          operand instanceof LocalDateTime utc && type.kind() == TypeKind.TIMESTAMP
-              ? Temporals.local(utc, context.session().timeZone())
-              : operand);
-    }
-
-    private static int limit(EvalContext context) {
-      Object limit = context.session().systemVariable("group_concat_max_len");
-      return limit == null
-          ? DEFAULT_LIMIT
-          : (int) Math.max(4, Math.min(Integer.MAX_VALUE, Values.toLong(limit)));
-    }
-
-    private int compare(Object[] a, Object[] b, EvalContext context) {
-      for (int i = 0; i < order.size(); i++) {
-        Object x = a[arguments + i];
-        Object y = b[arguments + i];
-        int result =
-            x == null || y == null
-                ? (x == null ? 0 : 1) - (y == null ? 0 : 1)
-                : Comparison.compare(
-                    compared(x, orderTypes.get(i)),
-                    compared(y, orderTypes.get(i)),
-                    orderTypes.get(i).collation(),
-                    context);
-        if (result != 0) {
-          return order.get(i).getDirection().isDescending() ? -result : result;
-        }
-      }
-      return 0;
     }
   }
 

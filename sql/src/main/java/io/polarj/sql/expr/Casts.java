@@ -4,100 +4,52 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.json.JsonText;
+import io.polarj.sql.type.MySqlTypes;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
-import java.time.Duration;
-import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.Arrays;
+import org.apache.calcite.rex.RexNode;
 
 /** CAST, with warnings for what is lost. Values are not NULL. */
 final class Casts {
   private Casts() {}
 
-  static Object cast(Object value, ColumnType type, EvalContext context) {
+  /** Converts the values of an operand to a type. */
+  static Converter converter(RexNode operand, ColumnType type) {
+    ColumnType source = MySqlTypes.columnType(operand.getType());
     return switch (type.kind()) {
-      case TINYINT, SMALLINT, MEDIUMINT, INT, BIGINT, BIT, YEAR ->
-          type.unsigned() ? unsigned(value, context) : signed(value, context);
-      case DECIMAL -> decimal(value, type, context);
-      case FLOAT -> (double) (float) number(value, "DOUBLE", context);
-      case DOUBLE -> number(value, "DOUBLE", context);
-      case DATE -> date(value, context);
-      case DATETIME, TIMESTAMP -> dateTime(value, type.scale(), context);
-      case TIME -> time(value, type.scale(), context);
-      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> binary(value, type);
-      case JSON -> JsonText.print(JsonFunctions.stored(value));
-      default -> text(value, type);
+      case TINYINT, SMALLINT, MEDIUMINT, INT, BIGINT, BIT ->
+          integer(operand, type.unsigned() || type.kind() == TypeKind.BIT);
+      case YEAR ->
+          (source.members().isEmpty() ? Coercion.SCALAR : Coercion.NUMBER)
+              .from(operand)
+              .andThen(Casts::year);
+      case DECIMAL ->
+          Coercion.DECIMAL
+              .from(operand)
+              .andThen((value, context) -> decimal((BigDecimal) value, type, context));
+      case FLOAT -> Coercion.DOUBLE.from(operand).andThen(Casts::singlePrecision);
+      case DOUBLE -> Coercion.DOUBLE.from(operand);
+      case DATE, TIME, DATETIME, TIMESTAMP ->
+          Coercion.SCALAR.from(operand).andThen((value, context) -> temporal(value, type, context));
+      case JSON ->
+          (value, context) ->
+              JsonText.print(
+                  value instanceof String
+                      ? JsonFunctions.stored(value)
+                      : JsonValues.of(value, source));
+      default -> Coercion.STRING.from(operand).andThen((value, context) -> string(value, type));
     };
   }
 
-  private static void warnNumber(Object value, String what, EvalContext context) {
-    if (value instanceof String text && !Values.isNumber(text)) {
-      context.lost(SqlError.TRUNCATED_WRONG_VALUE, what, text);
-    }
-  }
+  private static Object string(Object value, ColumnType type) {
+    return switch (type.kind()) {
+      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> binary(value, type);
 
-  private static Object signed(Object value, EvalContext context) {
-    if (value instanceof String text) {
-      return Values.clamp(whole(text, context));
-    }
-    if (value instanceof BigDecimal number && number.scale() <= 0) {
-      return number.signum() < 0 ? Values.clamp(number) : number.toBigInteger().longValue();
-    }
-    return Values.toLong(value);
-  }
-
-  private static Object unsigned(Object value, EvalContext context) {
-    if (value instanceof Long number) {
-      return Values.unsigned(number);
-    }
-    BigDecimal whole =
-        value instanceof String text
-            ? whole(text, context)
-            : Values.toDecimal(value).setScale(0, RoundingMode.HALF_UP);
-    BigInteger max = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
-    BigInteger limited = whole.toBigInteger().min(max);
-    return limited.signum() < 0 ? Values.unsigned(limited.longValue()) : Values.integer(limited);
-  }
-
-  /** The digits that a text begins with: a fraction or an exponent is not for integers. */
-  private static BigDecimal whole(String text, EvalContext context) {
-    int from = Values.skipBlanks(text);
-    int to = from;
-    if (to < text.length() && (text.charAt(to) == '-' || text.charAt(to) == '+')) {
-      to++;
-    }
-    int digits = to;
-    while (to < text.length() && text.charAt(to) >= '0' && text.charAt(to) <= '9') {
-      to++;
-    }
-    if (to == digits || !text.substring(to).isBlank()) {
-      context.lost(SqlError.TRUNCATED_WRONG_VALUE, "INTEGER", text);
-    }
-    return to == digits ? BigDecimal.ZERO : new BigDecimal(text.substring(from, to));
-  }
-
-  private static double number(Object value, String what, EvalContext context) {
-    warnNumber(value, what, context);
-    return Values.toDouble(value);
-  }
-
-  private static Object decimal(Object value, ColumnType type, EvalContext context) {
-    warnNumber(value, "DECIMAL", context);
-    BigDecimal rounded = Values.toDecimal(value);
-    if (type.scale() < 30 || rounded.scale() > 30) {
-      rounded = rounded.setScale(type.scale(), RoundingMode.HALF_UP);
-    }
-    if (rounded.precision() - rounded.scale() > type.length() - type.scale()
-        && rounded.signum() != 0) {
-      BigDecimal max =
-          BigDecimal.TEN
-              .pow(type.length() - type.scale())
-              .subtract(BigDecimal.ONE.movePointLeft(type.scale()));
-      return rounded.signum() < 0 ? max.negate() : max;
-    }
-    return rounded;
+      default -> text(value, type);
+    };
   }
 
   private static Object text(Object value, ColumnType type) {
@@ -117,35 +69,69 @@ final class Casts {
         : bytes;
   }
 
-  private static void warnTemporal(Object result, String what, Object value, EvalContext context) {
-    if (result == null) {
-      context.lost(SqlError.WRONG_VALUE, what, Values.toText(value));
+  private static Converter integer(RexNode operand, boolean unsigned) {
+    if (!unsigned) {
+      return Coercion.BITS.from(operand);
     }
+    boolean decimal = MySqlTypes.columnType(operand.getType()).kind() == TypeKind.DECIMAL;
+    return (decimal ? Coercion.DECIMAL : Coercion.BITS)
+        .from(operand)
+        .andThen((value, context) -> Values.unsigned(Values.toBits(value)));
   }
 
-  static LocalDate date(Object value, EvalContext context) {
-    LocalDate date = Temporals.toAnyDate(value, context);
-    LocalDate allowed = date != null && Temporals.isZero(date) && forbidden(context) ? null : date;
-    warnTemporal(allowed, "datetime", value, context);
-    return allowed;
+  private static Object year(Object value, EvalContext context) {
+    if (Comparison.isTemporal(value)) {
+      return (long) TemporalConversion.fields(value, context).year();
+    }
+    String text = Values.toText(value).strip();
+    long year =
+        Values.numberPrefix(text, 0) == 0
+            ? -1
+            : TemporalConversion.year(
+                value instanceof Number ? value : Long.toString(Values.toLong(text)));
+    if (year < 0) {
+      context.lost(SqlError.TRUNCATED_WRONG_VALUE, "YEAR", text);
+      return null;
+    }
+    return year;
   }
 
-  static LocalDateTime dateTime(Object value, int digits, EvalContext context) {
-    LocalDate today = value instanceof Duration ? Temporals.today(context) : null;
-    LocalDateTime time = Temporals.toAnyDateTime(value, today);
-    boolean zero = time != null && time.getYear() < 0;
-    LocalDateTime allowed = zero && forbidden(context) ? null : time;
-    warnTemporal(allowed, "datetime", value, context);
-    return allowed == null || zero ? allowed : Temporals.scaled(time, digits);
+  private static Object singlePrecision(Object value, EvalContext context) {
+    double number = (Double) value;
+    if (Math.abs(number) > Float.MAX_VALUE) {
+      throw SqlError.DATA_OUT_OF_RANGE.with(
+          "DOUBLE", "cast(" + Values.toText(value) + " as float)");
+    }
+    return (double) (float) number;
   }
 
-  private static boolean forbidden(EvalContext context) {
-    return context.session() == null || context.session().sqlMode("NO_ZERO_DATE");
+  private static Object decimal(BigDecimal value, ColumnType type, EvalContext context) {
+    if (type.equals(MySqlTypes.UNROUNDED)) {
+      return value;
+    }
+    BigDecimal rounded = value.setScale(type.scale(), RoundingMode.HALF_UP);
+    if (rounded.precision() <= type.length()) {
+      return rounded;
+    }
+    context.lost(
+        SqlError.WARN_DATA_OUT_OF_RANGE, "cast(" + value.toPlainString() + " as decimal)", 1);
+    BigDecimal max =
+        new BigDecimal(BigInteger.TEN.pow(type.length()).subtract(BigInteger.ONE), type.scale());
+    return rounded.signum() < 0 ? max.negate() : max;
   }
 
-  static Duration time(Object value, int digits, EvalContext context) {
-    Duration time = Temporals.toTime(value);
-    warnTemporal(time, "time", value, context);
-    return time == null ? null : Temporals.scaled(time, digits);
+  static Object temporal(Object value, ColumnType type, EvalContext context) {
+    Object converted =
+        type.kind() == TypeKind.TIME
+            ? TemporalConversion.time(value, context)
+            : TemporalConversion.dateTime(value, context);
+    if (converted == null) {
+      return null;
+    }
+    if (type.kind() == TypeKind.DATE) {
+      return ((LocalDateTime) converted).toLocalDate();
+    }
+    Object rounded = TemporalConversion.rounded(converted, type.scale(), context.session());
+    return rounded instanceof LocalDateTime time && time.getYear() > 9999 ? null : rounded;
   }
 }

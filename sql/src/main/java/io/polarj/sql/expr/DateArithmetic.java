@@ -1,220 +1,236 @@
 package io.polarj.sql.expr;
 
+import static io.polarj.sql.expr.CallCompiler.define;
+import static io.polarj.sql.expr.CallCompiler.defineOptional;
+import static io.polarj.sql.expr.Coercion.DATETIME;
+import static io.polarj.sql.expr.Coercion.DATE_FIELDS;
+import static io.polarj.sql.expr.Coercion.DECIMAL;
+import static io.polarj.sql.expr.Coercion.INTEGER;
+import static io.polarj.sql.expr.Coercion.NONE;
+import static io.polarj.sql.expr.Coercion.TEXT;
+import static io.polarj.sql.expr.FunctionLibrary.always;
+import static io.polarj.sql.expr.FunctionLibrary.strict;
+import static io.polarj.sql.expr.FunctionLibrary.text;
+
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.temporal.DateFields;
+import io.polarj.sql.temporal.Interval;
+import io.polarj.sql.temporal.TemporalParser;
+import io.polarj.sql.type.MySqlTypes;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.apache.calcite.rex.RexLiteral;
 
-/** Adding intervals to dates, and taking them apart. */
+/** Functions that add to and subtract dates and times. */
 final class DateArithmetic {
-  private static final BigDecimal MAX_SECONDS = BigDecimal.valueOf(1_000_000_000_000L);
+  private static final long EPOCH_DAY_NUMBER = 719_528;
+  private static final long MAX_DAY_NUMBER = 3_652_424;
 
   private DateArithmetic() {}
 
-  private static final class Interval {
-    long months;
-    long micros;
+  static void register() {
+    FunctionDef.TypeRule number = always(MySqlTypes.BIGINT);
+    FunctionDef.TypeRule date = always(MySqlTypes.DATE);
+    FunctionDef.ValueRule sum = TemporalTypes::ofAddTime;
+    strict("DATE_ADD", 3, 3, List::getFirst, addInterval(1));
+    strict("DATE_SUB", 3, 3, List::getFirst, addInterval(-1));
+    define("ADDTIME", sum, List.of(NONE, NONE), (a, c) -> addTime(dateOrTime(a[0], c), a[1], 1, c));
+    define(
+        "SUBTIME", sum, List.of(NONE, NONE), (a, c) -> addTime(dateOrTime(a[0], c), a[1], -1, c));
+    defineOptional(
+        "TIMESTAMP",
+        TemporalTypes.ofArguments(TypeKind.DATETIME, 2),
+        List.of(NONE, NONE),
+        (a, c) ->
+            a.length == 1
+                ? a[0]
+                : addTime(TemporalConversion.calendarDateTime(a[0], c), a[1], 1, c));
+    define(
+        "DATEDIFF",
+        number,
+        List.of(DATETIME, DATETIME),
+        (a, c) -> dayNumber((LocalDateTime) a[0]) - dayNumber((LocalDateTime) a[1]));
+    define(
+        "TIMESTAMPDIFF",
+        number,
+        List.of(NONE, DATETIME, DATETIME),
+        (a, c) -> difference((String) a[0], (LocalDateTime) a[1], (LocalDateTime) a[2]));
+    define(
+        "TIMEDIFF",
+        TemporalTypes.ofArguments(TypeKind.TIME, 2),
+        List.of(NONE, NONE),
+        (a, c) -> timeDifference(a[0], a[1], c));
+    define(
+        "PERIOD_DIFF",
+        number,
+        List.of(INTEGER, INTEGER),
+        (a, c) -> months((Long) a[0], "period_diff") - months((Long) a[1], "period_diff"));
+    define(
+        "PERIOD_ADD",
+        number,
+        List.of(INTEGER, INTEGER),
+        (a, c) -> period(months((Long) a[0], "period_add") + (Long) a[1]));
+    define("LAST_DAY", date, List.of(DATE_FIELDS), (a, c) -> lastDay((DateFields) a[0]));
+    define("FROM_DAYS", date, List.of(INTEGER), (a, c) -> fromDays((Long) a[0]));
+    define(
+        "MAKEDATE", date, List.of(INTEGER, INTEGER), (a, c) -> makeDate((Long) a[0], (Long) a[1]));
   }
 
-  /** What an interval's value and unit mean; null when it is nothing. */
-  private static Interval interval(Object value, String unit, int sign) {
-    Interval interval = new Interval();
-    switch (unit) {
-      case "YEAR" -> interval.months = sign * Math.multiplyExact(Values.toLong(value), 12);
-      case "QUARTER" -> interval.months = sign * Math.multiplyExact(Values.toLong(value), 3);
-      case "MONTH" -> interval.months = sign * Values.toLong(value);
-      case "WEEK" -> interval.micros = micros(value, 7 * 86400L, sign);
-      case "DAY" -> interval.micros = micros(value, 86400, sign);
-      case "HOUR" -> interval.micros = micros(value, 3600, sign);
-      case "MINUTE" -> interval.micros = micros(value, 60, sign);
-      case "SECOND" -> {
-        BigDecimal seconds = Values.toDecimal(value).min(MAX_SECONDS).max(MAX_SECONDS.negate());
-        interval.micros =
-            sign * seconds.movePointRight(6).setScale(0, RoundingMode.HALF_UP).longValue();
-      }
-      case "MICROSECOND" -> interval.micros = sign * Values.toLong(value);
-      default -> compound(interval, Values.toText(value), unit, sign);
-    }
-    return interval;
+  /** TO_DAYS. MySQL's year 0 has no February 29. */
+  static long dayNumber(LocalDateTime time) {
+    return time.toLocalDate().toEpochDay()
+        + EPOCH_DAY_NUMBER
+        + (time.getYear() == 0 && time.getMonthValue() < 3 ? 1 : 0);
   }
 
-  private static long micros(Object value, long seconds, int sign) {
-    return Math.multiplyExact(Math.multiplyExact(Values.toLong(value), seconds * 1_000_000), sign);
+  private static LocalDate fromDays(long days) {
+    return days < 366 || days > MAX_DAY_NUMBER
+        ? Temporals.ZERO.toLocalDate()
+        : LocalDate.ofEpochDay(days - EPOCH_DAY_NUMBER);
   }
 
-  /** Such as '1:30' MINUTE_SECOND; the rightmost number is that of the smallest unit. */
-  private static void compound(Interval interval, String text, String unit, int sign) {
-    String body = text.strip();
-    boolean negative = body.startsWith("-");
-    String[] digits = body.replaceFirst("^\\D+", "").split("\\D+");
-    long[] numbers = new long[digits.length];
-    for (int i = 0; i < digits.length; i++) {
-      numbers[i] = digits[i].isEmpty() || digits[i].length() > 12 ? 0 : Long.parseLong(digits[i]);
-    }
-    int direction = negative ? -sign : sign;
-    if (unit.equals("YEAR_MONTH")) {
-      interval.months = direction * (at(numbers, 1) * 12 + at(numbers, 0));
-      return;
-    }
-    String smallest = unit.substring(unit.indexOf('_') + 1);
-    long[] scale = {1, 1_000_000, 60_000_000, 3_600_000_000L, 86_400_000_000L};
-    int first =
-        switch (smallest) {
-          case "MICROSECOND" -> 0;
-          case "SECOND" -> 1;
-          case "MINUTE" -> 2;
-          default -> 3;
-        };
-    long micros = 0;
-    for (int i = 0; first + i < scale.length; i++) {
-      long number = at(numbers, i);
-      if (first == 0 && i == 0 && digits.length > 1) {
-        number = Long.parseLong((digits[digits.length - 1] + "000000").substring(0, 6));
-      }
-      micros = Math.addExact(micros, Math.multiplyExact(number, scale[first + i]));
-    }
-    interval.micros = direction * micros;
+  private static LocalDate lastDay(DateFields date) {
+    return date.month() == 0 ? null : LocalDate.of(date.year(), date.month(), date.daysInMonth());
   }
 
-  private static long at(long[] numbers, int fromRight) {
-    int index = numbers.length - 1 - fromRight;
-    return index < 0 ? 0 : numbers[index];
-  }
-
-  static Object add(Object date, Object amount, String unit, int sign) {
-    try {
-      Interval interval = interval(amount, unit, sign);
-      if (date instanceof Duration time) {
-        return Temporals.ofMicros(Math.addExact(Temporals.micros(time), interval.micros));
-      }
-      boolean days =
-          interval.micros % 86_400_000_000L == 0
-              && !unit.contains("HOUR")
-              && !unit.contains("MINUTE")
-              && !unit.contains("SECOND");
-      if (date instanceof LocalDate day && days) {
-        return checked(
-            day.atStartOfDay()
-                .plusMonths(interval.months)
-                .plusDays(interval.micros / 86_400_000_000L),
-            true);
-      }
-      LocalDateTime time = Temporals.toDateTime(date);
-      if (time == null) {
-        return null;
-      }
-      LocalDateTime sum = time.plusMonths(interval.months).plus(interval.micros, ChronoUnit.MICROS);
-      if (date instanceof String text) {
-        boolean dateOnly = days && text.strip().length() <= 10;
-        Object checked = checked(sum, dateOnly);
-        return checked == null ? null : Values.toText(checked);
-      }
-      return checked(sum, false);
-    } catch (ArithmeticException | DateTimeException e) {
-      // Outside of what dates can be: MySQL gives NULL.
+  private static LocalDate makeDate(long year, long day) {
+    if (year < 0 || year > 9999 || day < 1 || day > MAX_DAY_NUMBER) {
       return null;
     }
+    LocalDate date = LocalDate.of(fullYear((int) year), 1, 1).plusDays(day - 1);
+    return date.getYear() > 9999 ? null : date;
   }
 
-  private static Object checked(LocalDateTime time, boolean dateOnly) {
-    if (time.getYear() < 0 || time.getYear() > 9999) {
-      return null;
-    }
-    return dateOnly ? (Object) time.toLocalDate() : time;
+  private static int fullYear(int year) {
+    return year < 100 ? DateFields.withCentury(year) : year;
   }
 
-  static Object addTime(Object value, Object more, int sign) {
-    Duration time = Temporals.toTime(more);
-    if (time == null) {
-      return null;
+  private static long months(long period, String function) {
+    if (period % 100 < 1 || period % 100 > 12) {
+      throw SqlError.WRONG_ARGUMENTS.with(function);
     }
-    long micros = sign * Temporals.micros(time);
-    LocalDateTime full = Temporals.toDateTime(value);
-    if (full != null) {
-      Object sum = checked(full.plus(micros, ChronoUnit.MICROS), false);
-      return value instanceof String && sum != null ? Values.toText(sum) : sum;
-    }
-    Duration base = Temporals.toTime(value);
-    if (base == null) {
-      return null;
-    }
-    Duration sum = Temporals.ofMicros(Temporals.micros(base) + micros);
-    return value instanceof String ? Values.toText(sum) : (Object) sum;
+    return (period < 10000 ? fullYear((int) period / 100) : period / 100) * 12 + period % 100 - 1;
   }
 
-  static Object difference(String unit, Object from, Object to, EvalContext context) {
-    LocalDateTime a = Temporals.toDateTime(from, context);
-    LocalDateTime b = Temporals.toDateTime(to, context);
-    if (a == null || b == null) {
-      return null;
-    }
-    return switch (unit) {
-      case "MICROSECOND" -> ChronoUnit.MICROS.between(a, b);
-      case "SECOND" -> ChronoUnit.SECONDS.between(a, b);
-      case "MINUTE" -> ChronoUnit.MINUTES.between(a, b);
-      case "HOUR" -> ChronoUnit.HOURS.between(a, b);
-      case "DAY" -> ChronoUnit.DAYS.between(a, b);
-      case "WEEK" -> ChronoUnit.WEEKS.between(a, b);
-      case "MONTH" -> ChronoUnit.MONTHS.between(a, b);
-      case "QUARTER" -> ChronoUnit.MONTHS.between(a, b) / 3;
-      case "YEAR" -> ChronoUnit.YEARS.between(a, b);
-      default -> null;
+  private static long period(long months) {
+    return months / 12 * 100 + months % 12 + 1;
+  }
+
+  /** The operands are the date, the amount and the unit. */
+  private static CallCompiler addInterval(int sign) {
+    return (call, operands) -> {
+      String unit = RexLiteral.stringValue(call.getOperands().get(2));
+      TypeKind result = MySqlTypes.columnType(call.getType()).kind();
+      Coercion amount = unit.contains("_") ? TEXT : unit.equals("SECOND") ? DECIMAL : INTEGER;
+      return CallCompiler.of(
+              List.of(Coercion.SCALAR, amount, NONE),
+              (a, c) -> {
+                try {
+                  Interval interval = interval(a[1], unit);
+                  return interval == null
+                      ? overflow("datetime", c)
+                      : add(a[0], interval.times(sign), unit, result, c);
+                } catch (ArithmeticException | DateTimeException e) {
+                  return overflow("datetime", c);
+                }
+              })
+          .compile(call, operands);
     };
   }
 
-  static Object extract(String unit, Object value, EvalContext context) {
-    boolean date =
-        switch (unit) {
-          case "YEAR", "QUARTER", "MONTH", "WEEK", "DAY", "YEAR_MONTH" -> true;
-          default -> false;
-        };
-    if (date) {
-      LocalDate day = Temporals.toDate(value, context);
-      return day == null ? null : (Object) datePart(unit, day);
-    }
-    LocalDateTime full = Temporals.toDateTime(value);
-    boolean clock =
-        value instanceof String text && text.indexOf(':') >= 0 && text.indexOf('-') <= 0;
-    Duration time = full == null || clock ? Temporals.toTime(value) : Temporals.toTime(full);
-    if (time == null) {
-      return null;
-    }
-    long micros = Temporals.micros(time);
-    long size = Math.abs(micros);
-    long seconds = size / 1_000_000;
-    long hms = seconds / 3600 * 10000 + seconds / 60 % 60 * 100 + seconds % 60;
-    long day = full == null ? 0 : full.getDayOfMonth();
-    long part =
-        switch (unit) {
-          case "HOUR" -> seconds / 3600;
-          case "MINUTE" -> seconds / 60 % 60;
-          case "SECOND" -> seconds % 60;
-          case "MICROSECOND" -> size % 1_000_000;
-          case "HOUR_MINUTE" -> hms / 100;
-          case "HOUR_SECOND" -> hms;
-          case "HOUR_MICROSECOND" -> hms * 1_000_000 + size % 1_000_000;
-          case "MINUTE_SECOND" -> hms % 10000;
-          case "MINUTE_MICROSECOND" -> hms % 10000 * 1_000_000 + size % 1_000_000;
-          case "SECOND_MICROSECOND" -> hms % 100 * 1_000_000 + size % 1_000_000;
-          case "DAY_HOUR" -> day * 100 + hms / 10000;
-          case "DAY_MINUTE" -> day * 10000 + hms / 100;
-          case "DAY_SECOND" -> day * 1_000_000 + hms;
-          default -> (day * 1_000_000 + hms) * 1_000_000 + size % 1_000_000;
-        };
-    return micros < 0 ? -part : part;
+  private static Interval interval(Object amount, String unit) {
+    return switch (amount) {
+      case String text -> Interval.parse(text, unit);
+      case BigDecimal seconds ->
+          new Interval(0, seconds.movePointRight(6).toBigInteger().longValueExact());
+      default -> Interval.of((Long) amount, unit);
+    };
   }
 
-  private static long datePart(String unit, LocalDate date) {
-    return switch (unit) {
-      case "YEAR" -> date.getYear();
-      case "QUARTER" -> (date.getMonthValue() + 2) / 3;
-      case "MONTH" -> date.getMonthValue();
-      case "WEEK" -> DateFormats.week(date, 0) % 100;
-      case "DAY" -> date.getDayOfMonth();
-      default -> date.getYear() * 100L + date.getMonthValue();
-    };
+  private static Object add(
+      Object value, Interval interval, String unit, TypeKind result, EvalContext context) {
+    if (result == TypeKind.TIME) {
+      Duration sum = ((Duration) value).plus(interval.micros(), ChronoUnit.MICROS);
+      return Temporals.inRange(sum) ? sum : overflow("time", context);
+    }
+    LocalDateTime start = TemporalConversion.calendarDateTime(value, context);
+    if (start == null) {
+      return null;
+    }
+    LocalDateTime sum =
+        start.plusMonths(interval.months()).plus(interval.micros(), ChronoUnit.MICROS);
+    if (!Temporals.inRange(sum)) {
+      return overflow("datetime", context);
+    }
+    return Interval.isDateUnit(unit)
+            && !TemporalConversion.parseDate(value, context.session()).hasTime()
+        ? sum.toLocalDate()
+        : sum;
+  }
+
+  private static Object overflow(String type, EvalContext context) {
+    context.lost(SqlError.DATETIME_FUNCTION_OVERFLOW, type);
+    return null;
+  }
+
+  /** A LocalDateTime if the value has a date, otherwise a Duration. */
+  private static Object dateOrTime(Object value, EvalContext context) {
+    TemporalParser.ParsedTime parsed = TemporalConversion.parseTime(value, context.session());
+    return parsed != null && parsed.date() != null
+        ? TemporalConversion.calendarDateTime(value, context)
+        : TemporalConversion.time(value, context);
+  }
+
+  private static Object addTime(Object start, Object amount, int sign, EvalContext context) {
+    if (start == null || !(dateOrTime(amount, context) instanceof Duration time)) {
+      return null;
+    }
+    if (start instanceof Duration base) {
+      return TemporalConversion.clamped(base.plus(time.multipliedBy(sign)), context);
+    }
+    LocalDateTime sum = ((LocalDateTime) start).plus(time.multipliedBy(sign));
+    return Temporals.inRange(sum) ? sum : overflow("add_time", context);
+  }
+
+  private static Object timeDifference(Object end, Object start, EvalContext context) {
+    if ((end instanceof LocalDate) != (start instanceof LocalDate)) {
+      return null;
+    }
+    Object to = dateOrTime(end, context);
+    Object from = dateOrTime(start, context);
+    if (to instanceof Duration a && from instanceof Duration b) {
+      return TemporalConversion.clamped(a.minus(b), context);
+    }
+    return to instanceof LocalDateTime a && from instanceof LocalDateTime b
+        ? TemporalConversion.clamped(Duration.between(b, a), context)
+        : null;
+  }
+
+  private static long difference(String unit, LocalDateTime from, LocalDateTime to) {
+    if (unit.contains("_")) {
+      throw SqlError.WRONG_ARGUMENTS.with("TIMESTAMPDIFF");
+    }
+    Interval one = Interval.of(1, unit);
+    if (one.months() == 0) {
+      return ChronoUnit.MICROS.between(from, to) / one.micros();
+    }
+    return (from.isAfter(to) ? -wholeMonths(to, from) : wholeMonths(from, to)) / one.months();
+  }
+
+  private static long wholeMonths(LocalDateTime from, LocalDateTime to) {
+    boolean partial =
+        to.getDayOfMonth() == from.getDayOfMonth()
+            ? to.toLocalTime().isBefore(from.toLocalTime())
+            : to.getDayOfMonth() < from.getDayOfMonth();
+    return (to.getYear() - from.getYear()) * 12L
+        + to.getMonthValue()
+        - from.getMonthValue()
+        - (partial ? 1 : 0);
   }
 }

@@ -3,6 +3,9 @@ package io.polarj.sql.expr;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /** What expressions see besides their row. One per running statement; one thread at a time. */
 public class EvalContext {
@@ -10,6 +13,7 @@ public class EvalContext {
   private final Object[] parameters;
   private final SessionContext session;
   private Object[][] outerRows = new Object[0][];
+  private Map<Object, Object> states;
   private boolean strict;
   private StatementMemory memory;
 
@@ -79,5 +83,21 @@ public class EvalContext {
       outerRows = Arrays.copyOf(outerRows, correlationId + 4);
     }
     outerRows[correlationId] = row;
+  }
+
+  /**
+   * Returns what an expression keeps under {@code key} for this statement, creating it on first
+   * use.
+   */
+  <T> T state(Object key, Class<T> type, Supplier<T> initial) {
+    if (states == null) {
+      states = new IdentityHashMap<>(4);
+    }
+    Object state = states.get(key);
+    if (state == null) {
+      state = initial.get();
+      states.put(key, state);
+    }
+    return type.cast(state);
   }
 }

@@ -2,9 +2,8 @@ package io.polarj.sql.expr;
 
 import io.polarj.engine.schema.Collation;
 import java.util.List;
-import org.apache.calcite.sql.SqlKind;
 
-/** Three-valued logic, comparisons and conditional expressions. */
+/** Three-valued logic and conditional expressions. */
 final class Logic {
   private Logic() {}
 
@@ -44,61 +43,6 @@ final class Logic {
     return (row, context) -> {
       Object value = operand.eval(row, context);
       return value == null ? null : Truth.of(!Truth.isTrue(value));
-    };
-  }
-
-  static Expr comparison(SqlKind kind, Expr left, Expr right, Collation collation) {
-    if (kind == SqlKind.IS_NOT_DISTINCT_FROM || kind == SqlKind.IS_DISTINCT_FROM) {
-      boolean wanted = kind == SqlKind.IS_NOT_DISTINCT_FROM;
-      return (row, context) -> {
-        Object a = left.eval(row, context);
-        Object b = right.eval(row, context);
-        boolean same =
-            a == null || b == null ? a == b : Comparison.compare(a, b, collation, context) == 0;
-        return Truth.of(same == wanted);
-      };
-    }
-    return (row, context) -> {
-      Object a = left.eval(row, context);
-      if (a == null) {
-        return null;
-      }
-      Object b = right.eval(row, context);
-      if (b == null) {
-        return null;
-      }
-      int order = Comparison.compare(a, b, collation, context);
-      return Truth.of(
-          switch (kind) {
-            case EQUALS -> order == 0;
-            case NOT_EQUALS -> order != 0;
-            case LESS_THAN -> order < 0;
-            case LESS_THAN_OR_EQUAL -> order <= 0;
-            case GREATER_THAN -> order > 0;
-            default -> order >= 0;
-          });
-    };
-  }
-
-  /** The operands are the value and the list. */
-  static Expr in(List<Expr> operands, Collation collation) {
-    Expr value = operands.get(0);
-    Expr[] list = operands.subList(1, operands.size()).toArray(new Expr[0]);
-    return (row, context) -> {
-      Object wanted = value.eval(row, context);
-      if (wanted == null) {
-        return null;
-      }
-      boolean unknown = false;
-      for (Expr expr : list) {
-        Object item = expr.eval(row, context);
-        if (item == null) {
-          unknown = true;
-        } else if (Comparison.compare(wanted, item, collation, context) == 0) {
-          return Truth.TRUE;
-        }
-      }
-      return unknown ? null : Truth.FALSE;
     };
   }
 

@@ -25,6 +25,12 @@ public final class MySqlFunction extends SqlFunction {
   /** The same value with another collation, which the call's type tells. */
   public static final MySqlFunction COLLATE = internal("$COLLATE");
 
+  /** A bound of BETWEEN, converted to the type in which all three operands are compared. */
+  public static final MySqlFunction BETWEEN_BOUND = internal("$BOUND");
+
+  /** A number with the scale of the call's DECIMAL type. Unlike CAST, it loses no digits. */
+  public static final MySqlFunction AS_DECIMAL = internal("$DECIMAL");
+
   private final FunctionDef def;
 
   private MySqlFunction(FunctionDef def) {

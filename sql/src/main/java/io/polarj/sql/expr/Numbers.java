@@ -3,181 +3,166 @@ package io.polarj.sql.expr;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.type.NumericTypes;
+import io.polarj.sql.variable.Variables;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.List;
+import java.util.function.Supplier;
+import org.apache.calcite.rex.RexCall;
 
-/** MySQL's arithmetic on values that are not NULL. Division by zero gives null. */
+/**
+ * The arithmetic operators. The result type decides whether they compute with integers, decimals or
+ * doubles. A decimal keeps digits beyond its type's scale until it is shown, stored or cast.
+ */
 final class Numbers {
-  private static final int DIVISION_DIGITS = 4;
-  private static final int MAX_SCALE = 30;
+  /** The capacity of MySQL's intermediate decimals. */
+  private static final int MAX_DIGITS = 81;
+
+  private enum Operator {
+    ADD("+"),
+    SUBTRACT("-"),
+    MULTIPLY("*"),
+    DIVIDE("/"),
+    REMAINDER("%"),
+    INTEGER_DIVIDE("DIV");
+
+    private final String symbol;
+
+    Operator(String symbol) {
+      this.symbol = symbol;
+    }
+
+    String describe(Number a, Number b) {
+      return "(" + Values.toText(a) + " " + symbol + " " + Values.toText(b) + ")";
+    }
+  }
 
   private Numbers() {}
 
-  static Object add(Object a, Object b, ColumnType type) {
-    if (a instanceof Long x && b instanceof Long y && !type.unsigned()) {
-      long sum = x + y;
-      if (((x ^ sum) & (y ^ sum)) < 0) {
-        throw outOfRange(type, x + " + " + y);
+  static Expr operator(RexCall call, List<Expr> operands) {
+    Operator operator =
+        switch (call.getKind()) {
+          case PLUS -> Operator.ADD;
+          case MINUS -> Operator.SUBTRACT;
+          case TIMES -> Operator.MULTIPLY;
+          case DIVIDE -> Operator.DIVIDE;
+          case MOD -> Operator.REMAINDER;
+          default -> Operator.INTEGER_DIVIDE;
+        };
+    boolean divides =
+        operator == Operator.DIVIDE
+            || operator == Operator.REMAINDER
+            || operator == Operator.INTEGER_DIVIDE;
+    ColumnType type = MySqlTypes.columnType(call.getType());
+    Coercion coercion = operator == Operator.INTEGER_DIVIDE ? Coercion.DECIMAL : Coercion.NUMBER;
+    Expr left = coercion.apply(call.getOperands().get(0), operands.get(0));
+    Expr right = coercion.apply(call.getOperands().get(1), operands.get(1));
+    return (row, context) -> {
+      Number a = (Number) left.eval(row, context);
+      Number b = (Number) right.eval(row, context);
+      if (a == null || b == null) {
+        return null;
       }
-      return sum;
-    }
-    Number x = Values.toNumber(a);
-    Number y = Values.toNumber(b);
-    if (x instanceof Double || y instanceof Double) {
-      return finite(x.doubleValue() + y.doubleValue(), a, "+", b);
-    }
-    return exact(Values.decimal(x).add(Values.decimal(y)), x, y, type, "+");
-  }
-
-  static Object subtract(Object a, Object b, ColumnType type) {
-    if (a instanceof Long x && b instanceof Long y && !type.unsigned()) {
-      long difference = x - y;
-      if (((x ^ y) & (x ^ difference)) < 0) {
-        throw outOfRange(type, x + " - " + y);
-      }
-      return difference;
-    }
-    Number x = Values.toNumber(a);
-    Number y = Values.toNumber(b);
-    if (x instanceof Double || y instanceof Double) {
-      return finite(x.doubleValue() - y.doubleValue(), a, "-", b);
-    }
-    return exact(Values.decimal(x).subtract(Values.decimal(y)), x, y, type, "-");
-  }
-
-  static Object multiply(Object a, Object b, ColumnType type) {
-    if (a instanceof Long x && b instanceof Long y && !type.unsigned()) {
-      long high = Math.multiplyHigh(x, y);
-      long low = x * y;
-      if ((high != 0 || low < 0) && (high != -1 || low >= 0)) {
-        throw outOfRange(type, x + " * " + y);
-      }
-      return low;
-    }
-    Number x = Values.toNumber(a);
-    Number y = Values.toNumber(b);
-    if (x instanceof Double || y instanceof Double) {
-      return finite(x.doubleValue() * y.doubleValue(), a, "*", b);
-    }
-    BigDecimal product = Values.decimal(x).multiply(Values.decimal(y));
-    if (product.scale() > MAX_SCALE) {
-      product = product.setScale(MAX_SCALE, RoundingMode.HALF_UP);
-    }
-    return exact(product, x, y, type, "*");
-  }
-
-  static Object divide(Object a, Object b) {
-    Number x = Values.toNumber(a);
-    Number y = Values.toNumber(b);
-    if (Comparison.isZero(y)) {
-      return null;
-    }
-    if (x instanceof Double || y instanceof Double) {
-      return finite(x.doubleValue() / y.doubleValue(), a, "/", b);
-    }
-    BigDecimal dividend = Values.decimal(x);
-    int scale = Math.min(MAX_SCALE, Math.max(0, dividend.scale()) + DIVISION_DIGITS);
-    return dividend.divide(Values.decimal(y), scale, RoundingMode.HALF_UP);
-  }
-
-  static Object integerDivide(Object a, Object b, ColumnType type) {
-    Number x = Values.toNumber(a);
-    Number y = Values.toNumber(b);
-    if (Comparison.isZero(y)) {
-      return null;
-    }
-    if (x instanceof Long dividend && y instanceof Long divisor && divisor != -1) {
-      return dividend / divisor;
-    }
-    BigInteger quotient =
-        Values.decimal(x).divide(Values.decimal(y), 0, RoundingMode.DOWN).toBigInteger();
-    return integer(quotient, type, Values.toText(a) + " DIV " + Values.toText(b));
-  }
-
-  static Object remainder(Object a, Object b) {
-    Number x = Values.toNumber(a);
-    Number y = Values.toNumber(b);
-    if (Comparison.isZero(y)) {
-      return null;
-    }
-    if (x instanceof Long dividend && y instanceof Long divisor) {
-      return divisor == -1 ? 0L : (Object) (dividend % divisor);
-    }
-    if (x instanceof Double || y instanceof Double) {
-      return x.doubleValue() % y.doubleValue();
-    }
-    BigDecimal remainder = Values.decimal(x).remainder(Values.decimal(y));
-    boolean integers = !(isDecimal(x) || isDecimal(y));
-    return integers ? (Object) remainder.longValue() : whole(remainder, x, y);
-  }
-
-  private static Object whole(BigDecimal value, Number x, Number y) {
-    return scale(x) == 0 && scale(y) == 0 && value.toBigInteger().bitLength() < 64
-        ? (Object) value.setScale(0, RoundingMode.DOWN).longValue()
-        : value;
-  }
-
-  private static int scale(Number number) {
-    return number instanceof BigDecimal decimal ? decimal.scale() : 0;
-  }
-
-  private static boolean isDecimal(Number number) {
-    return number instanceof BigDecimal;
-  }
-
-  /** A BIGINT's least value has no opposite. */
-  static Object negate(Object value, ColumnType type) {
-    Object negative = negate(value);
-    if (type.kind() == TypeKind.BIGINT && negative instanceof BigDecimal && value instanceof Long) {
-      throw outOfRange(type, "-" + value);
-    }
-    return negative;
-  }
-
-  static Object negate(Object value) {
-    Number number = Values.toNumber(value);
-    return switch (number) {
-      case Long l -> l == Long.MIN_VALUE ? BigDecimal.valueOf(l).negate() : (Object) (-l);
-      case BigDecimal d -> {
-        BigDecimal negative = d.negate();
-        boolean fits =
-            negative.scale() == 0
-                && value instanceof BigDecimal
-                && negative.compareTo(BigDecimal.valueOf(Long.MIN_VALUE)) == 0;
-        yield fits ? (Object) Long.MIN_VALUE : negative;
-      }
-      default -> -number.doubleValue();
+      return divides && !Truth.isTrue(b)
+          ? context.dividedByZero()
+          : compute(operator, a, b, type, context);
     };
   }
 
-  private static Object exact(
-      BigDecimal result, Number x, Number y, ColumnType type, String operator) {
-    if (type.kind() == TypeKind.DECIMAL || type.kind() == TypeKind.DOUBLE) {
+  private static Object compute(
+      Operator operator, Number a, Number b, ColumnType type, EvalContext context) {
+    if (NumericTypes.isApproximate(type)) {
+      double result = doubles(operator, a.doubleValue(), b.doubleValue());
+      if (!Double.isFinite(result)) {
+        throw SqlError.DATA_OUT_OF_RANGE.with("DOUBLE", operator.describe(a, b));
+      }
       return result;
     }
-    return integer(result.toBigInteger(), type, x + " " + operator + " " + y);
+    boolean integers = type.kind() != TypeKind.DECIMAL;
+    if (integers
+        && a instanceof Long x
+        && b instanceof Long y
+        && x == x.intValue()
+        && y == y.intValue()) {
+      long result = smallIntegers(operator, x, y);
+      if (result >= 0 || !type.unsigned()) {
+        return result;
+      }
+    }
+    BigDecimal result = decimals(operator, Values.decimal(a), Values.decimal(b), context);
+    if (integers) {
+      return integer(result.toBigInteger(), type, () -> operator.describe(a, b));
+    }
+    int wholeDigits = Math.max(0, result.precision() - result.scale());
+    if (wholeDigits > MAX_DIGITS) {
+      throw SqlError.DATA_OUT_OF_RANGE.with("DECIMAL", operator.describe(a, b));
+    }
+    return result.setScale(Math.min(result.scale(), MAX_DIGITS - wholeDigits), RoundingMode.DOWN);
   }
 
-  private static Object integer(BigInteger value, ColumnType type, String text) {
-    boolean fits =
-        type.unsigned() ? value.signum() >= 0 && value.bitLength() <= 64 : value.bitLength() < 64;
-    if (!fits) {
-      throw outOfRange(type, text);
+  /** Operands of 32 bits cannot overflow a long. */
+  private static long smallIntegers(Operator operator, long a, long b) {
+    return switch (operator) {
+      case ADD -> a + b;
+      case SUBTRACT -> a - b;
+      case MULTIPLY -> a * b;
+      case DIVIDE, INTEGER_DIVIDE -> a / b;
+      case REMAINDER -> a % b;
+    };
+  }
+
+  private static double doubles(Operator operator, double a, double b) {
+    return switch (operator) {
+      case ADD -> a + b;
+      case SUBTRACT -> a - b;
+      case MULTIPLY -> a * b;
+      case DIVIDE, INTEGER_DIVIDE -> a / b;
+      case REMAINDER -> a % b;
+    };
+  }
+
+  private static BigDecimal decimals(
+      Operator operator, BigDecimal a, BigDecimal b, EvalContext context) {
+    return switch (operator) {
+      case ADD -> a.add(b);
+      case SUBTRACT -> a.subtract(b);
+      case MULTIPLY -> a.multiply(b);
+      case DIVIDE -> divide(a, b, context);
+      case INTEGER_DIVIDE -> a.divide(b, 0, RoundingMode.DOWN);
+      case REMAINDER -> a.remainder(b);
+    };
+  }
+
+  static BigDecimal divide(BigDecimal a, BigDecimal b, EvalContext context) {
+    int increment = context.session().variable(Variables.DIV_PRECISION_INCREMENT).intValue();
+    return a.divide(
+        b,
+        NumericTypes.quotientScale(Math.max(0, a.scale()), Math.max(0, b.scale()), increment),
+        RoundingMode.DOWN);
+  }
+
+  static Expr negation(RexCall call, List<Expr> operands) {
+    Coercion coercion =
+        NumericTypes.isApproximate(MySqlTypes.columnType(call.getType()))
+            ? Coercion.DOUBLE
+            : Coercion.DECIMAL;
+    return CallCompiler.of(
+            List.of(coercion),
+            (a, c) -> a[0] instanceof BigDecimal exact ? exact.negate() : (Object) (-(Double) a[0]))
+        .compile(call, operands);
+  }
+
+  /** Returns the value of a BIGINT expression, or throws error 1690 if it does not fit. */
+  static Object integer(BigInteger value, ColumnType type, Supplier<String> expression) {
+    if (type.unsigned()
+        ? value.signum() < 0 || value.bitLength() > Long.SIZE
+        : value.bitLength() >= Long.SIZE) {
+      throw SqlError.DATA_OUT_OF_RANGE.with(
+          type.unsigned() ? "BIGINT UNSIGNED" : "BIGINT", expression.get());
     }
     return Values.integer(value);
-  }
-
-  private static RuntimeException outOfRange(ColumnType type, String text) {
-    return SqlError.DATA_OUT_OF_RANGE.with(
-        type.unsigned() ? "BIGINT UNSIGNED" : "BIGINT", "(" + text + ")");
-  }
-
-  private static Double finite(double value, Object a, String operator, Object b) {
-    if (Double.isInfinite(value) || Double.isNaN(value)) {
-      throw SqlError.DATA_OUT_OF_RANGE.with(
-          "DOUBLE", "(" + Values.toText(a) + " " + operator + " " + Values.toText(b) + ")");
-    }
-    return value;
   }
 }

@@ -1,239 +1,160 @@
 package io.polarj.sql.expr;
 
+import static io.polarj.sql.expr.CallCompiler.define;
+import static io.polarj.sql.expr.CallCompiler.defineOptional;
+import static io.polarj.sql.expr.Coercion.DOUBLE;
+import static io.polarj.sql.expr.Coercion.INTEGER;
+import static io.polarj.sql.expr.Coercion.NUMBER;
+import static io.polarj.sql.expr.Coercion.TEXT;
 import static io.polarj.sql.expr.FunctionLibrary.alias;
 import static io.polarj.sql.expr.FunctionLibrary.always;
 import static io.polarj.sql.expr.FunctionLibrary.strict;
 import static io.polarj.sql.expr.FunctionLibrary.text;
 import static io.polarj.sql.expr.FunctionLibrary.unstable;
 
-import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.type.NumericTypes;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.calcite.rex.RexCall;
 
-/** Functions of numbers, and the operators that have no kind of Calcite's. */
+/** Mathematical functions. */
 final class NumericFunctions {
+  private static final FunctionDef.TypeRule REAL = always(MySqlTypes.DOUBLE);
+  private static final Pattern IPV4 = Pattern.compile("(\\d{1,9}\\.){0,3}\\d{1,9}");
+
   private NumericFunctions() {}
 
   static void register() {
-    operators();
-    rounding();
-    real();
-    comparing();
-    bases();
-  }
-
-  private static void operators() {
-    strict(
-        "&",
-        2,
-        2,
-        always(MySqlTypes.UNSIGNED_BIGINT),
-        (a, c) -> Values.unsigned(Values.toBits(a[0]) & Values.toBits(a[1])));
-    strict(
-        "|",
-        2,
-        2,
-        always(MySqlTypes.UNSIGNED_BIGINT),
-        (a, c) -> Values.unsigned(Values.toBits(a[0]) | Values.toBits(a[1])));
-    strict(
-        "^",
-        2,
-        2,
-        always(MySqlTypes.UNSIGNED_BIGINT),
-        (a, c) -> Values.unsigned(Values.toBits(a[0]) ^ Values.toBits(a[1])));
-    strict(
-        "~",
-        1,
-        1,
-        always(MySqlTypes.UNSIGNED_BIGINT),
-        (a, c) -> Values.unsigned(~Values.toBits(a[0])));
-    strict(
-        "<<",
-        2,
-        2,
-        always(MySqlTypes.UNSIGNED_BIGINT),
-        (a, c) -> {
-          long bits = Values.toLong(a[1]);
-          return bits < 0 || bits > 63 ? 0L : Values.unsigned(Values.toBits(a[0]) << bits);
-        });
-    strict(
-        ">>",
-        2,
-        2,
-        always(MySqlTypes.UNSIGNED_BIGINT),
-        (a, c) -> {
-          long bits = Values.toLong(a[1]);
-          return bits < 0 || bits > 63 ? 0L : Values.unsigned(Values.toBits(a[0]) >>> bits);
-        });
-    strict(
-        "DIV",
-        2,
-        2,
-        always(MySqlTypes.BIGINT),
-        (a, c) -> Numbers.integerDivide(a[0], a[1], MySqlTypes.BIGINT));
-    strict(
+    strict("DIV", 2, 2, always(MySqlTypes.BIGINT), (CallCompiler) Numbers::operator);
+    define(
         "XOR",
-        2,
-        2,
         always(MySqlTypes.TRUTH),
+        List.of(NUMBER, NUMBER),
         (a, c) -> Truth.of(Truth.isTrue(a[0]) != Truth.isTrue(a[1])));
-    strict(
-        "BIT_COUNT",
-        1,
-        1,
-        always(MySqlTypes.BIGINT),
-        (a, c) -> (long) Long.bitCount(Values.toBits(a[0])));
-  }
-
-  private static ColumnType numeric(ColumnType type) {
-    if (MySqlTypes.isInteger(type)) {
-      return type.unsigned() ? MySqlTypes.UNSIGNED_BIGINT : MySqlTypes.BIGINT;
-    }
-    return type.kind() == TypeKind.DECIMAL ? type : MySqlTypes.DOUBLE;
-  }
-
-  private static ColumnType whole(List<ColumnType> arguments) {
-    ColumnType type = numeric(arguments.get(0));
-    return type.kind() == TypeKind.DECIMAL
-        ? MySqlTypes.digits(type) - type.scale() < 18
-            ? MySqlTypes.BIGINT
-            : MySqlTypes.decimal(MySqlTypes.digits(type) - type.scale() + 1, 0)
-        : type;
+    unstable("RAND", 0, 1, REAL, (CallCompiler) NumericFunctions::random);
+    define(
+        "INET_ATON",
+        always(MySqlTypes.UNSIGNED_BIGINT),
+        List.of(TEXT),
+        (a, c) -> addressNumber((String) a[0]));
+    define(
+        "INET_NTOA",
+        always(ColumnType.varchar(31)),
+        List.of(INTEGER),
+        (a, c) -> addressText((Long) a[0]));
+    rounding();
+    transcendental();
+    BitFunctions.register();
+    Comparisons.register();
   }
 
   private static void rounding() {
-    strict(
+    FunctionDef.TypeRule same = NumericFunctions::argumentType;
+    FunctionDef.TypeRule whole = types -> wholeType(argumentType(types));
+    FunctionDef.ValueRule rounded = NumericFunctions::roundedType;
+    preserving(
         "ABS",
         1,
         1,
-        a -> numeric(a.get(0)),
-        (a, c) -> {
-          Number number = Values.toNumber(a[0]);
-          return negative(number) ? Numbers.negate(number) : (Object) number;
-        });
-    strict(
-        "SIGN",
-        1,
-        1,
-        always(MySqlTypes.BIGINT),
-        (a, c) -> {
-          Number number = Values.toNumber(a[0]);
-          return Comparison.isZero(number) ? 0L : negative(number) ? -1L : 1L;
-        });
-    strict("CEIL", 1, 1, NumericFunctions::whole, (a, c) -> integral(a[0], RoundingMode.CEILING));
+        same,
+        (a, c) ->
+            a[0] instanceof BigDecimal exact ? exact.abs() : (Object) Math.abs((Double) a[0]));
+    define(
+        "SIGN", always(MySqlTypes.BIGINT), List.of(DOUBLE), (a, c) -> Math.signum((Double) a[0]));
+    preserving("CEIL", 1, 1, whole, (a, c) -> round(a[0], 0, RoundingMode.CEILING));
     alias("CEILING", "CEIL");
-    strict("FLOOR", 1, 1, NumericFunctions::whole, (a, c) -> integral(a[0], RoundingMode.FLOOR));
-    strict(
+    preserving("FLOOR", 1, 1, whole, (a, c) -> round(a[0], 0, RoundingMode.FLOOR));
+    preserving(
         "ROUND",
         1,
         2,
-        (FunctionDef.ValueRule) NumericFunctions::rounded,
-        (a, c) -> round(a[0], a.length > 1 ? Values.toLong(a[1]) : 0, RoundingMode.HALF_UP));
-    strict(
-        "TRUNCATE",
-        2,
-        2,
-        (FunctionDef.ValueRule) NumericFunctions::rounded,
-        (a, c) -> round(a[0], Values.toLong(a[1]), RoundingMode.DOWN));
+        rounded,
+        (a, c) -> round(a[0], a.length > 1 ? (Long) a[1] : 0, RoundingMode.HALF_UP));
+    preserving("TRUNCATE", 2, 2, rounded, (a, c) -> round(a[0], (Long) a[1], RoundingMode.DOWN));
   }
 
-  /** Digits that are no literal are not known when types are made. */
-  private static ColumnType rounded(List<ColumnType> arguments, List<Object> constants) {
-    ColumnType type = numeric(arguments.get(0));
-    if (type.kind() == TypeKind.DECIMAL
-        && type.scale() < 30
-        && arguments.size() == 2
-        && constants.get(1) instanceof Long digits) {
-      int scale = (int) Math.max(0, Math.min(type.scale(), digits));
-      return MySqlTypes.decimal(MySqlTypes.digits(type) - type.scale() + 1 + scale, scale);
+  /** A function that is exact for an exact argument: it receives a BigDecimal or a Double. */
+  private static void preserving(
+      String name, int min, int max, FunctionDef.TypeRule type, FunctionDef.Implementation body) {
+    CallCompiler compiler =
+        (call, operands) ->
+            CallCompiler.of(
+                    List.of(
+                        NumericTypes.isApproximate(MySqlTypes.columnType(call.getType()))
+                            ? DOUBLE
+                            : Coercion.DECIMAL,
+                        INTEGER),
+                    body)
+                .compile(call, operands);
+    strict(name, min, max, type, compiler);
+  }
+
+  private static ColumnType argumentType(List<ColumnType> types) {
+    ColumnType type = NumericTypes.unaryOperand(types.getFirst());
+    return MySqlTypes.isInteger(type) ? NumericTypes.bigint(type.unsigned()) : type;
+  }
+
+  private static ColumnType wholeType(ColumnType type) {
+    if (type.kind() != TypeKind.DECIMAL) {
+      return NumericTypes.isApproximate(type) ? MySqlTypes.DOUBLE : type;
     }
-    if (type.kind() == TypeKind.DECIMAL && arguments.size() == 1) {
-      return MySqlTypes.decimal(MySqlTypes.digits(type) - type.scale() + 1, 0);
+    int digits = NumericTypes.wholeDigits(type) + 1;
+    return digits <= 18 ? MySqlTypes.BIGINT : MySqlTypes.decimal(digits, 0);
+  }
+
+  /** Unless the number of decimals is a literal, the result keeps the argument's scale. */
+  private static ColumnType roundedType(List<ColumnType> types, List<Object> constants) {
+    ColumnType type = argumentType(types);
+    if (type.kind() != TypeKind.DECIMAL) {
+      return wholeType(type);
     }
-    return type.kind() == TypeKind.DECIMAL ? MySqlTypes.decimal(65, 30) : type;
+    Object decimals = types.size() == 1 ? 0L : constants.get(1);
+    int scale =
+        decimals instanceof Number || decimals instanceof String
+            ? Math.clamp(Values.toLong(decimals), 0, type.scale())
+            : type.scale();
+    return MySqlTypes.decimal(NumericTypes.wholeDigits(type) + 1 + scale, scale);
   }
 
-  private static boolean negative(Number number) {
-    return number instanceof BigDecimal decimal ? decimal.signum() < 0 : number.doubleValue() < 0;
-  }
-
-  private static Object integral(Object value, RoundingMode mode) {
-    Number number = Values.toNumber(value);
-    return switch (number) {
-      case Long l -> l;
-      case Double d -> mode == RoundingMode.CEILING ? Math.ceil(d) : (Object) Math.floor(d);
-      default -> Values.integer(Values.decimal(number).setScale(0, mode).toBigInteger());
-    };
-  }
-
-  private static Object round(Object value, long digits, RoundingMode mode) {
-    Number number = Values.toNumber(value);
-    int scale = (int) Math.max(-70, Math.min(30, digits));
-    if (number instanceof Long whole && scale >= 0) {
-      return whole;
+  private static Object round(Object value, long decimals, RoundingMode mode) {
+    int scale = Math.clamp(decimals, -400, 400);
+    if (value instanceof BigDecimal exact) {
+      return scale >= exact.scale()
+          ? exact
+          : exact.setScale(scale, mode).setScale(Math.max(0, scale));
     }
-    if (number instanceof Double real) {
-      if (Double.isNaN(real) || Double.isInfinite(real) || (scale >= 0 && Math.abs(real) > 1e15)) {
-        return real;
-      }
-      RoundingMode half = mode == RoundingMode.HALF_UP ? RoundingMode.HALF_EVEN : mode;
-      return new BigDecimal(Double.toString(real)).setScale(scale, half).doubleValue();
+    double number = (Double) value;
+    double unit = Double.parseDouble("1e" + Math.abs(scale));
+    double scaled = scale < 0 ? number / unit : number * unit;
+    if (!Double.isFinite(scaled) || Double.isInfinite(unit)) {
+      return scale < 0 ? 0.0 : number;
     }
-    BigDecimal decimal = Values.decimal(number);
-    BigDecimal rounded = decimal.setScale(scale, mode);
-    if (number instanceof Long) {
-      return Values.integer(rounded.toBigInteger());
-    }
-    int kept = Math.max(0, Math.min(scale, decimal.scale()));
-    return rounded.setScale(kept, mode);
+    double whole =
+        switch (mode) {
+          case CEILING -> Math.ceil(scaled);
+          case FLOOR -> Math.floor(scaled);
+          case DOWN -> scaled < 0 ? Math.ceil(scaled) : Math.floor(scaled);
+          default -> Math.rint(scaled);
+        };
+    return finite(scale < 0 ? whole * unit : whole / unit, "round", value);
   }
 
-  private static void real(String name, DoubleUnaryOperator operator) {
-    strict(
-        name,
-        1,
-        1,
-        always(MySqlTypes.DOUBLE),
-        (a, c) -> finite(operator.applyAsDouble(Values.toDouble(a[0]))));
-  }
-
-  /** Too big a result is an error, what is no number is NULL. */
-  private static Object bounded(double value, String call) {
-    if (Double.isInfinite(value)) {
-      throw SqlError.DATA_OUT_OF_RANGE.with("DOUBLE", call);
-    }
-    return finite(value);
-  }
-
-  private static Object finite(double value) {
-    return Double.isNaN(value) || Double.isInfinite(value) ? null : (Object) value;
-  }
-
-  private static double positive(double value, double result) {
-    return value > 0 ? result : Double.NaN;
-  }
-
-  private static void real() {
+  private static void transcendental() {
     real("SQRT", Math::sqrt);
-    strict(
-        "EXP",
-        1,
-        1,
-        always(MySqlTypes.DOUBLE),
-        (a, c) -> bounded(Math.exp(Values.toDouble(a[0])), "exp(" + Values.toText(a[0]) + ")"));
-    real("LN", x -> positive(x, Math.log(x)));
-    real("LOG2", x -> positive(x, Math.log(x) / Math.log(2)));
-    real("LOG10", x -> positive(x, Math.log10(x)));
+    real("EXP", Math::exp);
     real("SIN", Math::sin);
     real("COS", Math::cos);
     real("TAN", Math::tan);
@@ -242,152 +163,128 @@ final class NumericFunctions {
     real("ACOS", Math::acos);
     real("DEGREES", Math::toDegrees);
     real("RADIANS", Math::toRadians);
-    strict(
+    define("LN", REAL, List.of(DOUBLE), (a, c) -> logarithm(Math.log((Double) a[0]), c));
+    define("LOG2", REAL, List.of(DOUBLE), (a, c) -> logarithm(log2((Double) a[0]), c));
+    define("LOG10", REAL, List.of(DOUBLE), (a, c) -> logarithm(Math.log10((Double) a[0]), c));
+    defineOptional(
         "LOG",
-        1,
-        2,
-        always(MySqlTypes.DOUBLE),
+        REAL,
+        List.of(DOUBLE, DOUBLE),
         (a, c) -> {
-          double x = Values.toDouble(a[a.length - 1]);
-          double log = positive(x, Math.log(x));
-          return a.length == 1 ? finite(log) : finite(log / Math.log(Values.toDouble(a[0])));
+          double first = Math.log((Double) a[0]);
+          return logarithm(
+              a.length == 1 || !Double.isFinite(first) ? first : Math.log((Double) a[1]) / first,
+              c);
         });
-    strict(
+    defineOptional(
         "ATAN",
-        1,
-        2,
-        always(MySqlTypes.DOUBLE),
+        REAL,
+        List.of(DOUBLE, DOUBLE),
         (a, c) ->
-            a.length == 1
-                ? Math.atan(Values.toDouble(a[0]))
-                : Math.atan2(Values.toDouble(a[0]), Values.toDouble(a[1])));
+            a.length == 1 ? Math.atan((Double) a[0]) : Math.atan2((Double) a[0], (Double) a[1]));
     alias("ATAN2", "ATAN");
-    strict(
+    define(
         "POW",
-        2,
-        2,
-        always(MySqlTypes.DOUBLE),
-        (a, c) ->
-            bounded(
-                Math.pow(Values.toDouble(a[0]), Values.toDouble(a[1])),
-                "pow(" + Values.toText(a[0]) + "," + Values.toText(a[1]) + ")"));
+        REAL,
+        List.of(DOUBLE, DOUBLE),
+        (a, c) -> finite(Math.pow((Double) a[0], (Double) a[1]), "pow", a));
     alias("POWER", "POW");
-    strict("PI", 0, 0, always(MySqlTypes.DOUBLE), (a, c) -> Math.PI);
-    unstable(
-        "RAND",
-        0,
-        1,
-        always(MySqlTypes.DOUBLE),
-        (a, c) ->
-            a.length == 0
-                ? ThreadLocalRandom.current().nextDouble()
-                : new Random(a[0] == null ? 0 : Values.toLong(a[0])).nextDouble());
+    define(
+        "PI", always(NumericTypes.approximate(TypeKind.DOUBLE, 6)), List.of(), (a, c) -> Math.PI);
   }
 
-  private static void comparing() {
-    strict("GREATEST", 2, -1, FunctionLibrary::widest, (a, c) -> extreme(a, c, 1));
-    strict("LEAST", 2, -1, FunctionLibrary::widest, (a, c) -> extreme(a, c, -1));
-    strict(
-        "INTERVAL",
-        2,
-        -1,
-        always(MySqlTypes.BIGINT),
+  /** An argument outside the function's domain gives NULL. */
+  private static void real(String name, DoubleUnaryOperator operator) {
+    String lowerName = name.toLowerCase(Locale.ROOT);
+    define(
+        name,
+        REAL,
+        List.of(DOUBLE),
         (a, c) -> {
-          long count = 0;
-          while (count + 1 < a.length
-              && Comparison.compare(a[(int) count + 1], a[0], Collation.UTF8MB4_0900_AI_CI, c)
-                  <= 0) {
-            count++;
-          }
-          return count;
+          double result = operator.applyAsDouble((Double) a[0]);
+          return Double.isNaN(result) ? null : finite(result, lowerName, a);
         });
   }
 
-  private static Object extreme(Object[] values, EvalContext context, int sign) {
-    Object best = values[0];
-    for (Object value : values) {
-      if (Comparison.compare(value, best, Collation.UTF8MB4_0900_AI_CI, context) * sign > 0) {
-        best = value;
-      }
+  private static Double finite(double result, String function, Object... arguments) {
+    if (!Double.isFinite(result)) {
+      throw SqlError.DATA_OUT_OF_RANGE.with(
+          "DOUBLE",
+          Arrays.stream(arguments)
+              .map(Values::toText)
+              .collect(Collectors.joining(",", function + "(", ")")));
     }
-    boolean text = false;
-    for (Object value : values) {
-      text |= value instanceof String;
-    }
-    return text ? Values.toText(best) : best;
+    return result;
   }
 
-  private static void bases() {
-    strict(
-        "CONV",
-        3,
-        3,
-        text(64),
-        (a, c) -> convert(Values.toText(a[0]), Values.toInt(a[1]), Values.toInt(a[2])));
-    strict("BIN", 1, 1, text(64), (a, c) -> Long.toBinaryString(Values.toBits(a[0])));
-    strict("OCT", 1, 1, text(64), (a, c) -> Long.toOctalString(Values.toBits(a[0])));
-    strict(
-        "INET_ATON",
-        1,
-        1,
-        always(MySqlTypes.UNSIGNED_BIGINT),
-        (a, c) -> inetToNumber(Values.toText(a[0])));
-    strict(
-        "INET_NTOA",
-        1,
-        1,
-        text(31),
-        (a, c) -> {
-          long address = Values.toLong(a[0]);
-          return address < 0 || address > 0xffffffffL
-              ? null
-              : (address >> 24)
-                  + "."
-                  + (address >> 16 & 255)
-                  + "."
-                  + (address >> 8 & 255)
-                  + "."
-                  + (address & 255);
-        });
+  /** Splitting off the exponent makes the result exact for powers of two. */
+  private static double log2(double x) {
+    int exponent = Math.getExponent(x) + (x < 1 ? 1 : 0);
+    return exponent + Math.log(Math.scalb(x, -exponent)) / Math.log(2);
   }
 
-  private static Object convert(String text, int from, int to) {
-    if (Math.abs(from) < 2 || Math.abs(from) > 36 || Math.abs(to) < 2 || Math.abs(to) > 36) {
+  private static Double logarithm(double result, EvalContext context) {
+    if (Double.isFinite(result)) {
+      return result;
+    }
+    context.lost(SqlError.INVALID_ARGUMENT_FOR_LOGARITHM);
+    return null;
+  }
+
+  /** A constant seed starts one sequence for the statement; any other seed restarts it per row. */
+  private static Expr random(RexCall call, List<Expr> operands) {
+    if (operands.isEmpty()) {
+      return (row, context) -> ThreadLocalRandom.current().nextDouble();
+    }
+    boolean constant = RexCompiler.constantForStatement(call.getOperands().getFirst());
+    Expr seed = Coercion.BITS.apply(call.getOperands().getFirst(), operands.getFirst());
+    return (row, context) -> {
+      Supplier<SeededRandom> start =
+          () -> new SeededRandom(seed.eval(row, context) instanceof Long given ? given : 0);
+      return (constant ? context.state(seed, SeededRandom.class, start) : start.get()).next();
+    };
+  }
+
+  /** Produces the sequence of MySQL's RAND(seed). */
+  private static final class SeededRandom {
+    private static final long MODULUS = (1 << 30) - 1;
+    private long first;
+    private long second;
+
+    SeededRandom(long seed) {
+      first = ((seed * 0x10001 + 55_555_555) & 0xffffffffL) % MODULUS;
+      second = ((seed * 0x10000001) & 0xffffffffL) % MODULUS;
+    }
+
+    double next() {
+      first = (first * 3 + second) % MODULUS;
+      second = (first + second + 33) % MODULUS;
+      return (double) first / MODULUS;
+    }
+  }
+
+  /** In a short address such as 127.1, the last number is the last byte. */
+  private static Long addressNumber(String text) {
+    if (!IPV4.matcher(text).matches()) {
       return null;
     }
-    String digits = text.strip();
-    boolean negative = digits.startsWith("-");
-    int start = negative ? 1 : 0;
-    int end = start;
-    while (end < digits.length() && Character.digit(digits.charAt(end), Math.abs(from)) >= 0) {
-      end++;
-    }
-    if (end == start) {
-      return "0";
-    }
-    BigInteger value = new BigInteger(digits.substring(start, end), Math.abs(from));
-    BigInteger max = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
-    long bits = value.min(max).longValue();
-    bits = negative ? -bits : bits;
-    return (to < 0 ? Long.toString(bits, -to) : Long.toUnsignedString(bits, to))
-        .toUpperCase(Locale.ROOT);
-  }
-
-  private static Object inetToNumber(String text) {
     String[] parts = text.split("\\.", -1);
-    if (parts.length != 4) {
-      return null;
-    }
     long address = 0;
-    for (String part : parts) {
-      if (part.isEmpty()
-          || part.length() > 3
-          || !part.chars().allMatch(Character::isDigit)
-          || Integer.parseInt(part) > 255) {
+    for (int i = 0; i < parts.length; i++) {
+      long part = Long.parseLong(parts[i]);
+      if (part > 255) {
         return null;
       }
-      address = address << 8 | Integer.parseInt(part);
+      address |= part << (i == parts.length - 1 ? 0 : 24 - 8 * i);
     }
     return address;
+  }
+
+  private static String addressText(long address) {
+    return address >>> 32 != 0
+        ? null
+        : IntStream.of(24, 16, 8, 0)
+            .mapToObj(shift -> Long.toString((address >> shift) & 255))
+            .collect(Collectors.joining("."));
   }
 }

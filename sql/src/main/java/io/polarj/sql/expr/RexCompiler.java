@@ -55,7 +55,7 @@ public final class RexCompiler {
       };
     }
     return switch (type.kind()) {
-      case DECIMAL -> decimal(expr, type.scale());
+      case DECIMAL -> type.equals(MySqlTypes.UNROUNDED) ? expr : decimal(expr, type.scale());
       case FLOAT ->
           (row, context) -> {
             Object value = expr.eval(row, context);
@@ -71,11 +71,22 @@ public final class RexCompiler {
    * instants or in the session's time zone.
    */
   public Expr toStore(RexNode node) {
-    return instant(node, value(node));
+    Expr expr = instant(node, value(node));
+    ColumnType type = MySqlTypes.columnType(node.getType());
+    boolean hexLiteral = Coercion.isHexLiteral(node);
+    Converter typed = (value, context) -> new TypedValue(value, type, hexLiteral);
+    return hexLiteral || TypedValue.isNeeded(type) ? typed.applyTo(expr) : expr;
+  }
+
+  /**
+   * The expression as an operand of a comparison, with a converter of its {@link ComparisonType}.
+   */
+  public Expr comparand(RexNode node, Converter converter) {
+    return converter.applyTo(value(node));
   }
 
   /** NOW, or a TIMESTAMP of a row, as the instant that it is: local times come twice in autumn. */
-  private static Expr instant(RexNode node, Expr expr) {
+  static Expr instant(RexNode node, Expr expr) {
     ColumnType type = MySqlTypes.columnType(node.getType());
     if (node instanceof RexCall call
         && call.getOperator() instanceof MySqlFunction function
@@ -108,16 +119,12 @@ public final class RexCompiler {
       if (value == null) {
         return null;
       }
-      BigDecimal decimal = Values.toDecimal(value);
-      boolean open = scale == 30 && decimal.scale() <= 30;
-      return open || decimal.scale() == scale
-          ? decimal
-          : decimal.setScale(scale, RoundingMode.HALF_UP);
+      return Values.toDecimal(value).setScale(scale, RoundingMode.HALF_UP);
     };
   }
 
   private static Object toUtc(Object value, EvalContext context) {
-    LocalDateTime local = value == null ? null : Temporals.toAnyDateTime(value, null);
+    LocalDateTime local = (LocalDateTime) value;
     return local == null ? null : Temporals.utc(local, context.session().timeZone());
   }
 
@@ -185,12 +192,7 @@ public final class RexCompiler {
     if (subQueries == null) {
       throw SqlError.NOT_SUPPORTED_YET.with("subquery at this place");
     }
-    List<Expr> operands = new ArrayList<>();
-    for (RexNode operand : subQuery.getOperands()) {
-      // They are compared with the subquery's rows, which are as stored.
-      operands.add(compile(operand));
-    }
-    return input(subQueries.compile(subQuery, operands), subQuery.getType());
+    return input(subQueries.compile(subQuery, operands(subQuery)), subQuery.getType());
   }
 
   /** Takes a value out of a row into an expression. */
@@ -270,7 +272,6 @@ public final class RexCompiler {
     if (call.getOperator() instanceof MySqlFunction function) {
       return function(call, function, operands);
     }
-    ColumnType type = MySqlTypes.columnType(call.getType());
     Expr first = operands.isEmpty() ? null : operands.get(0);
     return switch (call.getKind()) {
       case AND -> Logic.and(operands);
@@ -294,50 +295,15 @@ public final class RexCompiler {
           GREATER_THAN,
           GREATER_THAN_OR_EQUAL,
           IS_NOT_DISTINCT_FROM,
-          IS_DISTINCT_FROM -> {
-        List<Expr> sides = NumericOperand.compared(call, operands);
-        yield Logic.comparison(call.getKind(), sides.get(0), sides.get(1), collation(call));
-      }
-      case PLUS -> binary(call, operands, (a, b, context) -> Numbers.add(a, b, type));
-      case MINUS -> binary(call, operands, (a, b, context) -> Numbers.subtract(a, b, type));
-      case TIMES -> binary(call, operands, (a, b, context) -> Numbers.multiply(a, b, type));
-      case DIVIDE ->
-          binary(call, operands, (a, b, context) -> quotient(Numbers.divide(a, b), context));
-      case MOD ->
-          binary(call, operands, (a, b, context) -> quotient(Numbers.remainder(a, b), context));
-      case MINUS_PREFIX -> {
-        Expr number = NumericOperand.of(call.getOperands().get(0), first);
-        yield (row, context) -> {
-          Object value = number.eval(row, context);
-          return value == null ? null : Numbers.negate(value, type);
-        };
-      }
+          IS_DISTINCT_FROM ->
+          Comparisons.operator(call, operands);
+      case PLUS, MINUS, TIMES, DIVIDE, MOD -> Numbers.operator(call, operands);
+      case MINUS_PREFIX -> Numbers.negation(call, operands);
       case CAST, SAFE_CAST, REINTERPRET -> cast(call.getOperands().get(0), first, call.getType());
       case CASE -> Logic.caseOf(operands);
       case COALESCE -> Logic.coalesce(operands);
       case LIKE -> Logic.like(operands, collation(call));
       default -> throw SqlError.INTERNAL.with("no evaluation for " + call.getOperator());
-    };
-  }
-
-  private interface Binary {
-    Object apply(Object a, Object b, EvalContext context);
-  }
-
-  private static Object quotient(Object quotient, EvalContext context) {
-    return quotient == null ? context.dividedByZero() : quotient;
-  }
-
-  private static Expr binary(RexCall call, List<Expr> operands, Binary operation) {
-    Expr left = NumericOperand.of(call.getOperands().get(0), operands.get(0));
-    Expr right = NumericOperand.of(call.getOperands().get(1), operands.get(1));
-    return (row, context) -> {
-      Object a = left.eval(row, context);
-      if (a == null) {
-        return null;
-      }
-      Object b = right.eval(row, context);
-      return b == null ? null : operation.apply(a, b, context);
     };
   }
 
@@ -357,17 +323,17 @@ public final class RexCompiler {
     };
   }
 
-  /** A time where a text is wanted has the digits of its type. */
+  /** The operand in string context. Plain numbers stay numbers: they can be counts or positions. */
   private static Expr text(RexNode node, Expr expr) {
     ColumnType type = MySqlTypes.columnType(node.getType());
-    if (!MySqlTypes.isTemporal(type) || type.kind() == TypeKind.DATE) {
-      return expr;
+    if (type.kind() == TypeKind.DECIMAL) {
+      return decimal(expr, type.scale());
     }
-    int digits = type.scale();
-    return (row, context) -> {
-      Object value = expr.eval(row, context);
-      return Comparison.isTemporal(value) ? Temporals.format(value, digits) : value;
-    };
+    return TypedValue.isNeeded(type)
+            && !type.equals(MySqlTypes.DOUBLE)
+            && type.kind() != TypeKind.BIT
+        ? Coercion.STRING.apply(node, expr)
+        : expr;
   }
 
   private static Expr cast(RexNode operand, Expr given, RelDataType relType) {
@@ -377,15 +343,7 @@ public final class RexCompiler {
         return value == null ? null : Truth.of(Truth.isTrue(value));
       };
     }
-    ColumnType type = MySqlTypes.columnType(relType);
-    Expr expr =
-        MySqlTypes.isNumeric(type)
-            ? NumericOperand.ofMember(operand, given)
-            : MySqlTypes.isString(type) ? text(operand, given) : given;
-    return (row, context) -> {
-      Object value = expr.eval(row, context);
-      return value == null ? null : Casts.cast(value, type, context);
-    };
+    return Casts.converter(operand, MySqlTypes.columnType(relType)).applyTo(given);
   }
 
   static Collation collation(RexCall call) {
@@ -425,11 +383,11 @@ public final class RexCompiler {
 
   private static Expr function(RexCall call, MySqlFunction function, List<Expr> operands) {
     if (function == MySqlFunction.IN_LIST) {
-      return Logic.in(NumericOperand.compared(call, operands), collation(call));
+      return Comparisons.in(call, operands);
     }
     Expr first = operands.isEmpty() ? null : operands.get(0);
     if (function == MySqlFunction.TRUTH) {
-      Expr number = NumericOperand.ofMember(call.getOperands().get(0), first);
+      Expr number = Coercion.NUMBER.apply(call.getOperands().get(0), first);
       return (row, context) -> {
         Object value = number.eval(row, context);
         return value == null ? null : Truth.of(Truth.isTrue(value));
@@ -441,10 +399,19 @@ public final class RexCompiler {
         return value == null ? null : Values.toText(value);
       };
     }
-    if (function.def().name().equals("DIV")) {
-      ColumnType type = MySqlTypes.columnType(call.getType());
-      return binary(
-          call, operands, (a, b, context) -> quotient(Numbers.integerDivide(a, b, type), context));
+    ColumnType type = MySqlTypes.columnType(call.getType());
+    if (function == MySqlFunction.BETWEEN_BOUND) {
+      return ComparisonType.toBound(call.getOperands().get(0), type).applyTo(first);
+    }
+    if (function == MySqlFunction.AS_DECIMAL) {
+      return Coercion.DECIMAL
+          .from(call.getOperands().get(0))
+          .andThen(
+              (value, context) -> ((BigDecimal) value).add(BigDecimal.valueOf(0, type.scale())))
+          .applyTo(first);
+    }
+    if (function.def().implementation() instanceof CallCompiler compiler) {
+      return compiler.compile(call, operands);
     }
     FunctionDef.Implementation implementation = function.def().implementation();
     boolean strict = function.def().strict();
@@ -454,9 +421,7 @@ public final class RexCompiler {
         arguments[i] = text(call.getOperands().get(i), arguments[i]);
       }
     }
-    if (function.def().name().equals("UNIX_TIMESTAMP") && arguments.length > 0) {
-      arguments[0] = instant(call.getOperands().get(0), first);
-    }
+
     if (FunctionLibrary.takesDocuments(function.def())) {
       for (int i = 0; i < arguments.length; i++) {
         arguments[i] = document(call.getOperands().get(i), arguments[i]);

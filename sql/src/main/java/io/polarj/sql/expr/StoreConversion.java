@@ -6,7 +6,10 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.json.JsonText;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.temporal.DateFields;
+import io.polarj.sql.temporal.TemporalParser;
 import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.type.NumericTypes;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -55,14 +58,17 @@ public final class StoreConversion {
     return new StoreConversion(column, session, rowNumber, ignore).convert(operand, ignore);
   }
 
-  /** A value of a row as {@code toColumn} without a source type takes it. */
+  /** Prepares a value from a row for the {@code toColumn} that takes no source type. */
   public static Object fromColumn(Object value, ColumnType type) {
-    if (value instanceof Long bits && MySqlTypes.isUnsigned64(type)) {
-      return Values.unsigned(bits);
-    }
-    return value instanceof LocalDateTime utc && type.kind() == TypeKind.TIMESTAMP
-        ? Temporals.instant(utc)
-        : value;
+    Object operand =
+        switch (value) {
+          case Long bits when MySqlTypes.isUnsigned64(type) -> Values.unsigned(bits);
+          case LocalDateTime utc when type.kind() == TypeKind.TIMESTAMP -> Temporals.instant(utc);
+          case null, default -> value;
+        };
+    return operand != null && TypedValue.isNeeded(type)
+        ? new TypedValue(operand, type, false)
+        : operand;
   }
 
   /**
@@ -79,18 +85,16 @@ public final class StoreConversion {
     return switch (value) {
       case byte[] text when !MySqlTypes.isBinary(type) -> new String(text, StandardCharsets.UTF_8);
       case Long bits when MySqlTypes.isUnsigned64(type) -> Values.unsigned(bits);
+      case Float number -> number.doubleValue();
+      case LocalDate _, LocalDateTime _, Duration _ -> ValueText.of(value, type);
       case null, default -> value;
     };
   }
 
-  /** A stored value as its column shows it. */
-  public static String text(Object value, ColumnType type) {
-    return value instanceof Long bits && MySqlTypes.isUnsigned64(type)
-        ? Values.toText(Values.unsigned(bits))
-        : Values.toText(value);
-  }
-
   private Object convert(Object value, boolean ignore) {
+    if (value instanceof TypedValue typed) {
+      return convert(typed.toward(type, session), ignore);
+    }
     if (value instanceof Instant instant) {
       LocalDateTime local = LocalDateTime.ofInstant(instant, session.timeZone());
       return type.kind() == TypeKind.TIMESTAMP
@@ -119,7 +123,7 @@ public final class StoreConversion {
       case FLOAT -> real(value, Float.MAX_VALUE);
       case DOUBLE -> real(value, Double.MAX_VALUE);
       case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT -> text(value);
-      case JSON -> json(Values.toText(value));
+      case JSON -> json(value);
       case ENUM -> enumeration(value);
       case SET -> set(value);
       case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> bytes(value);
@@ -158,11 +162,14 @@ public final class StoreConversion {
 
   /** The number in a text; text that is none is error 1366, with a tail 1265. */
   private void checkNumber(Object value, String what) {
-    if (!(value instanceof String text) || Values.isNumber(text)) {
+    String text = Values.isString(value) ? Values.toText(value) : null;
+    if (text == null || Values.isNumber(text)) {
       return;
     }
     int from = Values.skipBlanks(text);
-    if (Values.numberPrefix(text, from) == from) {
+    if (!NumericTypes.isApproximate(type)
+        && (Values.numberPrefix(text, from) == from
+            || (strict && type.kind() == TypeKind.DECIMAL))) {
       failed(SqlError.TRUNCATED_WRONG_VALUE_FOR_FIELD, null, what, text, column.name(), rowNumber);
     } else {
       failed(SqlError.WARN_DATA_TRUNCATED, null, column.name(), rowNumber);
@@ -173,16 +180,20 @@ public final class StoreConversion {
     if (value instanceof Long number && fits(number, bits)) {
       return number;
     }
-    checkNumber(value, "integer");
-    BigInteger whole = whole(value);
+    BigInteger whole = whole(TemporalConversion.rounded(value, 0, session));
     BigInteger min =
         type.unsigned() ? BigInteger.ZERO : BigInteger.ONE.shiftLeft(bits - 1).negate();
     BigInteger max =
         BigInteger.ONE.shiftLeft(type.unsigned() ? bits : bits - 1).subtract(BigInteger.ONE);
-    if (whole.compareTo(min) < 0) {
+    if (whole.compareTo(min) < 0
+        || (type.unsigned() && value instanceof BigDecimal exact && exact.signum() < 0)) {
       return outOfRange(min.longValue());
     }
-    return whole.compareTo(max) > 0 ? outOfRange(max.longValue()) : (Object) whole.longValue();
+    if (whole.compareTo(max) > 0) {
+      return outOfRange(max.longValue());
+    }
+    checkNumber(value, "integer");
+    return whole.longValue();
   }
 
   private boolean fits(long number, int bits) {
@@ -193,9 +204,7 @@ public final class StoreConversion {
   }
 
   private static BigInteger whole(Object value) {
-    if (value instanceof byte[] bytes && bytes.length <= 8) {
-      return new BigInteger(1, bytes);
-    }
+
     if (value instanceof Double real) {
       double limited = Math.max(-1e20, Math.min(1e20, Math.rint(real)));
       return new BigDecimal(limited).toBigInteger();
@@ -204,23 +213,29 @@ public final class StoreConversion {
   }
 
   private Object year(Object value) {
-    checkNumber(value, "integer");
-    long year = Values.toLong(value);
-    boolean zeroText = value instanceof String && year == 0;
-    if (year > 0 && year < 100 || zeroText) {
-      year += year < 70 ? 2000 : 1900;
+    long year =
+        TemporalConversion.year(
+            Comparison.isTemporal(value)
+                ? (Object) (long) TemporalConversion.parseDate(value, session).fields().year()
+                : value);
+    if (year < 0) {
+      return outOfRange(0L);
     }
-    return year == 0 || (year >= 1901 && year <= 2155) ? (Object) year : outOfRange(0L);
+    checkNumber(value, "integer");
+    return Values.numberPrefix(Values.toText(value).strip(), 0) == 0 ? 0 : year;
   }
 
   private Object bit(Object value) {
-    byte[] text = value instanceof String s ? s.getBytes(StandardCharsets.UTF_8) : null;
-    long bits = text != null && text.length <= 8 ? Values.bigEndian(text) : Values.toBits(value);
-    int width = type.length();
-    boolean fits = width == 64 || bits >>> width == 0;
+    BigInteger bits =
+        value instanceof Double real
+            ? BigInteger.valueOf(real.longValue())
+            : value instanceof Number ? whole(value) : new BigInteger(1, Values.toBytes(value));
+    boolean fits =
+        bits.bitLength() <= type.length() && (bits.signum() >= 0 || type.length() == Long.SIZE);
     return fits
-        ? bits
-        : failed(SqlError.DATA_TOO_LONG, (1L << width) - 1, column.name(), rowNumber);
+        ? bits.longValue()
+        : failed(
+            SqlError.DATA_TOO_LONG, -1L >>> (Long.SIZE - type.length()), column.name(), rowNumber);
   }
 
   private Object decimal(Object value) {
@@ -230,7 +245,7 @@ public final class StoreConversion {
     if (given.scale() > type.scale() && given.compareTo(number) != 0) {
       session.note(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
     }
-    if (type.unsigned() && number.signum() < 0) {
+    if (type.unsigned() && given.signum() < 0) {
       return outOfRange(BigDecimal.ZERO.setScale(type.scale()));
     }
     if (number.precision() > type.length()) {
@@ -241,9 +256,15 @@ public final class StoreConversion {
     return number;
   }
 
-  private Object real(Object value, double max) {
+  private Object real(Object value, double largest) {
     checkNumber(value, "double");
     double number = Values.toDouble(value);
+    double max = largest;
+    if (type.length() > 0) {
+      double unit = Math.pow(10, type.scale());
+      max = Math.min(largest, Math.pow(10, type.length() - type.scale()) - 1 / unit);
+      number = Math.floor(number) + Math.rint((number - Math.floor(number)) * unit) / unit;
+    }
     boolean isFloat = type.kind() == TypeKind.FLOAT;
     double limited = Math.max(type.unsigned() ? 0 : -max, Math.min(max, number));
     Object stored = isFloat ? (Object) (float) limited : (Object) limited;
@@ -302,7 +323,13 @@ public final class StoreConversion {
   }
 
   /** In the form that MySQL keeps. */
-  private Object json(String text) {
+  private Object json(Object value) {
+    if (value instanceof byte[]) {
+      throw SqlError.INVALID_JSON_CHARSET.with();
+    }
+    if (!(value instanceof String text)) {
+      throw SqlError.INVALID_JSON_TEXT.with("not a JSON text, may need CAST", 0, column.name());
+    }
     try {
       return JsonText.print(JsonText.parse(text));
     } catch (JsonText.Invalid e) {
@@ -321,8 +348,8 @@ public final class StoreConversion {
 
   private Object enumeration(Object value) {
     List<String> members = type.members();
-    if (value instanceof Number) {
-      long index = Values.toLong(value);
+    if (value instanceof Number number) {
+      long index = (long) number.doubleValue();
       return index >= 1 && index <= members.size() ? members.get((int) index - 1) : truncated();
     }
     String text = trailing(Values.toText(value));
@@ -344,13 +371,14 @@ public final class StoreConversion {
   private Object set(Object value) {
     long bits = 0;
     boolean all = true;
-    if (value instanceof Number) {
-      bits = Values.toBits(value);
+    if (value instanceof Number
+        || (member(Values.toText(value)) < 0 && Values.toText(value).matches("\\d{1,20}"))) {
+      bits = Values.toBits(Values.toDecimal(value).setScale(0, RoundingMode.DOWN));
       all = type.members().size() == 64 || bits >>> type.members().size() == 0;
     } else {
       String text = Values.toText(value);
       for (String item : text.isEmpty() ? new String[0] : text.split(",", -1)) {
-        int index = member(item);
+        int index = member(trailing(item));
         all &= index >= 0;
         bits |= index < 0 ? 0 : 1L << index;
       }
@@ -394,33 +422,37 @@ public final class StoreConversion {
     return nearest;
   }
 
-  /** {@code 0000-00-00}, which sql_mode may forbid. */
-  private Object zeroTemporal(String what, Object value, Object zero) {
-    return session.sqlMode("NO_ZERO_DATE") ? wrongTemporal(what, value, zero) : zero;
-  }
-
   private Object temporal(Object value) {
-    LocalDate today =
-        value instanceof Duration
-            ? LocalDate.ofInstant(session.statementTime(), session.timeZone())
-            : null;
-    LocalDateTime time = Temporals.toAnyDateTime(value, today);
-    boolean date = type.kind() == TypeKind.DATE;
-    if (time == null || time.getYear() < 0) {
-      String what = date ? "date" : "datetime";
-      Object zero = date ? (Object) Temporals.ZERO.toLocalDate() : Temporals.ZERO;
-      return time == null ? wrongTemporal(what, value, zero) : zeroTemporal(what, value, zero);
+    String what = type.kind() == TypeKind.DATE ? "date" : "datetime";
+    TemporalParser.ParsedDate parsed = TemporalConversion.parseDate(value, session);
+    if (parsed == null
+        || !TemporalConversion.isAllowed(parsed.fields(), session)
+        || (type.kind() == TypeKind.TIMESTAMP
+            && parsed.fields().hasZeroPart()
+            && !parsed.fields().equals(DateFields.ZERO))) {
+      return wrongTemporal(what, value, zero());
     }
-    if (date) {
-      return time.toLocalDate();
+    if (parsed.truncated()) {
+      wrongTemporal(what, value, null);
     }
-    return type.kind() == TypeKind.DATETIME
-        ? Temporals.scaled(time, type.scale())
-        : timestamp(Temporals.utc(time, session.timeZone()), value);
+    LocalDateTime given = TemporalConversion.toValue(parsed.fields());
+    if (type.kind() == TypeKind.TIMESTAMP && !given.equals(Temporals.ZERO)) {
+      if (session.timeZone().getRules().getValidOffsets(given).isEmpty()) {
+        wrongTemporal(what, value, null);
+      }
+      return timestamp(
+          Temporals.utc(given, parsed.offset() == null ? session.timeZone() : parsed.offset()),
+          value);
+    }
+    LocalDateTime time = (LocalDateTime) TemporalConversion.rounded(given, type.scale(), session);
+    if (time.getYear() > 9999) {
+      return wrongTemporal(what, value, zero());
+    }
+    return type.kind() == TypeKind.DATE ? time.toLocalDate() : time;
   }
 
   private Object timestamp(LocalDateTime utc, Object value) {
-    LocalDateTime scaled = Temporals.scaled(utc, type.scale());
+    LocalDateTime scaled = (LocalDateTime) TemporalConversion.rounded(utc, type.scale(), session);
     long second = scaled.toEpochSecond(ZoneOffset.UTC);
     return second < 1 || second > 0x7fffffffL
         ? wrongTemporal("datetime", value, Temporals.ZERO)
@@ -428,13 +460,15 @@ public final class StoreConversion {
   }
 
   private Object time(Object value) {
-    Duration time = Temporals.toTime(value);
-    if (time == null) {
+    TemporalParser.ParsedTime parsed = TemporalConversion.parseTime(value, session);
+    if (parsed == null) {
       return wrongTemporal("time", value, Duration.ZERO);
     }
-    if (Temporals.cut(time, value)) {
+    Object time =
+        TemporalConversion.rounded(Temporals.clamp(parsed.value()), type.scale(), session);
+    if (!Temporals.inRange(parsed.value())) {
       return strict ? wrongTemporal("time", value, time) : outOfRange(time);
     }
-    return Temporals.scaled(time, type.scale());
+    return parsed.truncated() ? wrongTemporal("time", value, time) : time;
   }
 }

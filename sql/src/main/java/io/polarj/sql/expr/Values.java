@@ -60,10 +60,14 @@ final class Values {
   static BigDecimal decimal(Number number) {
     return switch (number) {
       case BigDecimal decimal -> decimal;
-      case Double d ->
-          d.isNaN() || d.isInfinite() ? BigDecimal.ZERO : new BigDecimal(Double.toString(d));
+      case Double d -> d.isNaN() || d.isInfinite() ? BigDecimal.ZERO : shortest(d);
       default -> BigDecimal.valueOf(number.longValue());
     };
+  }
+
+  private static BigDecimal shortest(double value) {
+    BigDecimal digits = BigDecimal.valueOf(value).stripTrailingZeros();
+    return digits.scale() < 0 ? digits.setScale(0) : digits;
   }
 
   /** Rounded, and limited to what a BIGINT holds. */
@@ -100,7 +104,7 @@ final class Values {
     }
     BigInteger whole = toDecimal(value).setScale(0, RoundingMode.HALF_UP).toBigInteger();
     BigInteger max = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
-    return whole.signum() < 0 ? whole.longValue() : whole.min(max).longValue();
+    return whole.signum() < 0 ? clamp(new BigDecimal(whole)) : whole.min(max).longValue();
   }
 
   static long bigEndian(byte[] bytes) {
@@ -120,8 +124,8 @@ final class Values {
       case String text -> text;
       case Long number -> number.toString();
       case BigDecimal number -> number.toPlainString();
-      case Double number -> format(number);
-      case Float number -> format(Double.parseDouble(number.toString()));
+      case Double number -> ValueText.floating(number);
+      case Float number -> ValueText.floating(number);
       case byte[] bytes -> text(bytes);
       case LocalDate date -> Temporals.format(date);
       case LocalDateTime time -> Temporals.format(time);
@@ -138,23 +142,8 @@ final class Values {
     return new String(bytes, StandardCharsets.UTF_8);
   }
 
-  static String format(double value) {
-    if (value == 0) {
-      return Double.compare(value, 0.0) < 0 ? "-0" : "0";
-    }
-    if (Double.isNaN(value) || Double.isInfinite(value)) {
-      return Double.toString(value);
-    }
-    double size = Math.abs(value);
-    BigDecimal decimal = new BigDecimal(Double.toString(value)).stripTrailingZeros();
-    if (size < 1e15 && size >= 1e-5) {
-      return decimal.toPlainString();
-    }
-    int exponent = decimal.precision() - decimal.scale() - 1;
-    if (size >= 1e15 || size < 1e-15 || exponent < -5) {
-      return decimal.movePointLeft(exponent).stripTrailingZeros().toPlainString() + "e" + exponent;
-    }
-    return decimal.toPlainString();
+  static boolean isString(Object value) {
+    return value instanceof String || value instanceof byte[];
   }
 
   /** How many characters from the start make a number; 0: none. */
@@ -221,7 +210,12 @@ final class Values {
     if (to == from) {
       return BigDecimal.ZERO;
     }
-    BigDecimal value = new BigDecimal(text.substring(from, to));
+    // BigDecimal parses in quadratic time.
+    BigDecimal value =
+        to - from > 1000 ? shortest(parseDouble(text)) : new BigDecimal(text.substring(from, to));
+    if (value.scale() - value.precision() > 100) {
+      return BigDecimal.ZERO;
+    }
     // An exponent must not make a number of a million digits.
     if (value.signum() == 0 || value.precision() - (long) value.scale() > 100) {
       return value.signum() == 0

@@ -3,6 +3,7 @@ package io.polarj.sql.lex;
 import io.polarj.engine.schema.CharacterSet;
 import java.math.BigDecimal;
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * Takes literals out of a statement. They stay where they name or shape something: in select lists,
@@ -24,6 +25,9 @@ public final class Digest {
 
   /** Whether a query's clauses stand at that depth; FROM inside of a function begins none. */
   private boolean[] query = new boolean[16];
+
+  /** The depths of calls such as ROUND, whose second argument decides the type of the result. */
+  private final BitSet typedByArgument = new BitSet();
 
   private int depth;
   private int lastEnd;
@@ -94,7 +98,9 @@ public final class Digest {
   private void literal() {
     // A parameter cannot carry a character set of its own.
     literalNext |= lexer.introducer() != null && lexer.introducer() != CharacterSet.BINARY;
-    if (literalNext || (literal[depth] && lexer.end() - lexer.start() <= MAX_INLINE_LITERAL)) {
+    if (literalNext
+        || isShortBytes()
+        || (literal[depth] && lexer.end() - lexer.start() <= MAX_INLINE_LITERAL)) {
       copy();
     } else {
       Object value = lexer.expressionValue();
@@ -121,6 +127,14 @@ public final class Digest {
     afterAsOrComma = false;
   }
 
+  /** A hexadecimal or bit literal that can be a number. As a parameter it would only be bytes. */
+  private boolean isShortBytes() {
+    return lexer.kind() == TokenKind.BYTES
+        && lexer.end() - lexer.start() <= Long.SIZE + 3
+        && lexer.value() instanceof byte[] bytes
+        && bytes.length <= Long.BYTES;
+  }
+
   private static Object negated(BigDecimal number) {
     BigDecimal negative = number.negate();
     return negative.scale() == 0 && negative.toBigInteger().bitLength() < 64
@@ -140,7 +154,10 @@ public final class Digest {
       query[depth] = false;
       literal[depth] = literal[depth - 1] || typeWord;
     } else if (operator.equals(")")) {
+      typedByArgument.clear(depth);
       depth = Math.max(0, depth - 1);
+    } else if (operator.equals(",")) {
+      literal[depth] |= typedByArgument.get(depth);
     }
     signAllowed = !operator.equals(")");
     afterAsOrComma = operator.equals(",");
@@ -154,6 +171,9 @@ public final class Digest {
     literalNext = false;
     boolean type = typeWord();
     typeWord = type;
+    typedByArgument.set(
+        depth + 1,
+        lexer.isWord("ROUND") || lexer.isWord("TRUNCATE") || lexer.isWord("STR_TO_DATE"));
     afterAsOrComma = lexer.isWord("AS");
     boolean qualifiedName = lexer.start() > 0 && sql.charAt(lexer.start() - 1) == '.';
     signAllowed = !qualifiedName && clause();

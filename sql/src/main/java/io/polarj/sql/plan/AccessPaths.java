@@ -6,9 +6,7 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.exec.operator.Execution;
-import io.polarj.sql.exec.operator.KeyConversion;
 import io.polarj.sql.exec.operator.KeyPlan;
-import io.polarj.sql.expr.Expr;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -170,7 +168,7 @@ final class AccessPaths {
   private boolean one(Sarg sarg) {
     return sarg.kind() == Sarg.Kind.EQUAL
         && sarg.values().size() == 1
-        && !KeyConversion.adapted(types.get(sarg.column()), Sarg.type(sarg.values().get(0)));
+        && sarg.values().getFirst().conversion().exact();
   }
 
   private static boolean multipliesTooFar(List<Sarg> equalities, Sarg next) {
@@ -233,7 +231,7 @@ final class AccessPaths {
   }
 
   private boolean constant(Sarg sarg) {
-    return sarg.values().stream().allMatch(compilation::peekable);
+    return sarg.values().stream().map(Sarg.Value::node).allMatch(compilation::peekable);
   }
 
   /** Conditions that the ranges do not already answer. */
@@ -244,6 +242,10 @@ final class AccessPaths {
       List<Sarg> equalities,
       Sarg low,
       Sarg high) {
+    if (!equalities.stream().allMatch(Sarg::exact)) {
+      // The ranges may then ignore the columns after the inexact one.
+      return conditions;
+    }
     Set<Sarg> used = new HashSet<>(equalities);
     used.add(low);
     used.add(high);
@@ -345,14 +347,10 @@ final class AccessPaths {
     List<KeyPlan.Equality> equal = new ArrayList<>();
     for (int i = 0; i < equalities.size(); i++) {
       Sarg sarg = equalities.get(i);
-      List<KeyPlan.Value> values = new ArrayList<>();
-      for (RexNode value : sarg.values()) {
-        values.add(value(value, sarg.column()));
-      }
-      if (values.isEmpty()) {
-        Expr nothing = (row, execution) -> null;
-        values.add(new KeyPlan.Value(nothing, types.get(sarg.column())));
-      }
+      List<KeyPlan.Value> values =
+          sarg.values().isEmpty()
+              ? List.of(KeyPlan.Value.NULL)
+              : sarg.values().stream().map(this::value).toList();
       equal.add(
           new KeyPlan.Equality(
               types.get(sarg.column()),
@@ -366,17 +364,12 @@ final class AccessPaths {
   private KeyPlan.Bound bound(Sarg sarg) {
     return sarg == null
         ? null
-        : new KeyPlan.Bound(
-            types.get(sarg.column()),
-            0,
-            value(sarg.values().get(0), sarg.column()),
-            sarg.inclusive());
+        : new KeyPlan.Bound(value(sarg.values().getFirst()), sarg.inclusive());
   }
 
-  private KeyPlan.Value value(RexNode node, int column) {
-    Expr expr = compilation.compile(node);
-    boolean adapted = KeyConversion.adapted(types.get(column), Sarg.type(node));
+  private KeyPlan.Value value(Sarg.Value value) {
     return new KeyPlan.Value(
-        adapted ? KeyConversion.adapted(expr, types.get(column)) : expr, Sarg.type(node));
+        compilation.comparand(value.node(), value.conversion().comparison().right()),
+        value.conversion());
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.sql.plan;
 
+import io.polarj.sql.expr.Converter;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.RexCompiler;
 import java.util.Map;
@@ -23,6 +24,10 @@ final class Compilation {
 
   Expr compile(RexNode node) {
     return compiler.compile(node);
+  }
+
+  Expr comparand(RexNode node, Converter converter) {
+    return compiler.comparand(node, converter);
   }
 
   Expr toStore(RexNode node) {

@@ -1,6 +1,6 @@
 package io.polarj.sql.plan;
 
-import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.expr.ComparisonType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ import org.apache.calcite.util.ImmutableBitSet;
  * sides of those equalities first and then the subquery's own fields (for IN); {@code outerKeys}
  * are the outer sides as expressions over the outer row.
  */
-record Decorrelated(RelNode rel, List<RexNode> outerKeys, List<ColumnType> innerTypes) {
+record Decorrelated(RelNode rel, List<RexNode> outerKeys, List<ComparisonType> comparisons) {
 
   /** Null when the subquery is not of that kind. {@code outer}: variables set further out. */
   static Decorrelated of(RexSubQuery subQuery, Set<Integer> outer) {
@@ -61,7 +61,7 @@ record Decorrelated(RelNode rel, List<RexNode> outerKeys, List<ColumnType> inner
   private static Decorrelated of(Filter filter, List<RexNode> values) {
     List<RexNode> outerKeys = new ArrayList<>();
     List<RexNode> projects = new ArrayList<>();
-    List<ColumnType> types = new ArrayList<>();
+    List<ComparisonType> types = new ArrayList<>();
     List<RexNode> rest = new ArrayList<>();
     for (RexNode condition : Conditions.split(filter.getCondition())) {
       if (RexUtil.SubQueryFinder.find(condition) != null) {
@@ -79,14 +79,13 @@ record Decorrelated(RelNode rel, List<RexNode> outerKeys, List<ColumnType> inner
       boolean aOuter = outerSide(a) && RexUtil.SubQueryFinder.find(a) == null && !innerSide(a);
       RexNode outerKey = aOuter ? a : b;
       RexNode innerKey = aOuter ? b : a;
-      if (innerSide(outerKey)
-          || outerSide(innerKey)
-          || !JoinPlanner.hashable(Sarg.type(a), Sarg.type(b))) {
+      ComparisonType comparison = ComparisonType.of(outerKey, innerKey);
+      if (innerSide(outerKey) || outerSide(innerKey) || !comparison.hashable()) {
         return null;
       }
       outerKeys.add(outerKey.accept(ONTO_ROW));
       projects.add(innerKey);
-      types.add(Sarg.type(innerKey));
+      types.add(comparison);
     }
     RelNode input = filter.getInput();
     if (!rest.isEmpty()) {

@@ -65,6 +65,9 @@ final class ExtremePlanner {
       int column,
       boolean max) {
     PolarTable table = scan.getTable().unwrap(PolarTable.class);
+    if (!table.def().columns().get(column).type().members().isEmpty()) {
+      return null; // MIN and MAX compare ENUM and SET by name, an index by position.
+    }
     AccessPaths paths = new AccessPaths(table.def(), 0, planner.context(), planner.compilation());
     Needs needs = Needs.evaluated(ImmutableBitSet.of(column));
     List<RexNode> withNotNull = new ArrayList<>(conditions);

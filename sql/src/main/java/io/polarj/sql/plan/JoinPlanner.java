@@ -1,8 +1,6 @@
 package io.polarj.sql.plan;
 
-import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.operator.HashJoinNode;
 import io.polarj.sql.exec.operator.IndexJoinNode;
@@ -11,8 +9,8 @@ import io.polarj.sql.exec.operator.PlanNode;
 import io.polarj.sql.exec.operator.ProjectNode;
 import io.polarj.sql.exec.operator.Segments;
 import io.polarj.sql.exec.operator.ValueOrder;
+import io.polarj.sql.expr.ComparisonType;
 import io.polarj.sql.expr.Expr;
-import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.PolarTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -345,34 +343,33 @@ final class JoinPlanner {
     List<RexNode> both = new ArrayList<>();
     separate(conditions, right, alone, both);
     Planned own = leaf(right, width, new Request(all, alone, List.of(), Double.MAX_VALUE));
-    List<RexNode> leftKeys = new ArrayList<>();
-    List<RexNode> rightKeys = new ArrayList<>();
+    List<Expr> leftKeys = new ArrayList<>();
+    List<Expr> rightKeys = new ArrayList<>();
+    List<ValueOrder> orders = new ArrayList<>();
     List<RexNode> rest = new ArrayList<>();
     for (RexNode condition : both) {
       RexNode[] pair = hashKey(condition, known, right);
       if (pair == null) {
         rest.add(condition);
       } else {
-        leftKeys.add(pair[0]);
-        rightKeys.add(pair[1]);
+        ComparisonType type = ComparisonType.of(pair[0], pair[1]);
+        leftKeys.add(planner.compilation().comparand(pair[0], type.left()));
+        rightKeys.add(planner.compilation().comparand(pair[1], type.right()));
+        orders.add(ValueOrder.of(type));
       }
     }
     PlanNode node =
         new HashJoinNode(
             left.node(),
             own.node(),
-            compiled(leftKeys),
-            compiled(rightKeys),
-            leftKeys.stream().map(k -> ValueOrder.of(Sarg.type(k))).toArray(ValueOrder[]::new),
+            leftKeys.toArray(Expr[]::new),
+            rightKeys.toArray(Expr[]::new),
+            orders.toArray(ValueOrder[]::new),
             new Segments(new int[] {right.offset(), right.width()}),
             planner.conjunction(rest),
             outer,
             step.rows());
     return new Planned(node, step.rows(), cost, left.ordered());
-  }
-
-  private Expr[] compiled(List<RexNode> nodes) {
-    return nodes.stream().map(planner.compilation()::compile).toArray(Expr[]::new);
   }
 
   /** The sides of an equality that a hash table can answer, known side first; else null. */
@@ -383,7 +380,7 @@ final class JoinPlanner {
     List<RexNode> operands = ((RexCall) condition).getOperands();
     RexNode a = operands.get(0);
     RexNode b = operands.get(1);
-    if (!hashable(Sarg.type(a), Sarg.type(b))) {
+    if (!ComparisonType.of(a, b).hashable()) {
       return null;
     }
     if (side(a, known) && side(b, right.fields())) {
@@ -397,19 +394,5 @@ final class JoinPlanner {
     return references.movable()
         && !references.fields().isEmpty()
         && fields.contains(references.fields());
-  }
-
-  /** Whether equal values of the types have equal keys. */
-  static boolean hashable(ColumnType a, ColumnType b) {
-    if (MySqlTypes.isInteger(a) && MySqlTypes.isInteger(b)) {
-      return MySqlTypes.isUnsigned64(a) == MySqlTypes.isUnsigned64(b);
-    }
-    if (a.kind() == TypeKind.JSON || b.kind() == TypeKind.JSON) {
-      return a.kind() == b.kind();
-    }
-    if (MySqlTypes.isString(a) && MySqlTypes.isString(b)) {
-      return MySqlTypes.isBinary(a) == MySqlTypes.isBinary(b) && a.collation() == b.collation();
-    }
-    return a.kind() == b.kind() && a.kind() != TypeKind.FLOAT;
   }
 }

@@ -2,13 +2,14 @@ package io.polarj.sql.plan;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.exec.operator.KeyConversion;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.expr.ComparisonType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 
@@ -18,7 +19,15 @@ import org.apache.calcite.util.ImmutableBitSet;
  * evaluated again if {@code exact}.
  */
 record Sarg(
-    int column, Kind kind, List<RexNode> values, boolean inclusive, RexNode origin, boolean exact) {
+    int column,
+    Kind kind,
+    List<Sarg.Value> values,
+    boolean inclusive,
+    RexNode origin,
+    boolean exact) {
+  /** An expression that the column is compared with. */
+  record Value(RexNode node, KeyConversion conversion) {}
+
   /** What the column is to its values. */
   enum Kind {
     EQUAL,
@@ -53,7 +62,7 @@ record Sarg(
     }
 
     private void find(RexNode node, RexNode origin, List<Sarg> found) {
-      if (!(node instanceof RexCall call)) {
+      if (!(node instanceof RexCall call) || node instanceof RexSubQuery) {
         return;
       }
       List<RexNode> operands = call.getOperands();
@@ -67,11 +76,7 @@ record Sarg(
           comparison(call.getKind(), operands.get(0), operands.get(1), origin, found);
           comparison(call.getKind().reverse(), operands.get(1), operands.get(0), origin, found);
         }
-        case BETWEEN -> {
-          if (operands.size() == 3) {
-            between(operands, origin, found);
-          }
-        }
+
         case IS_NULL -> {
           int column = column(operands.get(0));
           if (column >= 0) {
@@ -94,23 +99,17 @@ record Sarg(
       }
     }
 
-    private void between(List<RexNode> operands, RexNode origin, List<Sarg> found) {
-      int before = found.size();
-      comparison(SqlKind.GREATER_THAN_OR_EQUAL, operands.get(0), operands.get(1), origin, found);
-      comparison(SqlKind.LESS_THAN_OR_EQUAL, operands.get(0), operands.get(2), origin, found);
-      if (found.size() == before + 1) {
-        Sarg only = found.removeLast();
-        found.add(new Sarg(only.column, only.kind, only.values, only.inclusive, origin, false));
-      }
-    }
-
     private void comparison(
         SqlKind kind, RexNode left, RexNode right, RexNode origin, List<Sarg> found) {
       int column = column(left);
-      if (column < 0 || !value(right) || !KeyConversion.usable(columns.get(column), type(right))) {
+      if (column < 0 || !value(right)) {
         return;
       }
-      boolean exact = KeyConversion.exact(columns.get(column), type(right), 0);
+      KeyConversion conversion =
+          new KeyConversion(columns.get(column), ComparisonType.of(left, right));
+      if (!conversion.usable()) {
+        return;
+      }
       Kind sarg =
           switch (kind) {
             case EQUALS -> Kind.EQUAL;
@@ -120,7 +119,14 @@ record Sarg(
           };
       boolean inclusive =
           kind == SqlKind.LESS_THAN_OR_EQUAL || kind == SqlKind.GREATER_THAN_OR_EQUAL;
-      found.add(new Sarg(column, sarg, List.of(right), inclusive, origin, exact));
+      found.add(
+          new Sarg(
+              column,
+              sarg,
+              List.of(new Value(right, conversion)),
+              inclusive,
+              origin,
+              conversion.exact()));
     }
 
     private void in(RexNode left, List<RexNode> values, RexNode origin, List<Sarg> found) {
@@ -129,18 +135,22 @@ record Sarg(
         return;
       }
       boolean exact = true;
-      for (RexNode value : values) {
-        if (!value(value) || !KeyConversion.usable(columns.get(column), type(value))) {
+      List<ComparisonType> comparisons = ComparisonType.ofList(left, values);
+      List<Value> items = new ArrayList<>();
+      for (int i = 0; i < values.size(); i++) {
+        KeyConversion conversion = new KeyConversion(columns.get(column), comparisons.get(i));
+        if (!value(values.get(i)) || !conversion.usable()) {
           return;
         }
-        exact &= KeyConversion.exact(columns.get(column), type(value), 0);
+        exact &= conversion.exact();
+        items.add(new Value(values.get(i), conversion));
       }
-      found.add(new Sarg(column, Kind.EQUAL, List.copyOf(values), true, origin, exact));
+      found.add(new Sarg(column, Kind.EQUAL, items, true, origin, exact));
     }
 
     /** {@code a = 1 OR a = 2 OR a IN (3, 4)}. */
     private void or(RexCall call, RexNode origin, List<Sarg> found) {
-      List<RexNode> values = new ArrayList<>();
+      List<Value> values = new ArrayList<>();
       int column = -1;
       boolean exact = origin == call;
       for (RexNode operand : call.getOperands()) {
@@ -177,9 +187,5 @@ record Sarg(
       References references = References.of(node, outer);
       return references.movable() && known.contains(references.fields());
     }
-  }
-
-  static ColumnType type(RexNode node) {
-    return MySqlTypes.columnType(node.getType());
   }
 }

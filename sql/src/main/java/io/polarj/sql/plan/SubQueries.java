@@ -1,30 +1,29 @@
 package io.polarj.sql.plan;
 
 import io.polarj.engine.api.ReadMode;
-import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.operator.PlanNode;
+import io.polarj.sql.exec.operator.ProjectNode;
 import io.polarj.sql.exec.operator.SubQueryRows;
 import io.polarj.sql.exec.operator.ValueOrder;
+import io.polarj.sql.expr.ComparisonType;
+import io.polarj.sql.expr.Comparisons;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.RexCompiler;
 import io.polarj.sql.expr.SubQueryCompiler;
-import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.type.RelDataType;
-import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexInputRef;
-import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /** Plans the subqueries that stand in expressions of one query level. */
@@ -41,7 +40,12 @@ final class SubQueries implements SubQueryCompiler {
   }
 
   @Override
-  public Expr compile(RexSubQuery subQuery, List<Expr> operands) {
+  public Expr compile(RexSubQuery subQuery, List<Expr> values) {
+    List<ComparisonType> types = comparisons(subQuery);
+    List<Expr> operands =
+        IntStream.range(0, values.size())
+            .mapToObj(i -> types.get(i).left().applyTo(values.get(i)))
+            .toList();
     ReadMode before = context.mode(ReadMode.SNAPSHOT);
     try {
       return switch (subQuery.getKind()) {
@@ -58,7 +62,9 @@ final class SubQueries implements SubQueryCompiler {
             return result == null ? null : (Object) ((Long) result == 0 ? 1L : 0L);
           };
         }
-        case SOME, ALL -> quantified(subQuery, operands);
+        case SOME, ALL ->
+            compared(
+                subQuery, operands, ((SqlQuantifyOperator) subQuery.getOperator()).comparisonKind);
         default -> throw SqlError.NOT_SUPPORTED_YET.with(subQuery.getKind() + " (subquery)");
       };
     } finally {
@@ -77,72 +83,49 @@ final class SubQueries implements SubQueryCompiler {
     return new SubQueryRows(node, context.newSlot(), own, read.toArray(int[][]::new));
   }
 
+  /** How each operand is compared with its column of the subquery. */
+  private static List<ComparisonType> comparisons(RexSubQuery subQuery) {
+    return IntStream.range(0, subQuery.getOperands().size())
+        .mapToObj(i ->
+            ComparisonType.of(
+                subQuery.getOperands().get(i), RexInputRef.of(i, subQuery.rel.getRowType())))
+        .toList();
+  }
+
+  /** All rows of a subquery, with each column converted as the right side of its comparison. */
+  private SubQueryRows comparands(RelNode rel, List<ComparisonType> types) {
+    SubQueryRows rows = rows(rel, Double.POSITIVE_INFINITY);
+    int[] computed = new int[types.size()];
+    Arrays.fill(computed, -1);
+    Expr[] columns = new Expr[types.size()];
+    Arrays.setAll(
+        columns,
+        i ->
+            new RexCompiler(null)
+                .comparand(RexInputRef.of(i, rel.getRowType()), types.get(i).right()));
+    return new SubQueryRows(
+        new ProjectNode(rows.node(), computed, columns), rows.slot(), rows.own(), rows.read());
+  }
+
+  private static ValueOrder[] orders(List<ComparisonType> types) {
+    return types.stream().map(ValueOrder::of).toArray(ValueOrder[]::new);
+  }
+
   private Expr in(RexSubQuery subQuery, List<Expr> operands) {
-    ValueOrder[] orders = hashOrders(subQuery);
-    if (orders == null) {
-      return compared(subQuery, operands, SqlStdOperatorTable.EQUALS, false);
+    List<ComparisonType> types = comparisons(subQuery);
+    if (!types.stream().allMatch(ComparisonType::hashable)) {
+      return compared(subQuery, operands, SqlKind.EQUALS);
     }
     Expr grouped = grouped(subQuery, operands);
-    return grouped != null
-        ? grouped
-        : rows(subQuery.rel, Double.POSITIVE_INFINITY).in(operands, orders);
+    return grouped != null ? grouped : comparands(subQuery.rel, types).in(operands, orders(types));
   }
 
-  /** How operands and fields are hashed, or null when some pair compares in another way. */
-  private static ValueOrder[] hashOrders(RexSubQuery subQuery) {
-    ValueOrder[] orders = new ValueOrder[subQuery.getOperands().size()];
-    for (int i = 0; i < orders.length; i++) {
-      ColumnType field = type(subQuery.rel, i);
-      if (!JoinPlanner.hashable(Sarg.type(subQuery.getOperands().get(i)), field)) {
-        return null;
-      }
-      orders[i] = ValueOrder.of(field);
-    }
-    return orders;
-  }
-
-  private static ColumnType type(RelNode rel, int field) {
-    return MySqlTypes.columnType(rel.getRowType().getFieldList().get(field).getType());
-  }
-
-  private Expr quantified(RexSubQuery subQuery, List<Expr> operands) {
-    SqlKind comparison = ((SqlQuantifyOperator) subQuery.getOperator()).comparisonKind;
-    SqlOperator operator =
-        switch (comparison) {
-          case EQUALS -> SqlStdOperatorTable.EQUALS;
-          case NOT_EQUALS -> SqlStdOperatorTable.NOT_EQUALS;
-          case LESS_THAN -> SqlStdOperatorTable.LESS_THAN;
-          case LESS_THAN_OR_EQUAL -> SqlStdOperatorTable.LESS_THAN_OR_EQUAL;
-          case GREATER_THAN -> SqlStdOperatorTable.GREATER_THAN;
-          case GREATER_THAN_OR_EQUAL -> SqlStdOperatorTable.GREATER_THAN_OR_EQUAL;
-          default -> throw SqlError.NOT_SUPPORTED_YET.with(subQuery.getOperator().getName());
-        };
-    return compared(subQuery, operands, operator, subQuery.getKind() == SqlKind.ALL);
-  }
-
-  /** Row by row, with the comparison as an expression over operands and fields side by side. */
-  private Expr compared(
-      RexSubQuery subQuery, List<Expr> operands, SqlOperator operator, boolean all) {
-    RexBuilder builder = subQuery.rel.getCluster().getRexBuilder();
-    List<RexNode> parts = new ArrayList<>();
-    int width = operands.size();
-    for (int i = 0; i < width; i++) {
-      RelDataType fieldType = subQuery.rel.getRowType().getFieldList().get(i).getType();
-      parts.add(
-          builder.makeCall(
-              MySqlTypes.of(MySqlTypes.TRUTH, true),
-              operator,
-              List.of(
-                  new RexInputRef(i, subQuery.getOperands().get(i).getType()),
-                  new RexInputRef(width + i, fieldType))));
-    }
-    RexNode condition =
-        parts.size() == 1
-            ? parts.get(0)
-            : builder.makeCall(
-                MySqlTypes.of(MySqlTypes.TRUTH, true), SqlStdOperatorTable.AND, parts);
-    Expr comparison = new RexCompiler(null).compile(condition);
-    return rows(subQuery.rel, Double.POSITIVE_INFINITY).quantified(operands, comparison, all);
+  /** Compares the operands with one row of the subquery after another. */
+  private Expr compared(RexSubQuery subQuery, List<Expr> operands, SqlKind operator) {
+    List<ComparisonType> types = comparisons(subQuery);
+    return comparands(subQuery.rel, types)
+        .quantified(
+            operands, Comparisons.ofHalves(operator, types), subQuery.getKind() == SqlKind.ALL);
   }
 
   /** EXISTS or IN whose outer fields stand in equalities only, if reading it once is better. */
@@ -158,12 +141,14 @@ final class SubQueries implements SubQueryCompiler {
       return null;
     }
     RexCompiler compiler = new RexCompiler(this);
-    List<Expr> keys = decorrelated.outerKeys().stream().map(compiler::compile).toList();
-    ValueOrder[] keyOrders =
-        decorrelated.innerTypes().stream().map(ValueOrder::of).toArray(ValueOrder[]::new);
-    ValueOrder[] orders =
-        subQuery.getKind() == SqlKind.EXISTS ? new ValueOrder[0] : hashOrders(subQuery);
-    return rows(decorrelated.rel(), Double.POSITIVE_INFINITY)
-        .grouped(keys, keyOrders, operands, orders);
+    List<ComparisonType> keyTypes = decorrelated.comparisons();
+    List<Expr> keys =
+        IntStream.range(0, keyTypes.size())
+            .mapToObj(
+                i -> compiler.comparand(decorrelated.outerKeys().get(i), keyTypes.get(i).left()))
+            .toList();
+    List<ComparisonType> types = comparisons(subQuery);
+    return comparands(decorrelated.rel(), Stream.concat(keyTypes.stream(), types.stream()).toList())
+        .grouped(keys, orders(keyTypes), operands, orders(types));
   }
 }

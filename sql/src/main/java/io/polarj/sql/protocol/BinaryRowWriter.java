@@ -2,7 +2,9 @@ package io.polarj.sql.protocol;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.expr.Temporals;
+import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.temporal.DateFields;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -43,7 +45,7 @@ final class BinaryRowWriter implements RowWriter {
       case BIGINT -> out.writeLong(integer(value));
       case FLOAT -> out.writeInt(Float.floatToRawIntBits(((Number) value).floatValue()));
       case DOUBLE -> out.writeLong(Double.doubleToRawLongBits(((Number) value).doubleValue()));
-      case BIT -> out.writeLengthEncoded(bitBytes(integer(value), type.length()));
+      case BIT -> out.writeLengthEncoded(ValueText.bitBytes(integer(value), type.length()));
       case DATE -> writeDate(out, (LocalDate) value);
       case DATETIME, TIMESTAMP -> writeDateTime(out, (LocalDateTime) value);
       case TIME -> writeTime(out, (Duration) value);
@@ -66,15 +68,6 @@ final class BinaryRowWriter implements RowWriter {
     };
   }
 
-  /** BIT(n) as big-endian bytes, as many as n needs. */
-  static byte[] bitBytes(long bits, int length) {
-    byte[] bytes = new byte[Math.max(1, (length + 7) / 8)];
-    for (int i = 0; i < bytes.length; i++) {
-      bytes[i] = (byte) (bits >>> (8 * (bytes.length - 1 - i)));
-    }
-    return bytes;
-  }
-
   private static void writeDate(PacketWriter out, LocalDate date) {
     if (Temporals.isZero(date)) {
       out.writeByte(0);
@@ -91,8 +84,9 @@ final class BinaryRowWriter implements RowWriter {
       out.writeByte(0);
       return;
     }
-    out.writeByte(midnight ? 4 : micros == 0 ? 7 : 11).writeShort(value.getYear());
-    out.writeByte(value.getMonthValue()).writeByte(value.getDayOfMonth());
+    DateFields date = DateFields.of(value);
+    out.writeByte(midnight ? 4 : micros == 0 ? 7 : 11).writeShort(date.year());
+    out.writeByte(date.month()).writeByte(date.day());
     if (midnight) {
       return;
     }

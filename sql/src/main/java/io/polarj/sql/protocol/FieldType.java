@@ -4,6 +4,8 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.type.NumericTypes;
 
 /** Column types as the protocol numbers them. */
 final class FieldType {
@@ -93,8 +95,7 @@ final class FieldType {
       case INT -> integerWidth(type, 11);
       case BIGINT -> type.length() > 0 ? type.length() : 20;
       case DECIMAL -> type.length() + (type.scale() > 0 ? 1 : 0) + (type.unsigned() ? 0 : 1);
-      case FLOAT -> 12;
-      case DOUBLE -> 22;
+      case FLOAT, DOUBLE -> type.length() > 0 ? type.length() : MySqlTypes.length(type);
       case BIT -> type.length();
       case YEAR -> 4;
       case CHAR, VARCHAR -> (long) type.length() * UTF8MB4_BYTES;
@@ -117,14 +118,14 @@ final class FieldType {
 
   /** As declared; by default what the longest value needs, which has no sign when unsigned. */
   private static int integerWidth(ColumnType type, int signed) {
-    boolean declared = type.length() > 0 && type.length() != signed;
+    boolean declared = type.length() > 0 && (type.length() != signed || type.zerofill());
     return declared ? type.length() : type.unsigned() ? signed - 1 : signed;
   }
 
   static int decimals(ColumnType type) {
     return switch (type.kind()) {
       case DECIMAL, TIME, DATETIME, TIMESTAMP -> type.scale();
-      case FLOAT, DOUBLE -> 31;
+      case FLOAT, DOUBLE -> NumericTypes.scale(type);
       default -> 0;
     };
   }
@@ -134,6 +135,9 @@ final class FieldType {
     int flags = column.flags();
     if (type.unsigned()) {
       flags |= ResultColumn.UNSIGNED;
+    }
+    if (type.zerofill()) {
+      flags |= ResultColumn.ZEROFILL;
     }
     if (isNumber(type.kind())) {
       flags |= ResultColumn.NUMERIC;

@@ -2,6 +2,7 @@ package io.polarj.sql.protocol;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.result.ResultColumn;
 import java.util.List;
 
@@ -21,8 +22,8 @@ final class TextRowWriter implements RowWriter {
         case String text -> out.writeLengthEncoded(text);
         case Boolean truth -> out.writeLengthEncoded(truth ? "1" : "0");
         case Long bits when type.kind() == TypeKind.BIT ->
-            out.writeLengthEncoded(BinaryRowWriter.bitBytes(bits, type.length()));
-        case Long number when type.kind() != TypeKind.YEAR && (number >= 0 || !type.unsigned()) ->
+            out.writeLengthEncoded(ValueText.bitBytes(bits, type.length()));
+        case Long number when !ValueText.isZeroPadded(type) && (number >= 0 || !type.unsigned()) ->
             out.writeLengthEncodedDecimal(number);
         default -> out.writeLengthEncoded(ValueText.of(value, type));
       }

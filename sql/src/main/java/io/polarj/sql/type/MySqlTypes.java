@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.sql.type.SqlTypeName;
@@ -27,8 +29,11 @@ public final class MySqlTypes {
   /** So many digits may stand behind the point. */
   public static final int MOST_SCALE = 30;
 
-  /** MySQL keeps decimals in words of so many digits. */
-  private static final int WORD_DIGITS = 9;
+  /**
+   * The type of an intermediate DECIMAL whose values keep all their digits, whatever their scale.
+   */
+  public static final ColumnType UNROUNDED =
+      new ColumnType(TypeKind.DECIMAL, false, 162, 81, Collation.BINARY, List.of());
 
   private MySqlTypes() {}
 
@@ -40,12 +45,6 @@ public final class MySqlTypes {
     int s = Math.min(MOST_SCALE, Math.max(0, scale));
     int p = Math.min(65, Math.max(Math.max(1, s), precision));
     return new ColumnType(TypeKind.DECIMAL, false, p, s, Collation.BINARY, List.of());
-  }
-
-  /** What an average is before it is rounded to the digits that it shows. */
-  public static ColumnType average(ColumnType shown) {
-    int scale = Math.ceilDiv(shown.scale(), WORD_DIGITS) * WORD_DIGITS;
-    return decimal(digits(shown) + scale - shown.scale(), scale);
   }
 
   public static ColumnType temporal(TypeKind kind, int fractionDigits) {
@@ -140,13 +139,40 @@ public final class MySqlTypes {
     };
   }
 
-  /** Of integers above the range of long, those of 64 bits are unsigned numbers. */
-  private static ColumnType ofNumber(BigDecimal number) {
+  /** Whether the number is an integer that fits BIGINT UNSIGNED but not BIGINT. */
+  static boolean isUnsignedLiteral(BigDecimal number) {
     return number.scale() == 0
-            && number.signum() > 0
-            && number.toBigInteger().bitLength() == Long.SIZE
+        && number.signum() > 0
+        && number.toBigInteger().bitLength() == Long.SIZE;
+  }
+
+  /** A literal can have more digits than a column. */
+  private static ColumnType ofNumber(BigDecimal number) {
+    return isUnsignedLiteral(number)
         ? UNSIGNED_BIGINT
-        : decimal(number.precision(), number.scale());
+        : new ColumnType(
+            TypeKind.DECIMAL,
+            false,
+            Math.max(number.precision(), number.scale() + 1),
+            number.scale(),
+            Collation.BINARY,
+            List.of());
+  }
+
+  public static boolean hasDate(ColumnType type) {
+    return isTemporal(type) && type.kind() != TypeKind.TIME;
+  }
+
+  /** The position of an ENUM value from 1, or the bits of a SET value. */
+  public static long memberNumber(String value, ColumnType type) {
+    if (type.kind() == TypeKind.ENUM) {
+      return type.members().indexOf(value) + 1L;
+    }
+    long bits = 0;
+    for (String name : value.isEmpty() ? new String[0] : value.split(",", -1)) {
+      bits |= 1L << type.members().indexOf(name);
+    }
+    return bits;
   }
 
   public static boolean isString(ColumnType type) {
@@ -285,7 +311,14 @@ public final class MySqlTypes {
             || a.kind() == TypeKind.FLOAT
             || b.kind() == TypeKind.FLOAT;
     if (approximate) {
-      return DOUBLE;
+      boolean single =
+          Stream.of(a, b)
+              .map(ColumnType::kind)
+              .noneMatch(
+                  Set.of(TypeKind.DOUBLE, TypeKind.DECIMAL, TypeKind.INT, TypeKind.BIT)::contains);
+      return NumericTypes.approximate(
+          single ? TypeKind.FLOAT : TypeKind.DOUBLE,
+          Math.max(NumericTypes.scale(a), NumericTypes.scale(b)));
     }
     if (a.kind() == TypeKind.DECIMAL || b.kind() == TypeKind.DECIMAL) {
       int scale = Math.max(scale(a), scale(b));
@@ -312,6 +345,7 @@ public final class MySqlTypes {
       case MEDIUMINT -> 8;
       case INT -> 10;
       case YEAR -> 4;
+      case BIT -> type.length() * 3 / 10 + 1;
       case BIGINT -> type == TRUTH ? 1 : type.unsigned() ? 20 : 19;
       default -> 20;
     };

@@ -106,8 +106,9 @@ public record WrittenType(String name, int size, int scale, List<String> members
     return switch (kind) {
       case null -> throw SqlError.NOT_SUPPORTED_YET.with("spatial types");
       case DECIMAL -> decimal(column);
-      case FLOAT -> ColumnType.of(size > 24 && scale < 0 ? TypeKind.DOUBLE : TypeKind.FLOAT);
-      case DOUBLE -> MySqlTypes.DOUBLE;
+      case FLOAT, DOUBLE -> approximate(kind, column);
+      case TINYINT, SMALLINT, MEDIUMINT, INT, BIGINT -> displayed(kind, MAX_CHAR, column);
+      case BIT -> displayed(kind, Long.SIZE, column);
       case TIME, DATETIME, TIMESTAMP -> temporal(kind, column);
       case YEAR -> type(kind, 4);
       case CHAR, BINARY -> limited(kind, MAX_CHAR, column);
@@ -153,6 +154,32 @@ public record WrittenType(String name, int size, int scale, List<String> members
       throw SqlError.TOO_BIG_FIELDLENGTH.with(column, max);
     }
     return type(kind, length());
+  }
+
+  private ColumnType displayed(TypeKind kind, int maxWidth, String column) {
+    if (size > maxWidth) {
+      throw SqlError.TOO_BIG_DISPLAYWIDTH.with(column, maxWidth);
+    }
+    return type(kind, length());
+  }
+
+  private ColumnType approximate(TypeKind kind, String column) {
+    if (scale < 0) {
+      return ColumnType.of(size > 24 ? TypeKind.DOUBLE : kind);
+    }
+    if (scale > MySqlTypes.MOST_SCALE) {
+      throw SqlError.TOO_BIG_SCALE.with(scale, column, MySqlTypes.MOST_SCALE);
+    }
+    if (scale > size) {
+      throw SqlError.M_BIGGER_THAN_D.with(column);
+    }
+    return new ColumnType(
+        kind,
+        false,
+        displayed(kind, MAX_CHAR, column).length(),
+        scale,
+        Collation.BINARY,
+        List.of());
   }
 
   private ColumnType temporal(TypeKind kind, String column) {

@@ -7,16 +7,23 @@ import io.polarj.sql.ast.CastType;
 import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.MySqlFunction;
+import io.polarj.sql.expr.TemporalTypes;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.Collations;
 import io.polarj.sql.type.MySqlType;
 import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.type.NumericTypes;
+import io.polarj.sql.type.ParameterType;
+import io.polarj.sql.variable.SqlMode;
+import io.polarj.sql.variable.Variables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
+import org.apache.calcite.sql.SqlDynamicParam;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
@@ -92,7 +99,10 @@ final class ExpressionTypes {
     String name = call.getOperator().getName();
     return switch (name) {
       case "XOR", "REGEXP", "NOT REGEXP" -> MySqlType.truth(true);
-      case "DIV" -> computed(Arithmetic.result(name, type(call.operand(0)), type(call.operand(1))));
+      case "DIV" ->
+          computed(
+              NumericTypes.bigint(
+                  number(call.operand(0)).unsigned() || number(call.operand(1)).unsigned()));
       case "BINARY" -> computed(MySqlTypes.binary(4L * MySqlTypes.length(column(call.operand(0)))));
       case "COLLATE" -> collated(call);
       case "@" -> computed(valueType(session.userVariable(Expressions.text(call.operand(0)))));
@@ -114,7 +124,12 @@ final class ExpressionTypes {
     List<ColumnType> types = arguments.stream().map(this::column).toList();
     List<Object> constants = new ArrayList<>();
     for (SqlNode argument : arguments) {
-      constants.add(argument instanceof SqlLiteral literal ? Expressions.constant(literal) : null);
+      constants.add(
+          switch (argument) {
+            case SqlLiteral literal -> Expressions.constant(literal);
+            case SqlDynamicParam parameter -> validator.parameter(parameter.getIndex());
+            default -> null;
+          });
     }
     return computed(MySqlFunction.find(function).def().type().infer(types, constants));
   }
@@ -125,7 +140,7 @@ final class ExpressionTypes {
   }
 
   private static ColumnType valueType(Object value) {
-    return value == null ? MySqlTypes.string(255, DEFAULT) : MySqlTypes.ofClass(value.getClass());
+    return value == null ? MySqlTypes.string(255, DEFAULT) : ParameterType.of(value).columnType();
   }
 
   private RelDataType function(SqlCall call) {
@@ -142,9 +157,13 @@ final class ExpressionTypes {
       case "DATE_ADD", "ADDDATE", "DATE_SUB", "SUBDATE" ->
           Expressions.isInterval(call.operand(1))
               ? shifted(call.operand(0), call.operand(1))
-              : computed(shifted(column(call.operand(0)), "DAY"));
+              : computed(TemporalTypes.shifted(column(call.operand(0)), MySqlTypes.BIGINT, "DAY"));
       case "TIMESTAMPADD" ->
-          computed(shifted(column(call.operand(2)), Expressions.text(call.operand(0))));
+          computed(
+              TemporalTypes.shifted(
+                  column(call.operand(2)),
+                  column(call.operand(1)),
+                  Expressions.text(call.operand(0))));
       default -> library(name, call.getOperandList());
     };
   }
@@ -161,46 +180,45 @@ final class ExpressionTypes {
     if (Expressions.isInterval(left) && sum) {
       return shifted(right, (SqlCall) left);
     }
-    String operator =
-        switch (call.getKind()) {
-          case PLUS -> "+";
-          case MINUS -> "-";
-          case TIMES -> "*";
-          case DIVIDE -> "/";
-          default -> "MOD";
-        };
-    return computed(Arithmetic.result(operator, number(left), number(right)));
+    if (call.getKind() == SqlKind.DIVIDE) {
+      return computed(quotient(number(left), number(right)));
+    }
+    SqlKind operator = call.getKind() == SqlKind.OTHER_FUNCTION ? SqlKind.MOD : call.getKind();
+    ColumnType type = NumericTypes.result(operator, number(left), number(right));
+    boolean signed =
+        operator == SqlKind.MINUS
+            && type.unsigned()
+            && session.sqlMode(SqlMode.NO_UNSIGNED_SUBTRACTION);
+    return computed(signed ? MySqlTypes.BIGINT : type);
   }
 
-  /** 0x41 is a number where one is wanted. */
-  private RelDataType number(SqlNode operand) {
-    return operand instanceof SqlLiteral literal && Expressions.constant(literal) instanceof byte[]
-        ? MySqlTypes.of(MySqlTypes.UNSIGNED_BIGINT, false)
-        : type(operand);
+  private ColumnType quotient(ColumnType a, ColumnType b) {
+    return NumericTypes.quotient(
+        a, b, session.variable(Variables.DIV_PRECISION_INCREMENT).intValue());
+  }
+
+  /** The type of an operand in numeric context, where 0x41 is an integer. */
+  private ColumnType number(SqlNode operand) {
+    if (operand instanceof SqlLiteral literal && Expressions.constant(literal) instanceof byte[]) {
+      return MySqlTypes.UNSIGNED_BIGINT;
+    }
+    return NumericTypes.operand(column(operand));
   }
 
   private ColumnType negated(SqlNode operand) {
-    ColumnType numeric = Arithmetic.numeric(type(operand), type(operand));
-    return MySqlTypes.isInteger(numeric) ? MySqlTypes.BIGINT : numeric;
+    ColumnType type = NumericTypes.unaryOperand(column(operand));
+    if (!MySqlTypes.isInteger(type)) {
+      return type;
+    }
+    return type.unsigned() && !(operand instanceof SqlIdentifier)
+        ? MySqlTypes.decimal(20, 0)
+        : MySqlTypes.BIGINT;
   }
 
   private RelDataType shifted(SqlNode date, SqlCall interval) {
-    return computed(shifted(column(date), Expressions.text(interval.operand(1))));
-  }
-
-  private static ColumnType shifted(ColumnType date, String unit) {
-    boolean micro = unit.endsWith("MICROSECOND");
-    boolean days =
-        switch (unit) {
-          case "DAY", "WEEK", "MONTH", "QUARTER", "YEAR", "YEAR_MONTH" -> true;
-          default -> false;
-        };
-    return switch (date.kind()) {
-      case DATE -> days ? MySqlTypes.DATE : MySqlTypes.temporal(TypeKind.DATETIME, micro ? 6 : 0);
-      case TIME -> MySqlTypes.temporal(TypeKind.TIME, micro ? 6 : date.scale());
-      case DATETIME, TIMESTAMP -> MySqlTypes.temporal(TypeKind.DATETIME, micro ? 6 : date.scale());
-      default -> MySqlTypes.string(29, DEFAULT);
-    };
+    return computed(
+        TemporalTypes.shifted(
+            column(date), column(interval.operand(0)), Expressions.text(interval.operand(1))));
   }
 
   // Strings, casts and choices
@@ -243,7 +261,7 @@ final class ExpressionTypes {
   private static ColumnType local(ColumnType type) {
     return type.kind() == TypeKind.TIMESTAMP
         ? MySqlTypes.temporal(TypeKind.DATETIME, type.scale())
-        : type;
+        : NumericTypes.withoutZerofill(type);
   }
 
   // Aggregates
@@ -259,25 +277,21 @@ final class ExpressionTypes {
 
   private ColumnType aggregate(String name, SqlNode argument) {
     ColumnType type = column(argument);
-    ColumnType number =
-        MySqlTypes.isNull(type(argument)) ? MySqlTypes.DOUBLE : Arithmetic.numeric(type);
+    ColumnType number = number(argument);
     boolean exact = number.kind() != TypeKind.DOUBLE;
     return switch (name) {
       case "SUM" ->
           exact
               ? MySqlTypes.decimal(MySqlTypes.digits(number) + 22, MySqlTypes.scale(number))
-              : MySqlTypes.DOUBLE;
-      case "AVG" ->
-          exact
-              ? MySqlTypes.decimal(MySqlTypes.digits(number) + 4, MySqlTypes.scale(number) + 4)
-              : MySqlTypes.DOUBLE;
+              : number;
+      case "AVG" -> quotient(number, MySqlTypes.BIGINT);
       case "GROUP_CONCAT" ->
           MySqlTypes.isBinary(type) && type != MySqlTypes.NULL
               ? MySqlTypes.binary(GROUP_CONCAT_LENGTH)
               : MySqlTypes.string(
                   GROUP_CONCAT_LENGTH, MySqlTypes.isString(type) ? type.collation() : DEFAULT);
       case "BIT_AND", "BIT_OR", "BIT_XOR" -> MySqlTypes.UNSIGNED_BIGINT;
-      case "MIN", "MAX", "ANY_VALUE" -> type;
+      case "MIN", "MAX", "ANY_VALUE" -> NumericTypes.withoutZerofill(type);
       default -> MySqlTypes.DOUBLE;
     };
   }

@@ -5,6 +5,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.MySqlTypeFactory;
 import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.type.ParameterType;
 import io.polarj.sql.validate.FromColumns.Column;
 import io.polarj.sql.variable.SqlMode;
 import java.util.ArrayList;
@@ -58,31 +59,31 @@ public final class MySqlValidator extends SqlValidatorImpl {
           .withConformance(SqlConformanceEnum.LENIENT);
   private final CatalogReader catalog;
   private final SessionContext session;
-  private final List<Class<?>> parameterClasses;
+  private final List<ParameterType> parameterTypes;
   private final ExpressionTypes types;
   private final Map<SqlNode, FromColumns> columns = new IdentityHashMap<>();
   private final Map<SqlNode, Boolean> feeds = new IdentityHashMap<>();
   private final IdentityHashMap<SqlNode, SelectValidation> selects = new IdentityHashMap<>();
   private SelectValidation current;
 
-  /** {@code parameterClasses}: as many as are known; {@code Void} for NULL. */
+  /** {@code parameterTypes}: as many as are known. */
   public MySqlValidator(
       TableLookup tables,
       SessionContext session,
       MySqlTypeFactory types,
-      List<Class<?>> parameterClasses) {
-    this(new CatalogReader(tables, session, types), session, types, parameterClasses);
+      List<ParameterType> parameterTypes) {
+    this(new CatalogReader(tables, session, types), session, types, parameterTypes);
   }
 
   private MySqlValidator(
       CatalogReader catalog,
       SessionContext session,
       MySqlTypeFactory types,
-      List<Class<?>> parameterClasses) {
+      List<ParameterType> parameterTypes) {
     super(FunctionTable.INSTANCE, catalog, types, CONFIG);
     this.catalog = catalog;
     this.session = session;
-    this.parameterClasses = parameterClasses;
+    this.parameterTypes = parameterTypes;
     this.types = new ExpressionTypes(this, session);
   }
 
@@ -196,11 +197,14 @@ public final class MySqlValidator extends SqlValidatorImpl {
     return known;
   }
 
+  /** Null while the parameter has no value. */
+  ParameterType parameter(int index) {
+    return index < parameterTypes.size() ? parameterTypes.get(index) : null;
+  }
+
   public RelDataType parameterType(int index) {
-    Class<?> type = index < parameterClasses.size() ? parameterClasses.get(index) : null;
-    return type == null || type == Void.class
-        ? untyped()
-        : MySqlTypes.of(MySqlTypes.ofClass(type), false);
+    ParameterType type = parameter(index);
+    return type == null || type.isNull() ? untyped() : MySqlTypes.of(type.columnType(), false);
   }
 
   /** Of a parameter before its value is known, of DEFAULT and VALUES(column). */

@@ -14,6 +14,7 @@ import static io.polarj.sql.variable.VariableTypes.integer;
 import static io.polarj.sql.variable.VariableTypes.oneOf;
 
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.temporal.TimeNames;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -64,7 +65,9 @@ public final class Variables {
   public static final SystemVariable<Long> DEFAULT_WEEK_FORMAT =
       declare(implemented("default_week_format", BOTH, integer(0, 7), 0L).inPlanKey());
   public static final SystemVariable<String> LC_TIME_NAMES =
-      declare(implemented("lc_time_names", BOTH, TEXT, "en_US").inPlanKey());
+      declare(
+          implemented("lc_time_names", BOTH, (_, given, _) -> TimeNames.of(given).locale(), "en_US")
+              .inPlanKey());
   public static final SystemVariable<Long> GROUP_CONCAT_MAX_LEN =
       declare(implemented("group_concat_max_len", BOTH, atLeast(4), 1024L));
   public static final SystemVariable<Long> PSEUDO_THREAD_ID =

@@ -1,6 +1,8 @@
 package io.polarj.sql.corpus;
 
-import io.polarj.sql.protocol.ValueText;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.expr.ValueText;
+import io.polarj.sql.type.NumericTypes;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -153,9 +155,10 @@ final class Answers implements AutoCloseable {
     String value = rows.getString(i);
     if (prepared && value != null && (type.equals("DOUBLE") || type.equals("FLOAT"))) {
       // The server sent bits, and the text is the driver's.
-      return type.equals("FLOAT")
-          ? ValueText.floating(rows.getFloat(i))
-          : ValueText.floating(rows.getDouble(i));
+      boolean single = type.equals("FLOAT");
+      return ValueText.of(
+          single ? rows.getFloat(i) : rows.getDouble(i),
+          NumericTypes.approximate(single ? TypeKind.FLOAT : TypeKind.DOUBLE, columns.getScale(i)));
     }
     return value == null ? "NULL" : oneLine(value);
   }

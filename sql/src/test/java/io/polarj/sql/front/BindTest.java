@@ -19,8 +19,10 @@ import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.type.ParameterType;
 import io.polarj.sql.validate.TableLookup;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,7 +78,9 @@ class BindTest {
     MySqlParser.Parsed parsed = MySqlParser.parse(digest, sql, ParserOptions.DEFAULT);
     return new Binder(TABLES)
         .bind(
-            parsed.statement(), new FrontSession(), DigestedStatement.classes(digest.parameters()));
+            parsed.statement(),
+            new FrontSession(),
+            Stream.of(digest.parameters()).map(ParameterType::of).toList());
   }
 
   private static String plan(String sql) {

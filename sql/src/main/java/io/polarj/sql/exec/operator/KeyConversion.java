@@ -1,319 +1,201 @@
 package io.polarj.sql.exec.operator;
 
-import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
-import io.polarj.sql.error.SqlException;
-import io.polarj.sql.expr.Expr;
-import io.polarj.sql.expr.StoreConversion;
+import io.polarj.sql.expr.ComparisonType;
+import io.polarj.sql.expr.EvalContext;
+import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.type.NumericTypes;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.math.RoundingMode;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.Arrays;
-import java.util.regex.Pattern;
 
 /**
- * Values of expressions as bounds of an index on a column of maybe another type. A bound that can
- * not be given exactly is given wider; the condition itself is then evaluated again on each row
- * (the planner keeps it unless {@link #exact}).
+ * Turns the converted operands of a {@link ComparisonType} into bounds for an index on the column
+ * they are compared with. A bound never excludes a matching row. It may include others, so the
+ * planner keeps the condition as a filter unless {@link #exact} holds.
  */
-public final class KeyConversion {
-  /** What {@link #equal} gives when no value of the column can be equal. */
+public record KeyConversion(ColumnType column, ComparisonType comparison) {
+  /** Returned by {@link #equal} if no value of the column can be equal. */
   static final Object NOTHING = new Object();
 
-  /** A value of which nothing can be said: any row may match, and the condition is evaluated. */
+  /** Returned by {@link #equal} if several values of the column can be equal. */
   static final Object ANYTHING = new Object();
 
-  /** A bound. */
   record Limit(Object value, boolean inclusive) {}
 
-  static final Limit UNBOUNDED = new Limit(null, true);
-  static final Limit NONE_MATCHES = new Limit(null, false);
+  static final Limit UNBOUNDED = new Limit(ANYTHING, true);
+  static final Limit NONE_MATCHES = new Limit(NOTHING, false);
 
-  private static final int MAX_FRACTION_DIGITS = 6;
-  private static final Pattern PLAIN_NUMBER = Pattern.compile("[+-]?[0-9]{1,60}([.][0-9]{1,30})?");
+  /** Decimals of this many digits stay distinct as doubles. */
+  private static final int DOUBLE_DIGITS = 15;
 
-  private KeyConversion() {}
-
-  private static boolean integer(TypeKind kind) {
-    return switch (kind) {
-      case TINYINT, SMALLINT, MEDIUMINT, INT, BIGINT, YEAR -> true;
-      default -> false;
-    };
-  }
-
-  private static boolean text(TypeKind kind) {
-    return switch (kind) {
-      case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT -> true;
-      default -> false;
-    };
-  }
-
-  private static boolean binary(TypeKind kind) {
-    return switch (kind) {
-      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> true;
-      default -> false;
-    };
-  }
-
-  /** Whether comparing such a column with a value of such a type can use an index at all. */
-  public static boolean usable(ColumnType column, ColumnType value) {
-    TypeKind c = column.kind();
-    TypeKind v = value.kind();
-    if (adapted(column, value)) {
-      return true;
-    }
-    if (integer(c)) {
-      return integer(v) || v == TypeKind.DECIMAL || v == TypeKind.DOUBLE || v == TypeKind.FLOAT;
-    }
-    return switch (c) {
-      case DECIMAL -> integer(v) || v == TypeKind.DECIMAL;
+  /** Whether the comparison orders the column's values as its index does. */
+  public boolean usable() {
+    return switch (comparison.domain()) {
+      case EXACT -> MySqlTypes.isNumeric(column) || MySqlTypes.isTemporal(column);
       case DOUBLE ->
-          integer(v) || v == TypeKind.DECIMAL || v == TypeKind.DOUBLE || v == TypeKind.FLOAT;
-      case DATE -> v == TypeKind.DATE || v == TypeKind.DATETIME;
-      case DATETIME -> v == TypeKind.DATE || v == TypeKind.DATETIME;
-      case TIMESTAMP -> v == TypeKind.TIMESTAMP;
-      case TIME -> v == TypeKind.TIME;
-      default ->
-          text(c)
-              ? text(v) && comparesAs(column, value)
-              : binary(c) && c != TypeKind.BINARY && binary(v);
+          comparison.hashable() ? MySqlTypes.isNumeric(column) : NumericTypes.isApproximate(column);
+      case STRING ->
+          MySqlTypes.isString(column)
+              && column.members().isEmpty()
+              && comparison.collation() == column.collation();
+      case DATETIME -> MySqlTypes.hasDate(column);
+      case TIME -> true;
+      case JSON -> false;
     };
   }
 
-  /** Whether the value is of quite another type and is made the column's before it bounds. */
-  public static boolean adapted(ColumnType column, ColumnType value) {
-    boolean words = text(value.kind());
-    return switch (column.kind()) {
-      case TINYINT, SMALLINT, MEDIUMINT, INT, BIGINT, DECIMAL, DOUBLE -> words;
-      case DATE, DATETIME -> words;
-      case TIMESTAMP -> words || value.kind() == TypeKind.DATE || value.kind() == TypeKind.DATETIME;
-      case TIME -> words;
-      default -> false;
+  /** Whether the bounds include only matching rows. Then {@link #equal} finds at most one value. */
+  public boolean exact() {
+    return switch (comparison.domain()) {
+      case EXACT -> MySqlTypes.isNumeric(column);
+      case DOUBLE ->
+          NumericTypes.isApproximate(column)
+              ? comparison.hashable()
+              : MySqlTypes.digits(column) <= DOUBLE_DIGITS;
+      default -> column.kind() != TypeKind.TIMESTAMP;
     };
   }
 
-  /** The expression with its values made the column's; {@link #ANYTHING} if one can not be. */
-  public static Expr adapted(Expr expr, ColumnType column) {
-    ColumnType wide =
-        switch (column.kind()) {
-          case DATE, DATETIME -> MySqlTypes.temporal(TypeKind.DATETIME, MAX_FRACTION_DIGITS);
-          case TIMESTAMP -> MySqlTypes.temporal(TypeKind.TIMESTAMP, MAX_FRACTION_DIGITS);
-          case TIME -> MySqlTypes.temporal(TypeKind.TIME, MAX_FRACTION_DIGITS);
-          default -> null;
-        };
-    ColumnDef target = wide == null ? null : ColumnDef.of("", wide, true);
-    return (row, context) -> {
-      Object value = expr.eval(row, context);
-      if (value == null) {
-        return null;
-      }
-      if (target == null) {
-        return number(value.toString().strip());
-      }
-      try {
-        Object converted = StoreConversion.toColumn(value, target, context.session(), 1, false);
-        return converted == null ? ANYTHING : converted;
-      } catch (SqlException e) {
-        // The comparison itself decides what such a value means.
-        return ANYTHING;
-      }
-    };
-  }
-
-  private static Object number(String text) {
-    return PLAIN_NUMBER.matcher(text).matches() ? new BigDecimal(text) : ANYTHING;
-  }
-
-  /** A column's own collation decides, but a binary one on the other side wins. */
-  private static boolean comparesAs(ColumnType column, ColumnType value) {
-    return MySqlTypes.collation(column, value) == column.collation();
-  }
-
-  /** Whether a range made from such a value holds exactly the rows that the comparison does. */
-  public static boolean exact(ColumnType column, ColumnType value, int prefixLength) {
-    return prefixLength == 0
-        && !adapted(column, value)
-        && usable(column, value)
-        && ((integer(column.kind()) && integer(value.kind()))
-            || (text(column.kind()) && text(value.kind()))
-            || (column.kind() == value.kind()
-                && switch (column.kind()) {
-                  case DATE, TIME, DATETIME, TIMESTAMP -> column.scale() >= value.scale();
-                  default -> false;
-                }));
-  }
-
-  /** The column value that equals the given one, {@link #NOTHING} if there is none. */
-  static Object equal(Object value, ColumnType valueType, ColumnType column, int prefixLength) {
-    if (value == null) {
+  /** The only column value that can equal {@code value}, {@link #NOTHING} or {@link #ANYTHING}. */
+  Object equal(Object value, int prefixLength, EvalContext context) {
+    if (value instanceof Long number && holdsAsIs(number)) {
+      return value;
+    }
+    if (comparison.domain() == ComparisonType.Domain.STRING) {
+      return prefixLength == 0 ? value : prefix(value, prefixLength);
+    }
+    Limit low = limit(value, true, true, context);
+    Limit high = limit(value, true, false, context);
+    if (low.value == NOTHING || high.value == NOTHING) {
       return NOTHING;
     }
-    if (value == ANYTHING) {
+    if (low.value == ANYTHING || high.value == ANYTHING) {
       return ANYTHING;
     }
-    Limit low = low(value, valueType, column, prefixLength, true);
-    if (low == NONE_MATCHES || low == UNBOUNDED) {
-      return NOTHING;
-    }
-    if (value instanceof Long && low.value() instanceof Long) {
-      return low.inclusive() && low.value().equals(value) ? low.value() : NOTHING;
-    }
-    if (value instanceof Number && prefixLength == 0) {
-      Limit high = high(value, valueType, column, prefixLength, true);
-      return high.value() != null && high.value().equals(low.value()) ? low.value() : NOTHING;
-    }
-    if (column.kind() == TypeKind.DATE && value instanceof LocalDateTime time) {
-      return time.toLocalDate().atStartOfDay().equals(time) ? low.value() : NOTHING;
-    }
-    return low.value();
+    int order = ValueOrder.of(column).compare(low.value, high.value);
+    return order == 0 ? low.value : order > 0 ? NOTHING : ANYTHING;
   }
 
-  static Limit low(
-      Object value, ColumnType valueType, ColumnType column, int prefixLength, boolean inclusive) {
-    return limit(value, valueType, column, prefixLength, inclusive, true);
-  }
-
-  static Limit high(
-      Object value, ColumnType valueType, ColumnType column, int prefixLength, boolean inclusive) {
-    return limit(value, valueType, column, prefixLength, inclusive, false);
-  }
-
-  private static Limit limit(
-      Object value,
-      ColumnType valueType,
-      ColumnType column,
-      int prefixLength,
-      boolean inclusive,
-      boolean low) {
-    TypeKind kind = column.kind();
-    if (value == ANYTHING) {
-      return UNBOUNDED;
+  private static Object prefix(Object value, int length) {
+    if (value instanceof String text) {
+      return text.substring(
+          0, text.offsetByCodePoints(0, Math.min(length, text.codePointCount(0, text.length()))));
     }
-    if (integer(kind)) {
-      return integerLimit(value, valueType, column, inclusive, low);
-    }
-    if (text(kind)) {
-      return textLimit(value.toString(), prefixLength, inclusive);
-    }
-    if (binary(kind)) {
-      byte[] bytes =
-          value instanceof byte[] b ? b : value.toString().getBytes(StandardCharsets.UTF_8);
-      return prefixLength > 0 && bytes.length >= prefixLength
-          ? new Limit(Arrays.copyOf(bytes, prefixLength), true)
-          : new Limit(bytes, inclusive);
-    }
-    return switch (kind) {
-      case DECIMAL -> decimalLimit(decimal(value, valueType), column, inclusive, low);
-      case DOUBLE -> new Limit(decimal(value, valueType).doubleValue(), true);
-      case DATE ->
-          value instanceof LocalDateTime time
-              ? new Limit(time.toLocalDate(), low || inclusive || hasTime(time))
-              : new Limit((LocalDate) value, inclusive);
-      case DATETIME, TIMESTAMP ->
-          new Limit(
-              value instanceof LocalDate date ? date.atStartOfDay() : (LocalDateTime) value,
-              inclusive);
-      case TIME -> new Limit((Duration) value, inclusive);
-      default -> UNBOUNDED;
-    };
+    byte[] bytes = (byte[]) value;
+    return Arrays.copyOf(bytes, Math.min(length, bytes.length));
   }
 
-  private static boolean hasTime(LocalDateTime time) {
-    return !time.toLocalDate().atStartOfDay().equals(time);
-  }
-
-  private static Limit textLimit(String value, int prefixLength, boolean inclusive) {
-    if (prefixLength > 0 && value.codePointCount(0, value.length()) >= prefixLength) {
-      return new Limit(value.substring(0, value.offsetByCodePoints(0, prefixLength)), true);
-    }
-    return new Limit(value, inclusive || prefixLength > 0);
-  }
-
-  private static boolean unsigned64(ColumnType type) {
-    return type.kind() == TypeKind.BIT || (type.kind() == TypeKind.BIGINT && type.unsigned());
-  }
-
-  private static BigDecimal decimal(Object value, ColumnType type) {
+  /** A lower or upper bound, moved inward to the nearest value that the column can hold. */
+  Limit limit(Object value, boolean inclusive, boolean low, EvalContext context) {
     return switch (value) {
-      case BigDecimal d -> d;
-      case Long l when l < 0 && unsigned64(type) -> new BigDecimal(Long.toUnsignedString(l));
-      case Long l -> BigDecimal.valueOf(l);
-      case Float f -> new BigDecimal(f.doubleValue());
-      case Double d when Double.isFinite(d) -> new BigDecimal(d);
-      default -> BigDecimal.ZERO;
+      case Long number when holdsAsIs(number) -> new Limit(value, inclusive);
+      case Double number -> ofDouble(number, inclusive, low);
+      case Number number -> {
+        BigDecimal decimal =
+            number instanceof BigDecimal given ? given : BigDecimal.valueOf(number.longValue());
+        yield MySqlTypes.isTemporal(column)
+            ? ofTemporalNumber(decimal, low, context)
+            : ofDecimal(decimal, inclusive, low);
+      }
+      case LocalDateTime time -> ofDateTime(time, inclusive, low, context);
+      default -> new Limit(value, inclusive);
     };
   }
 
-  private static Limit integerLimit(
-      Object value, ColumnType valueType, ColumnType column, boolean inclusive, boolean low) {
-    long min = smallest(column);
-    long max = largest(column);
-    if (value instanceof Long number) {
-      boolean huge = number < 0 && unsigned64(valueType);
-      if (unsigned64(column)) {
-        return number >= 0 || huge ? new Limit(number, inclusive) : low ? UNBOUNDED : NONE_MATCHES;
-      }
-      if (huge || number > max) {
-        return low ? NONE_MATCHES : UNBOUNDED;
-      }
-      return number >= min ? new Limit(number, inclusive) : low ? UNBOUNDED : NONE_MATCHES;
-    }
-    BigDecimal exact = decimal(value, valueType);
-    BigInteger rounded =
-        exact.setScale(0, low ? RoundingMode.CEILING : RoundingMode.FLOOR).toBigInteger();
-    boolean whole = exact.compareTo(new BigDecimal(rounded)) == 0;
-    BigInteger smallest = unsigned64(column) ? BigInteger.ZERO : BigInteger.valueOf(min);
-    BigInteger largest =
-        unsigned64(column)
-            ? BigInteger.TWO.pow(Long.SIZE).subtract(BigInteger.ONE)
-            : BigInteger.valueOf(max);
-    if (rounded.compareTo(smallest) < 0) {
-      return low ? UNBOUNDED : NONE_MATCHES;
-    }
-    if (rounded.compareTo(largest) > 0) {
-      return low ? NONE_MATCHES : UNBOUNDED;
-    }
-    return new Limit(rounded.longValue(), inclusive || !whole);
+  private boolean holdsAsIs(long number) {
+    return number >= 0
+        && MySqlTypes.isInteger(column)
+        && Long.SIZE - Long.numberOfLeadingZeros(number) <= valueBits();
   }
 
-  private static Limit decimalLimit(
-      BigDecimal value, ColumnType column, boolean inclusive, boolean low) {
+  private boolean unsigned() {
+    return column.unsigned() || column.kind() == TypeKind.BIT || column.kind() == TypeKind.YEAR;
+  }
+
+  private int valueBits() {
+    int bits =
+        switch (column.kind()) {
+          case TINYINT -> 8;
+          case SMALLINT, YEAR -> 16;
+          case MEDIUMINT -> 24;
+          case INT -> 32;
+          case BIT -> column.length();
+          default -> 64;
+        };
+    return unsigned() ? bits : bits - 1;
+  }
+
+  private Limit ofDecimal(BigDecimal value, boolean inclusive, boolean low) {
     BigDecimal rounded =
         value.setScale(column.scale(), low ? RoundingMode.CEILING : RoundingMode.FLOOR);
-    if (rounded.precision() - rounded.scale() > column.length() - column.scale()) {
+    boolean decimal = column.kind() == TypeKind.DECIMAL;
+    boolean fits =
+        decimal
+            ? rounded.precision() <= column.length()
+            : rounded.toBigInteger().bitLength() <= valueBits()
+                && (rounded.signum() >= 0 || !unsigned());
+    if (!fits) {
       return low == (rounded.signum() > 0) ? NONE_MATCHES : UNBOUNDED;
     }
-    return new Limit(rounded, inclusive || rounded.compareTo(value) != 0);
+    return new Limit(
+        decimal ? rounded : (Object) rounded.longValue(),
+        inclusive || rounded.compareTo(value) != 0);
   }
 
-  private static int bits(ColumnType type) {
-    return switch (type.kind()) {
-      case TINYINT -> 8;
-      case SMALLINT -> 16;
-      case MEDIUMINT -> 24;
-      case INT -> 32;
-      default -> 64;
-    };
-  }
-
-  private static long smallest(ColumnType type) {
-    if (type.unsigned() || type.kind() == TypeKind.YEAR) {
-      return 0;
+  private Limit ofDouble(double value, boolean inclusive, boolean low) {
+    if (!Double.isFinite(value)) {
+      return low == (value < 0) ? UNBOUNDED : NONE_MATCHES;
     }
-    return -1L << (bits(type) - 1);
+    if (NumericTypes.isApproximate(column)) {
+      double bound = value + (low ? -comparison.tolerance() : comparison.tolerance());
+      if (column.kind() == TypeKind.DOUBLE) {
+        return new Limit(bound, inclusive || !exact());
+      }
+      float nearest = (float) bound;
+      boolean outside = low ? nearest < bound : nearest > bound;
+      return new Limit(
+          outside ? Math.nextAfter(nearest, bound) : nearest,
+          inclusive || !exact() || nearest != bound);
+    }
+    if (exact()) {
+      return ofDecimal(BigDecimal.valueOf(value), inclusive, low);
+    }
+    // Many wide numbers round to the same double.
+    return ofDecimal(
+        new BigDecimal(value).add(new BigDecimal(low ? -Math.ulp(value) : Math.ulp(value))),
+        true,
+        low);
   }
 
-  private static long largest(ColumnType type) {
-    if (type.kind() == TypeKind.YEAR) {
-      return 2155;
+  /** The number is compared with the column's numeric form, such as YYYYMMDD for a DATE. */
+  private Limit ofTemporalNumber(BigDecimal number, boolean low, EvalContext context) {
+    Object value = Temporals.ofNumericForm(number, column.kind());
+    return value == null ? UNBOUNDED : limit(value, true, low, context);
+  }
+
+  private Limit ofDateTime(
+      LocalDateTime time, boolean inclusive, boolean low, EvalContext context) {
+    ChronoUnit unit = column.kind() == TypeKind.DATE ? ChronoUnit.DAYS : ChronoUnit.MICROS;
+    LocalDateTime floor = time.truncatedTo(unit);
+    boolean moved = !floor.equals(time);
+    LocalDateTime bound = moved && low ? floor.plus(1, unit) : floor;
+    if (column.kind() != TypeKind.TIMESTAMP) {
+      return new Limit(
+          column.kind() == TypeKind.DATE ? bound.toLocalDate() : bound, inclusive || moved);
     }
-    int valueBits = bits(type) - (type.unsigned() ? 0 : 1);
-    return valueBits >= 63 ? Long.MAX_VALUE : (1L << valueBits) - 1;
+    // A local time occurs twice when the clocks go back: the range covers both occurrences.
+    ZoneId zone = context.session().timeZone();
+    ZoneOffsetTransition change = zone.getRules().getTransition(bound);
+    LocalDateTime utc = Temporals.utc(bound, zone);
+    return new Limit(
+        change != null && !low ? utc.plus(change.getDuration().abs()) : utc,
+        inclusive || moved || change != null);
   }
 }

@@ -13,8 +13,10 @@ import java.util.List;
  * and outer rows of a subquery.
  */
 public final class KeyPlan {
-  /** An expression and the type of its values. */
-  public record Value(Expr expr, ColumnType type) {}
+  /** An operand that is converted for its comparison with a column. */
+  public record Value(Expr expr, KeyConversion conversion) {
+    public static final Value NULL = new Value((row, context) -> null, null);
+  }
 
   /**
    * A column that equals one of some values. {@code nullSafe}: NULL equals NULL ({@code <=>}, IS
@@ -28,7 +30,7 @@ public final class KeyPlan {
   }
 
   /** A bound on a column. */
-  public record Bound(ColumnType column, int prefixLength, Value value, boolean inclusive) {}
+  public record Bound(Value value, boolean inclusive) {}
 
   private final List<Equality> equalities;
   private final Bound low;
@@ -62,11 +64,7 @@ public final class KeyPlan {
   Object[] point(Object[] outer, Execution execution) {
     Object[] key = new Object[equalities.size()];
     for (int i = 0; i < key.length; i++) {
-      Equality equality = equalities.get(i);
-      Value value = equality.values().get(0);
-      Object converted =
-          KeyConversion.equal(
-              value.expr().eval(outer, execution), value.type(), equality.column(), 0);
+      Object converted = converted(equalities.get(i), 0, outer, execution);
       if (converted == null || converted == KeyConversion.NOTHING) {
         return null;
       }
@@ -85,7 +83,7 @@ public final class KeyPlan {
           return List.of();
         }
         if (value == KeyConversion.ANYTHING) {
-          return List.of(KeyRange.ALL);
+          return List.of(startingWith(Arrays.copyOf(prefix, i)));
         }
         prefix[i] = value;
       }
@@ -96,7 +94,7 @@ public final class KeyPlan {
     for (Equality equality : equalities) {
       List<Object> values = distinctValues(equality, outer, execution);
       if (values == null) {
-        return List.of(KeyRange.ALL);
+        return prefixes.stream().map(KeyPlan::startingWith).toList();
       }
       List<Object[]> longer = new ArrayList<>();
       for (Object[] prefix : prefixes) {
@@ -125,7 +123,7 @@ public final class KeyPlan {
     if (given == null) {
       return equality.nullSafe() ? null : KeyConversion.NOTHING;
     }
-    return KeyConversion.equal(given, source.type(), equality.column(), equality.prefixLength());
+    return source.conversion().equal(given, equality.prefixLength(), execution);
   }
 
   /** Null when any value may match. */
@@ -163,8 +161,7 @@ public final class KeyPlan {
         return null;
       }
       KeyConversion.Limit limit =
-          KeyConversion.low(
-              given, low.value().type(), low.column(), low.prefixLength(), low.inclusive());
+          low.value().conversion().limit(given, low.inclusive(), true, execution);
       if (limit == KeyConversion.NONE_MATCHES) {
         return null;
       }
@@ -179,8 +176,7 @@ public final class KeyPlan {
         return null;
       }
       KeyConversion.Limit limit =
-          KeyConversion.high(
-              given, high.value().type(), high.column(), high.prefixLength(), high.inclusive());
+          high.value().conversion().limit(given, high.inclusive(), false, execution);
       if (limit == KeyConversion.NONE_MATCHES) {
         return null;
       }
@@ -202,5 +198,9 @@ public final class KeyPlan {
     Object[] key = Arrays.copyOf(prefix, prefix.length + 1);
     key[prefix.length] = value;
     return key;
+  }
+
+  private static KeyRange startingWith(Object[] prefix) {
+    return prefix.length == 0 ? KeyRange.ALL : new KeyRange(prefix, true, prefix, true);
   }
 }

@@ -1,10 +1,13 @@
 package io.polarj.sql.exec.operator;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.engine.codec.CollationOrder;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.expr.ComparisonType;
 import io.polarj.sql.json.JsonOrder;
+import io.polarj.sql.type.MySqlTypes;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -22,11 +25,16 @@ public final class ValueOrder implements Comparator<Object> {
     this.type = type;
     this.unsigned =
         type.kind() == TypeKind.BIT || (type.kind() == TypeKind.BIGINT && type.unsigned());
-    this.member = type.kind() == TypeKind.ENUM && !type.members().isEmpty();
+    this.member = !type.members().isEmpty();
   }
 
   public static ValueOrder of(ColumnType type) {
     return new ValueOrder(type);
+  }
+
+  /** The order and hash keys of operands that are converted for a comparison. */
+  public static ValueOrder of(ComparisonType comparison) {
+    return new ValueOrder(MySqlTypes.string(0, comparison.collation()));
   }
 
   @Override
@@ -40,7 +48,7 @@ public final class ValueOrder implements Comparator<Object> {
     }
     if (a instanceof String s && b instanceof String t) {
       return member
-          ? Integer.compare(ordinal(s), ordinal(t))
+          ? Long.compareUnsigned(MySqlTypes.memberNumber(s, type), MySqlTypes.memberNumber(t, type))
           : type.kind() == TypeKind.JSON
               ? JsonOrder.key(s).compareTo(JsonOrder.key(t))
               : CollationOrder.compare(type.collation(), s, t);
@@ -48,16 +56,15 @@ public final class ValueOrder implements Comparator<Object> {
     if (a instanceof byte[] x && b instanceof byte[] y) {
       return Arrays.compareUnsigned(x, y);
     }
-    if (a instanceof Number x && b instanceof Number y && a.getClass() != b.getClass()) {
+    if (a instanceof Number x && b instanceof Number y) {
       return x instanceof Double || y instanceof Double || x instanceof Float || y instanceof Float
-          ? Double.compare(x.doubleValue(), y.doubleValue())
+          ? Double.compare(x.doubleValue() + 0.0, y.doubleValue() + 0.0)
           : decimal(x).compareTo(decimal(y));
     }
+    if (a instanceof JsonNode x && b instanceof JsonNode y) {
+      return JsonOrder.INSTANCE.compare(x, y);
+    }
     return ((Comparable) a).compareTo(b);
-  }
-
-  private int ordinal(String value) {
-    return type.members().indexOf(value) + 1;
   }
 
   private BigDecimal decimal(Number number) {
@@ -76,7 +83,11 @@ public final class ValueOrder implements Comparator<Object> {
       case String s when type.collation() == Collation.BINARY -> s;
       case String s -> new Bytes(CollationOrder.sortKey(type.collation(), s));
       case byte[] bytes -> new Bytes(bytes);
-      case BigDecimal d -> d.signum() == 0 ? BigDecimal.ZERO : d.stripTrailingZeros();
+      case JsonNode node -> new JsonOrder.Key(node);
+      case BigDecimal d ->
+          d.compareTo(BigDecimal.valueOf(d.longValue())) == 0
+              ? (Object) d.longValue()
+              : d.stripTrailingZeros();
       case Double d when d == 0 -> 0.0;
       case Float f -> f == 0 ? 0.0 : (double) f;
       default -> value;

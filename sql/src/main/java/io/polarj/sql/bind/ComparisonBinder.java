@@ -1,0 +1,128 @@
+package io.polarj.sql.bind;
+
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.expr.ComparisonType;
+import io.polarj.sql.expr.MySqlFunction;
+import io.polarj.sql.type.MySqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+
+/** Binds comparisons, BETWEEN and IN lists. A row comparison becomes comparisons of scalars. */
+final class ComparisonBinder {
+  /** A scalar, or a row whose {@code scalar} is null. Rows can be nested. */
+  private record Operand(RexNode scalar, List<Operand> columns) {
+    static Operand of(RexNode scalar) {
+      return new Operand(scalar, List.of());
+    }
+
+    static Operand row(List<Operand> columns) {
+      return columns.size() == 1 ? columns.getFirst() : new Operand(null, columns);
+    }
+  }
+
+  private final MySqlRexBuilder rex;
+  private final ExpressionBinder expressions;
+  private final SubQueryBinder subQueries;
+
+  ComparisonBinder(MySqlRexBuilder rex, ExpressionBinder expressions, SubQueryBinder subQueries) {
+    this.rex = rex;
+    this.expressions = expressions;
+    this.subQueries = subQueries;
+  }
+
+  RexNode comparison(SqlKind kind, SqlNode left, SqlNode right) {
+    return compare(kind, operand(left), operand(right));
+  }
+
+  RexNode between(SqlCall call) {
+    List<RexNode> operands = expressions.bindAll(call.getOperandList());
+    RexNode value = operands.get(0);
+    return rex.truth(
+        SqlStdOperatorTable.AND,
+        rex.truth(
+            SqlStdOperatorTable.GREATER_THAN_OR_EQUAL,
+            value,
+            bound(value, operands.get(1), operands.get(2))),
+        rex.truth(
+            SqlStdOperatorTable.LESS_THAN_OR_EQUAL,
+            value,
+            bound(value, operands.get(2), operands.get(1))));
+  }
+
+  private RexNode bound(RexNode value, RexNode bound, RexNode otherBound) {
+    ColumnType type = ComparisonType.ofBound(value, bound, otherBound);
+    return type == null ? bound : rex.call(type, MySqlFunction.BETWEEN_BOUND, bound);
+  }
+
+  RexNode in(SqlNode written, List<SqlNode> list) {
+    Operand value = operand(written);
+    if (list.size() == 1) {
+      return compare(SqlKind.EQUALS, value, operand(list.getFirst()));
+    }
+    if (value.scalar == null) {
+      return rex.truth(
+          SqlStdOperatorTable.OR,
+          list.stream().map(item -> compare(SqlKind.EQUALS, value, operand(item))).toList());
+    }
+    List<RexNode> operands = new ArrayList<>(expressions.bindAll(list));
+    operands.addFirst(value.scalar);
+    return rex.truth(MySqlFunction.IN_LIST, operands);
+  }
+
+  private Operand operand(SqlNode node) {
+    if (node.getKind() == SqlKind.ROW) {
+      return Operand.row(((SqlCall) node).getOperandList().stream().map(this::operand).toList());
+    }
+    return Operand.row(subQueries.columns(node).stream().map(Operand::of).toList());
+  }
+
+  private RexNode compare(SqlKind kind, Operand a, Operand b) {
+    int width = a.columns.size();
+    if (width != b.columns.size()) {
+      throw SqlError.OPERAND_COLUMNS.with(Math.max(1, width));
+    }
+    if (a.scalar != null) {
+      return compare(kind, a.scalar, b.scalar);
+    }
+    if (kind == SqlKind.EQUALS
+        || kind == SqlKind.IS_NOT_DISTINCT_FROM
+        || kind == SqlKind.NOT_EQUALS) {
+      return rex.truth(
+          kind == SqlKind.NOT_EQUALS ? SqlStdOperatorTable.OR : SqlStdOperatorTable.AND,
+          IntStream.range(0, width)
+              .mapToObj(i -> compare(kind, a.columns.get(i), b.columns.get(i)))
+              .toList());
+    }
+    SqlKind strict =
+        kind == SqlKind.LESS_THAN || kind == SqlKind.LESS_THAN_OR_EQUAL
+            ? SqlKind.LESS_THAN
+            : SqlKind.GREATER_THAN;
+    RexNode rest = compare(kind, a.columns.getLast(), b.columns.getLast());
+    for (int i = width - 2; i >= 0; i--) {
+      RexNode tie =
+          rex.truth(
+              SqlStdOperatorTable.AND,
+              compare(SqlKind.EQUALS, a.columns.get(i), b.columns.get(i)),
+              rest);
+      rest =
+          rex.truth(
+              SqlStdOperatorTable.OR, compare(strict, a.columns.get(i), b.columns.get(i)), tie);
+    }
+    return rest;
+  }
+
+  private RexNode compare(SqlKind kind, RexNode a, RexNode b) {
+    return kind == SqlKind.IS_NOT_DISTINCT_FROM
+        ? rex.makeCall(
+            MySqlType.truth(false), SqlStdOperatorTable.IS_NOT_DISTINCT_FROM, List.of(a, b))
+        : rex.truth(RelOptUtil.op(kind, SqlStdOperatorTable.EQUALS), a, b);
+  }
+}

@@ -1,0 +1,178 @@
+package io.polarj.sql.expr;
+
+import static io.polarj.sql.expr.FunctionLibrary.always;
+import static io.polarj.sql.expr.FunctionLibrary.lenient;
+import static io.polarj.sql.expr.FunctionLibrary.strict;
+
+import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.type.MySqlTypes;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
+
+/** Compiles the comparison operators, IN lists, LEAST, GREATEST and INTERVAL. */
+public final class Comparisons {
+  private Comparisons() {}
+
+  static void register() {
+    strict("GREATEST", 2, -1, Comparisons::extremeType, extreme(1));
+    strict("LEAST", 2, -1, Comparisons::extremeType, extreme(-1));
+    lenient("INTERVAL", 2, -1, always(MySqlTypes.BIGINT), (CallCompiler) Comparisons::interval);
+  }
+
+  static Expr operator(RexCall call, List<Expr> operands) {
+    ComparisonType type = ComparisonType.of(call.getOperands().get(0), call.getOperands().get(1));
+    return operator(
+        call.getKind(),
+        type,
+        type.left().applyTo(operands.get(0)),
+        type.right().applyTo(operands.get(1)));
+  }
+
+  /** A comparison of operands that are already converted for {@code type}. */
+  public static Expr operator(SqlKind kind, ComparisonType type, Expr left, Expr right) {
+    if (kind == SqlKind.IS_NOT_DISTINCT_FROM || kind == SqlKind.IS_DISTINCT_FROM) {
+      return (row, context) -> {
+        Object a = left.eval(row, context);
+        Object b = right.eval(row, context);
+        boolean same = a == null || b == null ? a == b : type.compare(a, b) == 0;
+        return Truth.of(same == (kind == SqlKind.IS_NOT_DISTINCT_FROM));
+      };
+    }
+    return (row, context) -> {
+      Object a = left.eval(row, context);
+      Object b = a == null ? null : right.eval(row, context);
+      return b == null ? null : Truth.of(holds(kind, type.compare(a, b)));
+    };
+  }
+
+  private static boolean holds(SqlKind kind, int order) {
+    return switch (kind) {
+      case EQUALS -> order == 0;
+      case NOT_EQUALS -> order != 0;
+      case LESS_THAN -> order < 0;
+      case LESS_THAN_OR_EQUAL -> order <= 0;
+      case GREATER_THAN -> order > 0;
+      default -> order >= 0;
+    };
+  }
+
+  /** Compares the converted rows that form the two halves of the expression's input row. */
+  public static Expr ofHalves(SqlKind kind, List<ComparisonType> types) {
+    int width = types.size();
+    return Logic.and(
+        IntStream.range(0, width)
+            .mapToObj(i ->
+                operator(
+                    kind, types.get(i), (row, context) -> row[i], (row, context) -> row[width + i]))
+            .toList());
+  }
+
+  /** The operands are the value and the items of the list. */
+  static Expr in(RexCall call, List<Expr> operands) {
+    List<RexNode> nodes = call.getOperands();
+    List<ComparisonType> types =
+        ComparisonType.ofList(nodes.getFirst(), nodes.subList(1, nodes.size()));
+    Expr[] items = new Expr[types.size()];
+    Arrays.setAll(items, i -> types.get(i).right().applyTo(operands.get(i + 1)));
+    Expr first = operands.getFirst();
+    return (row, context) -> {
+      Object value = first.eval(row, context);
+      if (value == null) {
+        return null;
+      }
+      boolean unknown = false;
+      for (int i = 0; i < items.length; i++) {
+        Object item = items[i].eval(row, context);
+        ComparisonType type = types.get(i);
+        if (item == null) {
+          unknown = true;
+        } else if (type.compare(type.left().convert(value, context), item) == 0) {
+          return Truth.TRUE;
+        }
+      }
+      return unknown ? null : Truth.FALSE;
+    };
+  }
+
+  private static ColumnType extremeType(List<ColumnType> arguments) {
+    ColumnType type = FunctionLibrary.widest(arguments);
+    return switch (type.kind()) {
+      case JSON, ENUM, SET -> MySqlTypes.string(MySqlTypes.length(type), type.collation());
+      default -> type;
+    };
+  }
+
+  /** The arguments are compared as dates if one is a date, and otherwise in the result's type. */
+  private static CallCompiler extreme(int sign) {
+    return (call, operands) -> {
+      ColumnType result = MySqlTypes.columnType(call.getType());
+      List<ColumnType> types =
+          call.getOperands().stream().map(node -> MySqlTypes.columnType(node.getType())).toList();
+      ColumnType date =
+          types.stream().filter(MySqlTypes::hasDate).reduce(MySqlTypes::union).orElse(null);
+      boolean dateAsString = date != null && MySqlTypes.isString(result);
+      Expr[] arguments = new Expr[operands.size()];
+      Arrays.setAll(
+          arguments,
+          i ->
+              (dateAsString
+                      ? ComparisonType.dateTime(false)
+                      : Casts.converter(call.getOperands().get(i), result))
+                  .applyTo(operands.get(i)));
+      Expr best = (row, context) -> extreme(arguments, sign, result.collation(), row, context);
+      if (!dateAsString) {
+        return best;
+      }
+      ColumnType shown =
+          date.kind() == TypeKind.DATE
+              ? date
+              : MySqlTypes.temporal(
+                  TypeKind.DATETIME,
+                  types.stream()
+                      .mapToInt(type -> MySqlTypes.isTemporal(type) ? type.scale() : 0)
+                      .max()
+                      .orElse(0));
+      Converter toShown = (value, context) -> Casts.temporal(value, shown, context);
+      return toShown.andThen(Coercion.STRING.from(shown)).applyTo(best);
+    };
+  }
+
+  private static Object extreme(
+      Expr[] arguments, int sign, Collation collation, Object[] row, EvalContext context) {
+    Object best = null;
+    for (Expr argument : arguments) {
+      Object value = argument.eval(row, context);
+      if (value == null) {
+        return null;
+      }
+      if (best == null || (Comparison.compare(value, best, collation) < 0) == (sign < 0)) {
+        best = value;
+      }
+    }
+    return best;
+  }
+
+  private static Expr interval(RexCall call, List<Expr> operands) {
+    Expr[] numbers = new Expr[operands.size()];
+    Arrays.setAll(numbers, i -> Coercion.NUMBER.apply(call.getOperands().get(i), operands.get(i)));
+    return (row, context) -> {
+      Object value = numbers[0].eval(row, context);
+      if (value == null) {
+        return -1L;
+      }
+      for (int i = 1; i < numbers.length; i++) {
+        Object limit = numbers[i].eval(row, context);
+        if (limit != null && Comparison.compare(limit, value, Collation.BINARY) > 0) {
+          return i - 1L;
+        }
+      }
+      return numbers.length - 1L;
+    };
+  }
+}

@@ -1,0 +1,101 @@
+package io.polarj.sql.expr;
+
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.variable.Variables;
+import java.io.ByteArrayOutputStream;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import org.apache.calcite.rel.RelFieldCollation;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.AggregateCall;
+
+/** GROUP_CONCAT. A result longer than group_concat_max_len bytes is cut at a character boundary. */
+final class GroupConcat implements Accumulator {
+  private final String separator;
+  private final List<ColumnType> types;
+  private final boolean binary;
+  private final List<Object[]> rows = new ArrayList<>();
+  private Comparator<Object[]> order = (_, _) -> 0;
+
+  GroupConcat(AggregateCall call, List<ColumnType> types, RelNode input) {
+    this.separator = ((MySqlAggregate) call.getAggregation()).separator();
+    this.types = types;
+    this.binary = MySqlTypes.isBinary(MySqlTypes.columnType(call.getType()));
+    int position = types.size();
+    for (RelFieldCollation key : call.getCollation().getFieldCollations()) {
+      Comparator<Object[]> ascending =
+          byField(
+              position++,
+              MySqlTypes.columnType(
+                  input.getRowType().getFieldList().get(key.getFieldIndex()).getType()));
+      order =
+          order.thenComparing(key.getDirection().isDescending() ? ascending.reversed() : ascending);
+    }
+    for (int i = 0; call.isDistinct() && i < types.size(); i++) {
+      order = order.thenComparing(byField(i, types.get(i)));
+    }
+  }
+
+  private static Comparator<Object[]> byField(int field, ColumnType type) {
+    return Comparator.comparing(
+        row -> row[field],
+        Comparator.nullsFirst((a, b) ->
+            Comparison.compare(sortValue(a, type), sortValue(b, type), type.collation())));
+  }
+
+  private static Object sortValue(Object value, ColumnType type) {
+    return type.members().isEmpty()
+        ? Aggregates.compared(value, type)
+        : Values.unsigned(MySqlTypes.memberNumber((String) value, type));
+  }
+
+  @Override
+  public void add(Object[] values, EvalContext context) {
+    if (!Arrays.asList(values).subList(0, types.size()).contains(null)) {
+      context.keep(values);
+      rows.add(values.clone());
+    }
+  }
+
+  @Override
+  public Object result(EvalContext context) {
+    if (rows.isEmpty()) {
+      return null;
+    }
+    rows.sort(order);
+    long limit = context.session().variable(Variables.GROUP_CONCAT_MAX_LEN);
+    ByteArrayOutputStream joined = new ByteArrayOutputStream();
+    int count = 0;
+    while (count < rows.size() && joined.size() <= limit) {
+      joined.writeBytes(Values.toBytes(count == 0 ? "" : separator));
+      Object[] row = rows.get(count++);
+      for (int i = 0; i < types.size(); i++) {
+        joined.writeBytes(bytes(row[i], types.get(i), context));
+      }
+    }
+    byte[] bytes = joined.toByteArray();
+    if (bytes.length > limit) {
+      context.lost(SqlError.CUT_VALUE_GROUP_CONCAT, count);
+      int end = (int) limit;
+      while (!binary && end > 0 && (bytes[end] & 0xc0) == 0x80) {
+        end--;
+      }
+      bytes = Arrays.copyOf(bytes, end);
+    }
+    return binary ? bytes : Values.toText(bytes);
+  }
+
+  private static byte[] bytes(Object value, ColumnType type, EvalContext context) {
+    Object local =
+        type.kind() == TypeKind.TIMESTAMP
+            ? Temporals.local((LocalDateTime) value, context.session().timeZone())
+            : value;
+    return Values.toBytes(MySqlTypes.isString(type) ? value : ValueText.of(local, type));
+  }
+}

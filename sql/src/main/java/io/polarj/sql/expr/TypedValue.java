@@ -1,0 +1,51 @@
+package io.polarj.sql.expr;
+
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.type.MySqlTypes;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.LocalDateTime;
+
+/**
+ * A value on its way into a column, with the type it came from. The type matters where a value has
+ * several forms: an ENUM is stored as its position in a number and as its name in a string.
+ */
+record TypedValue(Object value, ColumnType type, boolean hexLiteral) {
+  /** Whether the class of a value is not enough to convert it. */
+  static boolean isNeeded(ColumnType type) {
+    return switch (type.kind()) {
+      case ENUM, SET, JSON, BIT, YEAR, FLOAT, DOUBLE, TIME, DATETIME, TIMESTAMP -> true;
+      default -> type.zerofill();
+    };
+  }
+
+  /** The form of the value that a column of the given type takes. */
+  Object toward(ColumnType column, SessionContext session) {
+    if (hexLiteral) {
+      return MySqlTypes.isNumeric(column)
+          ? Values.integer(new BigInteger(1, (byte[]) value))
+          : value;
+    }
+    if (type.kind() == TypeKind.JSON) {
+      return MySqlTypes.isString(column) ? value : JsonValues.scalar(value);
+    }
+    if (!type.members().isEmpty()) {
+      return MySqlTypes.isNumeric(column)
+          ? Values.unsigned(MySqlTypes.memberNumber(Values.toText(value), type))
+          : value;
+    }
+    if (!MySqlTypes.isString(column)
+        || column.kind() == TypeKind.JSON
+        || !column.members().isEmpty()
+        || type.equals(MySqlTypes.DOUBLE)) {
+      return value instanceof Float number ? (Object) number.doubleValue() : value;
+    }
+    return ValueText.string(
+        value instanceof Instant instant
+            ? LocalDateTime.ofInstant(instant, session.timeZone())
+            : value,
+        type);
+  }
+}
