@@ -53,6 +53,10 @@
     <!-- What every PolarJ JVM needs on Java 25: FFM calls and Agrona's access to its own Unsafe. -->
     <polarj.jvm.flags>--enable-native-access=ALL-UNNAMED --add-exports java.base/jdk.internal.misc=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</polarj.jvm.flags>
     <polarj.test.flags>-XX:+EnableDynamicAgentLoading -Xmx1g -XX:MaxDirectMemorySize=2g</polarj.test.flags>
+    <!-- Most test JVMs end before the optimizing compiler pays off, and most tests leave a core idle. -->
+    <polarj.test.jit>-XX:TieredStopAtLevel=1</polarj.test.jit>
+    <forkCount>2</forkCount>
+    <excludedGroups>system</excludedGroups>
     <polarj.campaign>false</polarj.campaign>
   </properties>
 
@@ -144,7 +148,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${polarj.jvm.flags} ${polarj.test.flags}</argLine>
+            <argLine>${polarj.jvm.flags} ${polarj.test.flags} ${polarj.test.jit}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- Tests of all modules log as the program does. -->
             <systemPropertyVariables>
@@ -202,7 +206,12 @@
     <profile>
       <!-- Runs the seeded and large tests at full size; the default build runs a slice of each. -->
       <id>campaign</id>
-      <properties><polarj.campaign>true</polarj.campaign></properties>
+      <properties><polarj.campaign>true</polarj.campaign><polarj.test.jit/></properties>
+    </profile>
+    <profile>
+      <!-- Adds the tests that need root or another server. .ci/run installs their prerequisites. -->
+      <id>system</id>
+      <properties><excludedGroups/></properties>
     </profile>
     <profile>
       <!-- Static analysis: on unless -Dfast is given. -->

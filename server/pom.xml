@@ -4,6 +4,10 @@
   <parent><groupId>io.polarj</groupId><artifactId>polarj-parent</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>polarj-server</artifactId>
   <name>PolarJ server</name>
+  <properties>
+    <!-- A cluster under test uses both cores of a small machine. -->
+    <forkCount>1</forkCount>
+  </properties>
   <dependencies>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-platform</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-storage</artifactId></dependency>

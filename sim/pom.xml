@@ -4,6 +4,11 @@
   <parent><groupId>io.polarj</groupId><artifactId>polarj-parent</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>polarj-sim</artifactId>
   <name>PolarJ sim</name>
+  <properties>
+    <!-- Simulations are CPU-bound and share their hot code. -->
+    <polarj.test.jit/>
+    <forkCount>1</forkCount>
+  </properties>
   <dependencies>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-platform</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-storage</artifactId></dependency>
