@@ -92,6 +92,7 @@ class ArchitectureTest {
     "io.polarj.storage..",
     "io.polarj.polarctrl.state..",
     "io.polarj.polarctrl.protocol..",
+    "io.polarj.polarctrl.topology..",
     "io.polarj.replication.protocol..",
     "io.polarj.replication.shipping.."
   };
@@ -103,6 +104,7 @@ class ArchitectureTest {
           "io.polarj.pfs.polarswitch.RouteTable",
           "io.polarj.pfs.polarswitch.ring.RingClient",
           "io.polarj.pfs.polarswitch.ring.ServedClient",
+          "io.polarj.replication.failover.NodeAgent",
           "io.polarj.replication.primary.Announcer",
           "io.polarj.replication.replica.ReplicaLink");
 

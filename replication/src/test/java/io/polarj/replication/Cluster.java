@@ -8,6 +8,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.kernel.WarmStart;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
@@ -113,6 +114,15 @@ final class Cluster implements AutoCloseable {
     meanwhile.run();
     files = new LocalFileSystem(directory, false);
     startPrimary(PrimaryEngine.openHeld(files, EngineConfig.small()), true);
+  }
+
+  /** Crashes the primary and recovers from what the replica has in memory. */
+  WarmStart promote(Replica replica) throws IOException {
+    stopPrimary(true);
+    files = new LocalFileSystem(directory, false);
+    WarmStart warm = replica.node().warmStart();
+    startPrimary(PrimaryEngine.openHeld(files, EngineConfig.small(), warm), true);
+    return warm;
   }
 
   private void stopPrimary(boolean crash) throws IOException {

@@ -42,6 +42,7 @@ public final class BufferPool implements AutoCloseable {
   private final PendingRedo pending;
   private final long recoveryLsn;
   private final LongAdder reads = new LongAdder();
+  private final LongAdder copies = new LongAdder();
   private final LongAdder requests = new LongAdder();
   private volatile PageWriter writer;
   private volatile InheritedPages inherited = InheritedPages.none();
@@ -121,6 +122,11 @@ public final class BufferPool implements AutoCloseable {
   /** Pages read from storage. */
   public long reads() {
     return reads.sum();
+  }
+
+  /** Pages copied from a replica instead of being read. */
+  public long inheritedCount() {
+    return copies.sum();
   }
 
   /** Pages asked for. */
@@ -267,7 +273,9 @@ public final class BufferPool implements AutoCloseable {
     boolean copied = !made && inheritable && inherited.copy(pageId, frame.memory);
     if (made) {
       frame.memory.fill((byte) 0);
-    } else if (!copied) {
+    } else if (copied) {
+      copies.increment();
+    } else {
       readVerified(frame, pageId);
     }
     if (changes == null) {

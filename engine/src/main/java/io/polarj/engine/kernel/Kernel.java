@@ -471,9 +471,15 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     checkpointer.close();
     flusher.close();
     log.close();
-    files.close();
-    pageWriter.close();
-    tablespaces.close();
-    pool.close();
+    try (pool;
+        tablespaces;
+        pageWriter) {
+      files.close();
+    } catch (EngineException.StorageFailure e) {
+      if (healthy()) {
+        throw e;
+      }
+      LOG.debug("files of a failed or fenced engine did not close cleanly", e);
+    }
   }
 }

@@ -97,11 +97,12 @@ final class Election {
     storage.save(next);
     Appointment appointment = next.appointment();
     if (appointment.term() != topology.appointment().term()) {
-      LOG.info(
-          "term {}: {} is appointed primary{}",
-          appointment.term(),
-          appointment.node(),
-          occupied ? "; the previous primary does not respond" : "");
+      if (occupied) {
+        LOG.warn(
+            "the primary, node {}, does not respond and is being replaced",
+            topology.appointment().node());
+      }
+      LOG.info("term {}: node {} is appointed primary", appointment.term(), appointment.node());
       successor = "";
       detector.primaryHeard();
       detector.primaryStalled(false);

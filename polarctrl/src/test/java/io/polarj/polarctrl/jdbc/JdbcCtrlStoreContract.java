@@ -20,6 +20,9 @@ import io.polarj.polarctrl.state.StoredPlan;
 import io.polarj.polarctrl.state.StoredSnapshot;
 import io.polarj.polarctrl.state.StoredState;
 import io.polarj.polarctrl.state.VolumeOrder;
+import io.polarj.polarctrl.topology.Appointment;
+import io.polarj.polarctrl.topology.Member;
+import io.polarj.polarctrl.topology.Topology;
 import io.polarj.storage.protocol.ChunkId;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -296,6 +299,22 @@ abstract class JdbcCtrlStoreContract {
     try (JdbcCtrlStore store = JdbcCtrlStore.open(url, 1)) {
       volumes.forEach(store::saveVolume);
       assertThat(store.load().volumes()).isEqualTo(volumes);
+    }
+  }
+
+  @Test
+  void topologyIsReplacedAsAWholeAndSurvivesARestart() {
+    Member first =
+        new Member("a", Member.Phase.RUNNING, 1, 2, new Address("s", 3), new Address("r", 4));
+    Member second =
+        new Member("b", Member.Phase.EXITED, 5, 6, new Address("s", 7), new Address("r", 8));
+    Topology latest = new Topology("db", new Appointment(2, "b", 5, 9), List.of(second));
+    try (JdbcCtrlStore store = JdbcCtrlStore.open(url, 1)) {
+      store.saveTopology(new Topology("db", new Appointment(1, "a", 1, 0), List.of(first, second)));
+      store.saveTopology(latest);
+    }
+    try (JdbcCtrlStore store = JdbcCtrlStore.open(url, 1)) {
+      assertThat(store.loadTopologies()).containsExactly(latest);
     }
   }
 }

@@ -274,7 +274,7 @@ public final class NodeAgent {
       tenure.lease.revoke();
     }
     if (tenure.state == MemberState.PRIMARY) {
-      LOG.info("{} steps down: {}", self.name(), reason);
+      (drain ? LOG.atInfo() : LOG.atWarn()).log("node {} steps down: {}", self.name(), reason);
       demote(drain);
     }
   }

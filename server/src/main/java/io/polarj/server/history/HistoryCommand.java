@@ -5,6 +5,7 @@ import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.OfflineEngine;
 import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Directories;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
@@ -14,12 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -88,11 +87,7 @@ public final class HistoryCommand implements Callable<Integer> {
     } catch (StartException | SQLException e) {
       throw new StartException(e.getMessage() + "\nThe data and logs are kept in " + root, e);
     }
-    try (Stream<Path> files = Files.walk(root)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    Directories.delete(root);
     System.out.println("no anomalies: nothing lost, no second writer, no stale strict read");
     return 0;
   }

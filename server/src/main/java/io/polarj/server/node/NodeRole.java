@@ -12,13 +12,18 @@ import io.polarj.server.route.DescriptorReceiver;
 import io.polarj.server.route.Destination;
 import io.polarj.server.route.Endpoint;
 import io.polarj.server.route.Handoff;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A {@link DatabaseNode} with its loop and the entry point of its clients. */
 public final class NodeRole implements Role {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeRole.class);
+
   private final ArrayDeque<Runnable> cleanup = new ArrayDeque<>();
   private final NodeEnvironment environment;
   private final int readOnlyPort;
@@ -59,6 +64,12 @@ public final class NodeRole implements Role {
 
   /** Starts a node that receives its clients from the supervisor's process. */
   public NodeRole startRouted() {
+    try {
+      PromotionRehearsal.run(
+          environment.dataDirectory().resolve(".warm-up-" + environment.spec().name()));
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("the warm-up failed, so this node's first statements will be slow", e);
+    }
     // The receiver closes last, because ending sessions still use it.
     return start(_ ->
         cleanup.addLast(

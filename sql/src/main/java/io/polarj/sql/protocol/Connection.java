@@ -2,6 +2,7 @@ package io.polarj.sql.protocol;
 
 import io.netty.channel.Channel;
 import io.netty.channel.IoHandlerFactory;
+import io.polarj.engine.error.EngineException;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.session.Session;
@@ -68,7 +69,12 @@ final class Connection implements Runnable {
       try {
         session.close();
       } catch (RuntimeException e) {
-        LOG.error("connection {}: rollback at its end failed", session.connectionId(), e);
+        if (closed && e instanceof EngineException.StorageFailure) {
+          LOG.info(
+              "connection {}: recovery will roll back its transaction", session.connectionId());
+        } else {
+          LOG.error("connection {}: rollback at its end failed", session.connectionId(), e);
+        }
       }
       packets.shutDown();
     }
