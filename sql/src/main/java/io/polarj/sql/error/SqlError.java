@@ -232,6 +232,87 @@ public enum SqlError {
       "Transaction characteristics can't be changed while a transaction is in progress"),
   QUERY_TIMEOUT(
       3024, "HY000", "Query execution was interrupted, maximum statement execution time exceeded"),
+  WRONG_FIELD_SPEC(1063, "42000", "Incorrect column specifier for column '%s'"),
+  TOO_LONG_IDENT(1059, "42000", "Identifier name '%s' is too long"),
+  WRONG_FK_DEF(
+      1239,
+      "42000",
+      "Incorrect foreign key definition for '%s': Key reference and table reference don't match"),
+  ROW_IS_REFERENCED(
+      1451, "23000", "Cannot delete or update a parent row: a foreign key constraint fails (%s)"),
+  NO_REFERENCED_ROW(
+      1452, "23000", "Cannot add or update a child row: a foreign key constraint fails (%s)"),
+  AUTOINC_READ_FAILED(1467, "HY000", "Failed to read auto-increment value from storage engine"),
+  DROP_INDEX_FK(1553, "HY000", "Cannot drop index '%s': needed in a foreign key constraint"),
+  TRUNCATE_ILLEGAL_FK(
+      1701,
+      "42000",
+      "Cannot truncate a table referenced in a foreign key constraint (`%s`.`%s`, CONSTRAINT `%s`)"),
+  FOREIGN_DUPLICATE_KEY(
+      1761,
+      "23000",
+      "Foreign key constraint for table '%s', record '%s' would lead to a duplicate entry in"
+          + " table '%s', key '%s'"),
+  FK_NO_INDEX_PARENT(
+      1822,
+      "HY000",
+      "Failed to add the foreign key constraint. Missing index for constraint '%s' in the"
+          + " referenced table '%s'"),
+  FK_CANNOT_OPEN_PARENT(1824, "HY000", "Failed to open the referenced table '%s'"),
+  FK_DUP_NAME(1826, "HY000", "Duplicate foreign key constraint name '%s'"),
+  FK_COLUMN_CANNOT_DROP(
+      1828, "HY000", "Cannot drop column '%s': needed in a foreign key constraint '%s'"),
+  FK_COLUMN_CANNOT_DROP_CHILD(
+      1829,
+      "HY000",
+      "Cannot drop column '%s': needed in a foreign key constraint '%s' of table '%s'"),
+  FK_COLUMN_NOT_NULL(
+      1830,
+      "HY000",
+      "Column '%s' cannot be NOT NULL: needed in a foreign key constraint '%s' SET NULL"),
+  FK_COLUMN_CANNOT_CHANGE(
+      1832, "HY000", "Cannot change column '%s': used in a foreign key constraint '%s'"),
+  FK_COLUMN_CANNOT_CHANGE_CHILD(
+      1833,
+      "HY000",
+      "Cannot change column '%s': used in a foreign key constraint '%s' of table '%s.%s'"),
+  FK_DEPTH_EXCEEDED(3008, "HY000", "Foreign key cascade delete/update exceeds max depth of %d."),
+  FK_CANNOT_DROP_PARENT(
+      3730,
+      "HY000",
+      "Cannot drop table '%s' referenced by a foreign key constraint '%s' on table '%s'."),
+  FK_NO_COLUMN_PARENT(
+      3734,
+      "HY000",
+      "Failed to add the foreign key constraint. Missing column '%s' for constraint '%s' in the"
+          + " referenced table '%s'"),
+  FK_INCOMPATIBLE_COLUMNS(
+      3780,
+      "HY000",
+      "Referencing column '%s' and referenced column '%s' in foreign key constraint '%s' are"
+          + " incompatible."),
+  FK_NO_UNIQUE_INDEX_PARENT(
+      6125,
+      "HY000",
+      "Failed to add the foreign key constraint. Missing unique key for constraint '%s' in the"
+          + " referenced table '%s'"),
+  CHECK_REFERS_AUTO_INCREMENT(
+      3818, "HY000", "Check constraint '%s' cannot refer to an auto-increment column."),
+  CHECK_CONSTRAINT_NOT_FOUND(3821, "HY000", "Check constraint '%s' is not found in the table."),
+  CHECK_USES_FK_ACTION_COLUMN(
+      3823,
+      "HY000",
+      "Column '%s' cannot be used in a check constraint '%s': needed in a foreign key constraint"
+          + " '%s' referential action."),
+  AMBIGUOUS_CONSTRAINT(
+      3939,
+      "HY000",
+      "Table has multiple constraints with the name '%s'. Use constraint specific 'DROP' clause."),
+  CONSTRAINT_NOT_FOUND(3940, "HY000", "Constraint '%s' does not exist."),
+  DEPENDENT_BY_CHECK(
+      3959,
+      "HY000",
+      "Check constraint '%s' uses column '%s', hence column cannot be dropped or renamed."),
   CHECK_CONSTRAINT_VIOLATED(3819, "HY000", "Check constraint '%s' is violated."),
   CHECK_CONSTRAINT_DUP_NAME(3822, "HY000", "Duplicate check constraint name '%s'."),
   INVALID_JSON_TEXT(
