@@ -108,9 +108,9 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
               .run(fileSystem, checkpoint, warm.groups());
       // The new epoch is durable before anything is written in it: blocks that a torn write left
       // beyond the end can not be taken for the continuation.
+      Timelines forked = end.timelines().fork(new SecureRandom().nextLong() >>> 1 | 1, end.lsn());
       Checkpoint begun =
-          CheckpointFile.beginEpoch(
-              fileSystem, checkpoint.withTimelines(end.timelines()), end.epoch() + 1);
+          CheckpointFile.beginEpoch(fileSystem, checkpoint.withTimelines(forked), end.epoch() + 1);
       if (warm.appliedLsn() < checkpoint.lsn()) {
         warm.pages().close(); // Recovery lacks the redo that these pages are missing.
       }
@@ -162,14 +162,9 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
             this::innerMtr,
             environment.participant(),
             environment.retention(),
-            checkpoint.withTimelines(beginTimeline(end)));
+            checkpoint);
+    logRecord(LogicalType.TIMELINE, checkpoint.timelines().current().id());
     recoverer = Thread.ofPlatform().daemon().name("page-recovery").unstarted(this::recoverPages);
-  }
-
-  private Timelines beginTimeline(RedoScan.End end) {
-    long id = new SecureRandom().nextLong() >>> 1 | 1;
-    logRecord(LogicalType.TIMELINE, id);
-    return end.timelines().fork(id, end.lsn());
   }
 
   private long logRecord(LogicalType type, long value) {

@@ -25,12 +25,15 @@ public record Timelines(List<Timeline> entries) {
     return new Timelines(List.of(new Timeline(databaseId, 0)));
   }
 
-  /** Adds a timeline. A fork that the history already covers is a replay and changes nothing. */
+  /**
+   * Adds a timeline. It replaces one with the same fork, whose writer crashed before logging
+   * anything. An older fork is a replay and changes nothing.
+   */
   public Timelines fork(long id, long forkLsn) {
-    if (forkLsn <= current().forkLsn()) {
+    if (forkLsn < current().forkLsn()) {
       return this;
     }
-    List<Timeline> next = new ArrayList<>(entries);
+    List<Timeline> next = new ArrayList<>(upTo(forkLsn).entries);
     next.add(new Timeline(id, forkLsn));
     return new Timelines(next.subList(Math.max(0, next.size() - MAX_ENTRIES), next.size()));
   }

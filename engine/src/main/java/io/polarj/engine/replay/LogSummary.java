@@ -20,7 +20,8 @@ import java.io.IOException;
 public record LogSummary(
     long endLsn, Timelines timelines, long stateLsn, long nextTrxId, long commitMillis) {
   static LogSummary at(Checkpoint checkpoint) {
-    return new LogSummary(checkpoint.lsn(), checkpoint.timelines(), checkpoint.lsn(), 0, 0);
+    return new LogSummary(
+        checkpoint.lsn(), checkpoint.timelines().upTo(checkpoint.lsn()), checkpoint.lsn(), 0, 0);
   }
 
   /** Reads the log from the checkpoint to its end. Writes nothing. */

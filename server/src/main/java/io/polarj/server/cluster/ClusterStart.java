@@ -67,8 +67,7 @@ public record ClusterStart(
       Consumer<Networks> prepareVolume =
           networks ->
               standby.ifPresent(setup ->
-                  setup.prepare(
-                      identity, settings, networks, new Address(ports.host(), port), progress));
+                  setup.prepare(identity, settings, networks, new Address(ports.host(), port)));
       Cluster cluster =
           processes
               ? ProcessCluster.start(data, identity, settings, ports, prepareVolume, progress)

@@ -60,7 +60,11 @@ public final class UpCommand implements Callable<Integer> {
     }
     Optional<StandbySetup> standby =
         Optional.ofNullable(standbyOf)
-            .map(source -> new StandbySetup(SiteClient.parseAddress(source), reseed));
+            .map(source ->
+                new StandbySetup(
+                    SiteClient.parseAddress(source),
+                    reseed,
+                    line -> System.out.println("  " + line)));
     ClusterStart start = new ClusterStart(data.path(), readers, port, processes, standby);
     if (detach) {
       return Detached.start(start);

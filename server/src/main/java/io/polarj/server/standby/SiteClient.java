@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.function.Predicate;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.Driver;
@@ -141,7 +142,12 @@ public final class SiteClient implements SourceConnection {
 
   public byte[] send(StandbyVerb verb, String... arguments) throws IOException {
     try (PreparedStatement statement =
-        connection().prepareStatement("STANDBY " + verb + " ?".repeat(arguments.length))) {
+        connection()
+            .prepareStatement(
+                "STANDBY "
+                    + verb
+                    + " "
+                    + String.join(", ", Collections.nCopies(arguments.length, "?")))) {
       for (int i = 0; i < arguments.length; i++) {
         statement.setString(i + 1, arguments[i]);
       }

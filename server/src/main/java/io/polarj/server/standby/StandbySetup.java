@@ -28,8 +28,9 @@ import java.util.function.Consumer;
  * have started, so its progress and errors reach the terminal in both process models.
  *
  * @param reseed whether an existing database is replaced
+ * @param progress receives a line about the base copy every second
  */
-public record StandbySetup(Address source, boolean reseed) {
+public record StandbySetup(Address source, boolean reseed, Consumer<String> progress) {
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(1);
   private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(30);
 
@@ -54,11 +55,7 @@ public record StandbySetup(Address source, boolean reseed) {
 
   /** Makes the cluster's volume a consistent standby of the source. */
   public void prepare(
-      ClusterIdentity cluster,
-      Settings settings,
-      Networks networks,
-      Address sqlAddress,
-      Consumer<String> progress) {
+      ClusterIdentity cluster, Settings settings, Networks networks, Address sqlAddress) {
     try (VolumeAccess access =
         VolumeAccess.readWrite(
             "standby-setup",
@@ -76,7 +73,7 @@ public record StandbySetup(Address source, boolean reseed) {
         adopt(volume, settings);
       }
       if (!StandbyMarker.read(volume).orElseThrow().consistent()) {
-        copy(volume, settings, shipping(cluster, settings, sqlAddress, access), progress);
+        copy(volume, settings, shipping(cluster, settings, sqlAddress, access));
       }
     } catch (IOException | EngineException e) {
       throw failure(e.getMessage(), e);
@@ -111,8 +108,7 @@ public record StandbySetup(Address source, boolean reseed) {
     StandbyRoles.follow(volume, source);
   }
 
-  private void copy(
-      FileSystem volume, Settings settings, ShippingSettings shipping, Consumer<String> progress)
+  private void copy(FileSystem volume, Settings settings, ShippingSettings shipping)
       throws IOException, InterruptedException {
     CompletableFuture<Void> consistent = new CompletableFuture<>();
     StandbyReaders none =

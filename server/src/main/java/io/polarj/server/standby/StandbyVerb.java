@@ -3,7 +3,8 @@ package io.polarj.server.standby;
 import java.util.Arrays;
 
 /**
- * The requests that clusters and {@code polarj standby} send as {@code STANDBY verb 'argument'...}.
+ * The requests that clusters and {@code polarj standby} send as {@code STANDBY verb 'argument',
+ * ...}.
  */
 public enum StandbyVerb {
   /** Carries a shipping request in Base64 and returns the encoded reply. */

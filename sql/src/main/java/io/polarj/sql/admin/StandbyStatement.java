@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * {@code STANDBY verb 'argument'...}: passes a request to the node and returns its reply as one
+ * {@code STANDBY verb 'argument', ...}: passes a request to the node and returns its reply as one
  * BLOB.
  */
 final class StandbyStatement {
@@ -22,6 +22,9 @@ final class StandbyStatement {
     String verb = words.name();
     List<String> arguments = new ArrayList<>();
     while (!words.atEnd()) {
+      if (!arguments.isEmpty()) {
+        words.expectSymbol(",");
+      }
       arguments.add(words.nameOrString());
     }
     byte[] reply = server.standbyEndpoint().execute(verb, arguments);

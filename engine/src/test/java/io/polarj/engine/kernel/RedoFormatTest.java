@@ -1,0 +1,134 @@
+package io.polarj.engine.kernel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.mtr.Latch;
+import io.polarj.engine.mtr.Mtr;
+import io.polarj.engine.mtr.PageRef;
+import io.polarj.engine.page.PageType;
+import io.polarj.engine.recovery.LogicalListener;
+import io.polarj.engine.redo.RedoFormat;
+import io.polarj.engine.redo.RedoGroup;
+import io.polarj.engine.replay.StandbyKernel;
+import io.polarj.pfs.local.LocalFileSystem;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The format gate, file records and timelines of redo format 2. */
+class RedoFormatTest {
+  private static final KernelSettings SETTINGS = KernelSettings.small();
+  private static final String REDO = "redo/redo-000000000000";
+  private static final int SPACE = 10;
+
+  @TempDir Path directory;
+  private LocalFileSystem files;
+  private Kernel kernel;
+
+  @BeforeEach
+  void open() throws IOException {
+    files = new LocalFileSystem(directory, false);
+    Kernel.format(files, SETTINGS, 1, 2);
+    reopen();
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    kernel.abandon();
+    files.close();
+  }
+
+  @Test
+  void recoveryReplicasAndStandbysRefuseAnUnknownRecord() throws IOException {
+    byte[] group = new byte[24];
+    ByteBuffer.wrap(group)
+        .order(ByteOrder.LITTLE_ENDIAN)
+        .putLong(0)
+        .putInt(RedoFormat.LOGICAL_SECTION)
+        .putInt(4)
+        .putInt(999);
+    RedoGroup.seal(group, group.length);
+    kernel.abandon();
+    try (StandbyKernel standby = StandbyKernel.open(files, 1 << 20)) {
+      assertThatThrownBy(() -> standby.append(group)).hasMessageContaining("unknown type 999");
+    }
+    reopen();
+    kernel.log().publish(kernel.log().reserve(group.length), group, group.length);
+    kernel.waitDurable(kernel.newestLsn());
+    try (ReplicaKernel replica = ReplicaKernel.open(files, SETTINGS, LogicalListener.NONE)) {
+      assertThatThrownBy(() -> replica.applyTo(kernel.durableLsn()))
+          .hasMessageContaining("unknown type 999");
+    }
+    assertThatThrownBy(this::reopen).hasMessageContaining("unknown type 999");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"checkpoint", REDO})
+  void aNewerFormatIsRefusedAndNotTakenForATornWrite(String file) throws IOException {
+    kernel.abandon();
+    byte[] bytes = Files.readAllBytes(directory.resolve(file));
+    bytes[4] = RedoFormat.VERSION + 1;
+    CRC32C crc = new CRC32C();
+    crc.update(bytes, 4, RedoFormat.BLOCK_BYTES - 4);
+    ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).putInt((int) crc.getValue());
+    Files.write(directory.resolve(file), bytes);
+    assertThatThrownBy(this::reopen).hasMessageContaining("upgrade PolarJ");
+  }
+
+  @Test
+  void recoveryRebuildsAMissingFileButNotADroppedOne() throws IOException {
+    kernel.createSpace(SPACE);
+    kernel.createSpace(SPACE + 1);
+    kernel.dropSpace(SPACE + 1);
+    Mtr mtr = kernel.begin();
+    PageRef page = mtr.allocate(SPACE, PageType.UNDO);
+    long pageId = page.pageId();
+    mtr.putLong(page, 200, 42);
+    kernel.waitDurable(mtr.commit());
+    kernel.abandon();
+    files.unlink(Tablespaces.path(SPACE));
+    reopen();
+    Mtr read = kernel.read();
+    assertThat(read.fix(pageId, Latch.SHARED).getLong(200)).isEqualTo(42);
+    read.commit();
+    assertThat(kernel.spaceExists(SPACE)).isTrue();
+    assertThat(kernel.spaceExists(SPACE + 1)).isFalse();
+  }
+
+  @Test
+  void aReplicaTellsARestartFromARestore() throws IOException {
+    byte[] earlierCheckpoint = Files.readAllBytes(directory.resolve("checkpoint"));
+    byte[] earlierRedo = Files.readAllBytes(directory.resolve(REDO));
+    kernel.waitDurable(kernel.createSpace(SPACE));
+    try (ReplicaKernel replica = ReplicaKernel.open(files, SETTINGS, LogicalListener.NONE)) {
+      replica.applyTo(kernel.durableLsn());
+      reopen();
+      assertThat(replica.matchesVolume()).isTrue();
+      kernel.abandon();
+      Files.write(directory.resolve(REDO), earlierRedo);
+      Files.write(directory.resolve("checkpoint"), earlierCheckpoint);
+      reopen();
+      kernel.waitDurable(kernel.createSpace(SPACE + 1));
+      assertThat(replica.matchesVolume()).isFalse();
+    }
+  }
+
+  private void reopen() {
+    if (kernel != null) {
+      kernel.abandon();
+    }
+    kernel = Kernel.open(files, SETTINGS, Kernel.Environment.ALONE);
+    kernel.waitDurable(kernel.newestLsn());
+  }
+}

@@ -1,0 +1,183 @@
+package io.polarj.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.polarj.platform.net.Address;
+import io.polarj.server.cluster.Cluster;
+import io.polarj.server.cluster.ClusterStart;
+import io.polarj.server.cluster.TestPorts;
+import io.polarj.server.config.Settings;
+import io.polarj.server.standby.StandbySetup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two embedded clusters, driven through their SQL ports and the command line. */
+class StandbyClusterTest {
+  private static final String PASSWORD = "it's secret";
+  private static final Duration LIMIT = Duration.ofMinutes(2);
+
+  private final List<String> progress = new CopyOnWriteArrayList<>();
+
+  private final class Site implements AutoCloseable {
+    final Path data;
+    int port;
+    Cluster cluster;
+
+    Site(Path data) {
+      this.data = data;
+    }
+
+    void configure(String settings) throws IOException {
+      Files.writeString(
+          data.resolve(Settings.FILE),
+          Tool.SMALL + "user.root.password = " + PASSWORD + "\n" + settings);
+    }
+
+    void up(int readers, Site source) throws IOException {
+      port = port == 0 ? TestPorts.freeBase() : port;
+      Optional<StandbySetup> standby =
+          Optional.ofNullable(source)
+              .map(site ->
+                  new StandbySetup(new Address("127.0.0.1", site.port), false, progress::add));
+      cluster = new ClusterStart(data, readers, port, false, standby).run(progress::add);
+    }
+
+    Tool tool(String... line) {
+      return Tool.run(line, "--data", data.toString());
+    }
+
+    void awaitStatus(String text) {
+      await().atMost(LIMIT).until(() -> tool("status").out(), out -> out.contains(text));
+    }
+
+    @Override
+    public void close() {
+      if (cluster != null) {
+        cluster.close();
+        cluster = null;
+      }
+    }
+  }
+
+  @Test
+  void aStandbyFollowsSwapsRolesAndIsPromoted(@TempDir Path first, @TempDir Path second)
+      throws Exception {
+    try (Site east = new Site(first);
+        Site west = new Site(second)) {
+      east.configure("standby.sync = on");
+      east.up(1, null);
+      execute(
+          east.port,
+          "CREATE DATABASE app",
+          "CREATE TABLE app.t (id INT AUTO_INCREMENT PRIMARY KEY)");
+      insert(east);
+
+      west.configure("standby.password = wrong");
+      assertThatThrownBy(() -> west.up(1, east))
+          .hasMessageContainingAll("Access denied", "standby.password");
+      west.configure("");
+      west.up(1, east);
+      assertThat(progress).anyMatch(step -> step.contains("100%"));
+      east.awaitStatus("streaming, synchronous");
+      assertFollows(west, east, 2);
+
+      east.tool("switchover").done();
+      assertFollows(west, east, 3);
+      west.tool("standby", "reseed").done();
+      assertFollows(west, east, 4);
+
+      assertThat(east.tool("standby", "promote").err()).contains("not a standby");
+      assertThat(west.tool("standby", "switchover", "--address", "127.0.0.1:" + east.port).err())
+          .contains("stays primary");
+      west.tool("standby", "switchover").done();
+      assertFollows(east, west, 5);
+
+      // A clean shutdown ships the whole log, so the former primary follows without a copy.
+      west.close();
+      east.tool("standby", "promote").done();
+      insert(east);
+      progress.clear();
+      west.up(1, east);
+      assertThat(progress).noneMatch(step -> step.contains("base copy"));
+      assertFollows(west, east, 7);
+
+      assertRemovalUnblocksCommits(east, west);
+    }
+  }
+
+  /** The waiting commit holds the only connection that {@code max_connections} allows. */
+  private static void assertRemovalUnblocksCommits(Site source, Site standby) throws Exception {
+    standby.awaitStatus("streaming, synchronous");
+    standby.close();
+    try (Connection connection = connect(source.port);
+        Statement statement = connection.createStatement()) {
+      statement.execute("SET GLOBAL max_connections = 1");
+      FutureTask<Integer> commit =
+          new FutureTask<>(() -> statement.executeUpdate("INSERT INTO app.t VALUES ()"));
+      Thread.startVirtualThread(commit);
+      source.awaitStatus("blocking commits");
+      assertThat(commit.isDone()).isFalse();
+      assertThatThrownBy(() -> connect(source.port)).hasMessageContaining("Too many connections");
+      source.tool("standby", "remove", "127.0.0.1:" + standby.port).done();
+      assertThat(commit.get()).isOne();
+    }
+  }
+
+  /** Inserts a row and expects strict reads on both nodes of the standby to see it. */
+  private static void assertFollows(Site standby, Site source, int rows) throws SQLException {
+    insert(source);
+    for (int port : List.of(standby.port, standby.port + 1)) {
+      assertThat(
+              await()
+                  .atMost(LIMIT)
+                  .ignoreExceptionsInstanceOf(SQLException.class)
+                  .until(() -> query(port, "SELECT COUNT(*) n FROM app.t", "n"), _ -> true))
+          .isEqualTo(rows);
+    }
+    assertThat(query(standby.port, "SELECT @@read_only n", "n")).isOne();
+    assertThat(query(standby.port, "SHOW REPLICA STATUS", "Source_Port")).isEqualTo(source.port);
+    assertThatThrownBy(() -> insert(standby)).hasMessageContaining(":" + source.port);
+  }
+
+  private static void insert(Site site) throws SQLException {
+    execute(site.port, "INSERT INTO app.t VALUES ()");
+  }
+
+  private static void execute(int port, String... statements) throws SQLException {
+    try (Connection connection = connect(port);
+        Statement statement = connection.createStatement()) {
+      for (String sql : statements) {
+        statement.execute(sql);
+      }
+    }
+  }
+
+  private static int query(int port, String sql, String column) throws SQLException {
+    try (Connection connection = connect(port);
+        Statement statement = connection.createStatement()) {
+      statement.execute("SET polarj_read_consistency = 'strict'");
+      ResultSet result = statement.executeQuery(sql);
+      assertThat(result.next()).isTrue();
+      return result.getInt(column);
+    }
+  }
+
+  private static Connection connect(int port) throws SQLException {
+    return DriverManager.getConnection("jdbc:mariadb://127.0.0.1:" + port + "/", "root", PASSWORD);
+  }
+}
