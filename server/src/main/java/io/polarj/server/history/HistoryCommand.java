@@ -1,5 +1,6 @@
 package io.polarj.server.history;
 
+import io.polarj.platform.net.Address;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.OfflineEngine;
@@ -9,6 +10,7 @@ import io.polarj.server.config.Directories;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
+import io.polarj.server.standby.StandbySetup;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -17,6 +19,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -31,6 +34,8 @@ import picocli.CommandLine.Option;
         "Kill, freeze and switch over the primary under list-append transactions; check the"
             + " history and report the failover times.")
 public final class HistoryCommand implements Callable<Integer> {
+  private static final int STANDBY_PORT_OFFSET = 50;
+
   /** Small redo files make every few rounds cross a file boundary and a checkpoint. */
   private static final Map<String, String> SETTINGS =
       Map.of(
@@ -59,8 +64,11 @@ public final class HistoryCommand implements Callable<Integer> {
   @Option(names = "--think", description = "Milliseconds between a writer's transactions.")
   private int thinkMillis = 10;
 
-  @Option(names = "--port", description = "The primary's port.")
+  @Option(names = "--port", description = "The primary's port. The standby's is 50 higher.")
   private int port = 24300;
+
+  @Option(names = "--no-standby", description = "Run without a standby cluster.")
+  private boolean noStandby;
 
   @Option(names = "--in", description = "Parent of the temporary data directory.")
   private Path in = Path.of(".");
@@ -80,7 +88,8 @@ public final class HistoryCommand implements Callable<Integer> {
     Path root = Files.createTempDirectory(in.toAbsolutePath(), "polarj-history");
     try {
       Path data = configure(root.resolve("source"));
-      try (Cluster _ = new ClusterStart(data, readers, port, true).run(_ -> {})) {
+      try (Cluster _ = new ClusterStart(data, readers, port, true).run(_ -> {});
+          Cluster _ = noStandby ? null : startStandby(configure(root.resolve("standby")))) {
         run(data);
       }
       requireEmpty(OfflineEngine.check(data, ClusterIdentity.read(data), Settings.read(data)));
@@ -90,6 +99,12 @@ public final class HistoryCommand implements Callable<Integer> {
     Directories.delete(root);
     System.out.println("no anomalies: nothing lost, no second writer, no stale strict read");
     return 0;
+  }
+
+  private Cluster startStandby(Path data) {
+    StandbySetup setup = new StandbySetup(new Address("127.0.0.1", port), false, _ -> {});
+    return new ClusterStart(data, 0, port + STANDBY_PORT_OFFSET, false, Optional.of(setup))
+        .run(_ -> {});
   }
 
   private Path configure(Path data) throws IOException {
@@ -111,6 +126,9 @@ public final class HistoryCommand implements Callable<Integer> {
       clients.readFrom("the primary", port);
       for (int replica = 1; replica <= readers; replica++) {
         clients.readFrom("a replica", port + replica);
+      }
+      if (!noStandby) {
+        clients.readFrom("the standby", port + STANDBY_PORT_OFFSET);
       }
       new FailoverRounds(topology, clients).run(rounds);
     }
