@@ -148,7 +148,7 @@ void TableKey(List<AlterAction> elements) :
     String name = null;
     String index = null;
     final List<Statement.IndexPart> columns;
-    final TableName references;
+    final ForeignKeyBuilder references;
 }
 {
     ( <INDEX> | <KEY> ) Index(elements, null, false, false)
@@ -160,7 +160,7 @@ void TableKey(List<AlterAction> elements) :
         <UNIQUE> [ <INDEX> | <KEY> ] Index(elements, name, false, true)
     |
         <FOREIGN> <KEY> [ LOOKAHEAD({ lexed(1).isName() }) index = Name() ] columns = IndexParts() references = References()
-        { elements.add(new AlterAction.AddForeignKey(new Statement.ForeignKey(name == null ? index : name, columns, references))); }
+        { elements.addAll(references.actions(name, index, columns)); }
     |
         Check(elements, name)
     )
@@ -253,33 +253,74 @@ Statement CreateIndex(boolean unique) :
     { return new Statement.CreateIndex(table, new Statement.IndexSpec(name, false, unique, parts, options)); }
 }
 
-TableName References() :
+ForeignKeyBuilder References() :
 {
     final TableName table;
+    final ForeignKeyBuilder key;
+    final List<Statement.IndexPart> columns;
 }
 {
-    <REFERENCES> table = TableName() [ IndexParts() ]
-    ( LOOKAHEAD(1) ReferenceOption() )*
-    { return table; }
+    <REFERENCES> table = TableName() { key = new ForeignKeyBuilder(table); }
+    [ columns = IndexParts() { key.parentColumns(columns); } ]
+    ( LOOKAHEAD(1) ReferenceOption(key) )*
+    { return key; }
 }
 
-void ReferenceOption() :
+void ReferenceOption(ForeignKeyBuilder key) :
+{
+    final ForeignKey.Action action;
+}
+{
+    <ON>
+    (
+        <DELETE> action = ReferentialAction() { key.onDelete(action); }
+    |
+        <UPDATE> action = ReferentialAction() { key.onUpdate(action); }
+    )
+|
+    // InnoDB always applies MATCH SIMPLE.
+    <MATCH> Word()
+}
+
+ForeignKey.Action ReferentialAction() :
 {
 }
 {
-    <ON> ( <DELETE> | <UPDATE> ) ( <CASCADE> | <RESTRICT> | <SET> ( <NULL> | <DEFAULT_> ) | <NO> <ACTION> )
+    <CASCADE> { return ForeignKey.Action.CASCADE; }
 |
-    <MATCH> Word()
+    <RESTRICT> { return ForeignKey.Action.RESTRICT; }
+|
+    <SET> ( <NULL> { return ForeignKey.Action.SET_NULL; } | <DEFAULT_> { return ForeignKey.Action.SET_DEFAULT; } )
+|
+    <NO> <ACTION> { return ForeignKey.Action.NO_ACTION; }
+}
+
+boolean Enforcement() :
+{
+}
+{
+    <ENFORCED> { return true; } | <NOT> <ENFORCED> { return false; }
+}
+
+void AlterCheck(List<AlterAction> actions) :
+{
+    final String name;
+    final boolean enforced;
+}
+{
+    ( <CHECK> | <CONSTRAINT> ) name = Name() enforced = Enforcement()
+    { actions.add(new AlterAction.EnforceCheck(name, enforced)); }
 }
 
 /** Its text is kept; read again, it is compiled for the table. */
 void Check(List<AlterAction> elements, String name) :
 {
     final String condition;
+    boolean enforced = true;
 }
 {
-    <CHECK> condition = ParenthesizedText() [ <ENFORCED> ]
-    { elements.add(new AlterAction.AddCheck(new CheckConstraint(name, condition))); }
+    <CHECK> condition = ParenthesizedText() [ LOOKAHEAD(2) enforced = Enforcement() ]
+    { elements.add(new AlterAction.AddConstraint(new CheckConstraint(name, condition, enforced))); }
 }
 
 String ParenthesizedText() :
@@ -419,7 +460,7 @@ void AlterAction(List<AlterAction> actions) :
 |
     <RENAME> RenameAction(actions)
 |
-    <ALTER> ( AlterIndex(actions) | [ <COLUMN> ] SetDefault(actions) )
+    <ALTER> ( AlterIndex(actions) | AlterCheck(actions) | [ <COLUMN> ] SetDefault(actions) )
 |
     <CONVERT> <TO> CharacterSetWords() charset = Word() [ <COLLATE> collation = Word() ]
     { actions.add(new AlterAction.Convert(Collations.of(charset, collation, null))); }
@@ -478,7 +519,11 @@ void DropAction(List<AlterAction> actions) :
 |
     ( <INDEX> | <KEY> ) name = Name() { actions.add(new AlterAction.DropIndex(name)); }
 |
-    ( <FOREIGN> <KEY> | <CONSTRAINT> | <CHECK> ) name = Name() { actions.add(new AlterAction.DropConstraint(name)); }
+    <FOREIGN> <KEY> name = Name() { actions.add(new AlterAction.DropConstraint(name, ForeignKey.class)); }
+|
+    <CHECK> name = Name() { actions.add(new AlterAction.DropConstraint(name, CheckConstraint.class)); }
+|
+    <CONSTRAINT> name = Name() { actions.add(new AlterAction.DropConstraint(name, Constraint.class)); }
 |
     [ <COLUMN> ] name = Name() { actions.add(new AlterAction.DropColumn(name)); }
 }

@@ -38,12 +38,12 @@ INSERT INTO t VALUES (1, 1, 'dup', 1);
 INSERT INTO t (u) VALUES (5);
 = error 1062 23000: Duplicate entry '5' for key 't.uk'
 INSERT IGNORE INTO t (u) VALUES (5), (6);
-=! rows 1, key 19
-=! warning 1062: Duplicate entry '5' for key 't.uk'
+= rows 1, key 18
+= warning 1062: Duplicate entry '5' for key 't.uk'
 INSERT INTO t (id, v) VALUES (1, 'new') ON DUPLICATE KEY UPDATE v = 'changed';
 = rows 2, key 1
 INSERT INTO t (id, v) VALUES (1, 'new') ON DUPLICATE KEY UPDATE v = 'changed';
-=! rows 1, key 1
+= rows 1
 INSERT INTO t (id, v) VALUES (1, 'new') ON DUPLICATE KEY UPDATE v = VALUES(v), k = k + 1;
 = rows 2, key 1
 INSERT INTO t (id, v) VALUES (100, 'new') ON DUPLICATE KEY UPDATE v = VALUES(v);
@@ -66,25 +66,25 @@ REPLACE INTO t (id, u, v) VALUES (3, 5, 'both');
 REPLACE INTO t SET id = 3, v = 'set';
 = rows 2, key 3
 SELECT * FROM t ORDER BY id;
-=! id | k | v | u
-=! 1 | 8 | A! | NULL
-=! 2 | 7 | replaced | NULL
-=! 3 | 7 | set | NULL
-=! 4 | 7 | d | NULL
-=! 11 | 7 | e | NULL
-=! 12 | 1 | f | NULL
-=! 13 | 7 | g | NULL
-=! 14 | 3 | set | NULL
-=! 15 | 7 | NULL | NULL
-=! 16 | 7 | NULL | NULL
-=! 19 | 7 | NULL | 6
-=! 100 | 7 | new | NULL
-=! 200 | 7 | C | NULL
-=! 300 | 7 | fresh | NULL
+= id | k | v | u
+= 1 | 8 | A! | NULL
+= 2 | 7 | replaced | NULL
+= 3 | 7 | set | NULL
+= 4 | 7 | d | NULL
+= 11 | 7 | e | NULL
+= 12 | 1 | f | NULL
+= 13 | 7 | g | NULL
+= 14 | 3 | set | NULL
+= 15 | 7 | NULL | NULL
+= 16 | 7 | NULL | NULL
+= 18 | 7 | NULL | 6
+= 100 | 7 | new | NULL
+= 200 | 7 | C | NULL
+= 300 | 7 | fresh | NULL
 INSERT INTO t (v) SELECT v FROM t WHERE id < 3;
 = rows 2, key 301
 INSERT INTO t (v, k) SELECT 'sel', COUNT(*) FROM t;
-=! rows 1, key 303
+= rows 1, key 304
 SELECT ROW_COUNT();
 = ROW_COUNT()
 = 1
@@ -137,20 +137,20 @@ UPDATE t SET k = (SELECT MAX(id) FROM t) WHERE id = 1;
 UPDATE t SET id = id + 1000 WHERE id > 10;
 = rows 13
 SELECT id, k FROM t WHERE id > 1000 ORDER BY id;
-=! id | k
-=! 1011 | 7
-=! 1012 | 1
-=! 1013 | 7
-=! 1014 | 3
-=! 1015 | 7
-=! 1016 | 7
-=! 1019 | 7
-=! 1100 | 7
-=! 1200 | 7
-=! 1300 | 7
-=! 1301 | 7
-=! 1302 | 9
-=! 1303 | 9
+= id | k
+= 1011 | 7
+= 1012 | 1
+= 1013 | 7
+= 1014 | 3
+= 1015 | 7
+= 1016 | 7
+= 1018 | 7
+= 1100 | 7
+= 1200 | 7
+= 1300 | 7
+= 1301 | 7
+= 1302 | 9
+= 1304 | 9
 DELETE FROM t WHERE id = 1;
 = rows 1
 DELETE FROM t WHERE id = 1;
@@ -351,7 +351,7 @@ CREATE TABLE tiny (id TINYINT AUTO_INCREMENT PRIMARY KEY);
 INSERT INTO tiny VALUES (127);
 = rows 1, key 127
 INSERT INTO tiny VALUES (NULL);
-=! error 1264 22003: Out of range value for column 'id' at row 1
+= error 1062 23000: Duplicate entry '127' for key 'tiny.PRIMARY'
 SET sql_mode = 'NO_AUTO_VALUE_ON_ZERO';
 = rows 0
 INSERT INTO tiny VALUES (0);
@@ -367,9 +367,9 @@ SET @@auto_increment_increment = 10;
 INSERT INTO t (v) VALUES ('i1'), ('i2');
 = rows 2, key 1001
 SELECT id FROM t WHERE v LIKE 'i_' ORDER BY id;
-=! id
-=! 1001
-=! 1002
+= id
+= 1001
+= 1011
 INSERT INTO t (v) VALUES ('x') RETURNING id;
 =! error 1064 42000: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near 'RETURNING id' at line 1
 # A subquery in SET that reads the row.

@@ -41,9 +41,9 @@ INSERT INTO orders (price) VALUES (501);
 ALTER TABLE orders DROP CONSTRAINT big;
 = rows 0
 INSERT INTO orders (price) VALUES (501);
-=! rows 1, key 14
+= rows 1, key 12
 ALTER TABLE orders DROP COLUMN price;
-= error 1054 42S22: Unknown column 'price' in 'field list'
+= error 3959 HY000: Check constraint 'orders_chk_2' uses column 'price', hence column cannot be dropped or renamed.
 CREATE TABLE wrong (a INT, CHECK (b > 0));
 = error 1054 42S22: Unknown column 'b' in 'field list'
 CREATE TABLE wrong (a INT, CHECK (a > nothing(1)));
@@ -55,8 +55,8 @@ CREATE TABLE copy LIKE orders;
 INSERT INTO copy (status) VALUES (9);
 =! error 3819 HY000: Check constraint 'copy_chk_1' is violated.
 SHOW CREATE TABLE copy;
-=! Table | Create Table
-=! copy | CREATE TABLE `copy` (\n  `id` bigint NOT NULL AUTO_INCREMENT,\n  `status` tinyint DEFAULT NULL,\n  `price` decimal(10,2) DEFAULT NULL,\n  `kind` varchar(10) DEFAULT NULL,\n  PRIMARY KEY (`id`),\n  CONSTRAINT `copy_chk_1` CHECK (status BETWEEN 0 AND 2),\n  CONSTRAINT `copy_chk_2` CHECK (price < 1000 OR status IS NULL),\n  CONSTRAINT `copy_chk_3` CHECK (kind IN ('a', 'b')),\n  CONSTRAINT `copy_chk_4` CHECK (price > 0)\n) ENGINE=InnoDB AUTO_INCREMENT=2 DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci
+= Table | Create Table
+= copy | CREATE TABLE `copy` (\n  `id` bigint NOT NULL AUTO_INCREMENT,\n  `status` tinyint DEFAULT NULL,\n  `price` decimal(10,2) DEFAULT NULL,\n  `kind` varchar(10) DEFAULT NULL,\n  PRIMARY KEY (`id`),\n  CONSTRAINT `copy_chk_1` CHECK (status BETWEEN 0 AND 2),\n  CONSTRAINT `copy_chk_2` CHECK (price < 1000 OR status IS NULL),\n  CONSTRAINT `copy_chk_3` CHECK (kind IN ('a', 'b')),\n  CONSTRAINT `copy_chk_4` CHECK (price > 0)\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci
 CREATE TABLE rates (id INT PRIMARY KEY, factor DECIMAL(5, 2), CHECK (factor < 10));
 = rows 0
 INSERT INTO rates VALUES (1, 2), (2, 9);

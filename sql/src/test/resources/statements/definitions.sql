@@ -121,8 +121,6 @@ CREATE TABLE wrong (a INT) PARTITION BY HASH (a) PARTITIONS 4;
 =! error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
 CREATE TABLE wrong (a TEXT, FULLTEXT KEY words (a));
 =! error 1235 42000: This version of PolarJ doesn't yet support 'FULLTEXT indexes'
-CREATE TABLE wrong (a INT, CHECK (a > 0) NOT ENFORCED);
-=! error 1235 42000: This version of PolarJ doesn't yet support 'CHECK ... NOT ENFORCED'
 CREATE OR REPLACE VIEW v AS SELECT 1;
 =! error 1235 42000: This version of PolarJ doesn't yet support 'CREATE VIEW'
 ALTER DATABASE definitions CHARACTER SET utf8mb4;

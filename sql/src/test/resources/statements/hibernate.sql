@@ -1,6 +1,4 @@
 # What an object-relational mapper and migration tools send.
-SET foreign_key_checks = 0;
-= rows 0
 create table customer (id bigint not null auto_increment, active bit not null, created datetime(6), email varchar(255), name varchar(255) not null, version integer not null, primary key (id)) engine=InnoDB;
 = rows 0
 create table orders (id bigint not null, amount decimal(38,2), placed date, status enum ('CLOSED','OPEN','PAID'), customer_id bigint, primary key (id)) engine=InnoDB;
@@ -14,12 +12,8 @@ insert into orders_seq values ( 1 );
 alter table customer add constraint UK_email unique (email);
 = rows 0
 alter table orders add constraint FK624gtjin3po807j3vix093tlf foreign key (customer_id) references customer (id);
-=! rows 0
-=! warning 1105: the foreign key to customer is not enforced: it is only an index
+= rows 0
 alter table order_line add constraint FKlines foreign key (orders_id) references orders (id) on delete cascade;
-=! rows 0
-=! warning 1105: the foreign key to orders is not enforced: it is only an index
-SET foreign_key_checks = 1;
 = rows 0
 insert into customer (active,created,email,name,version) values (1,'2024-05-06 07:08:09.123456','a@example.org','Ann',0);
 = rows 1, key 1

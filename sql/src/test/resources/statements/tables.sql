@@ -171,8 +171,6 @@ CREATE TABLE bad (v DECIMAL(5, 6));
 =! error 1427 42000: For float(M,D), double(M,D) or decimal(M,D), M must be >= D (column 'v').
 CREATE TABLE bad ();
 = error 1064 42000: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near ')' at line 1
-CREATE TABLE fk (id INT PRIMARY KEY, a_id INT, FOREIGN KEY (a_id) REFERENCES a (id));
-=! error 1235 42000: This version of PolarJ doesn't yet support 'FOREIGN KEY; after SET foreign_key_checks = 0 its definition is accepted, but not enforced'
 CREATE TABLE pk2 (a INT, b INT, PRIMARY KEY (b, a), KEY k (a DESC));
 =! error 1235 42000: This version of PolarJ doesn't yet support 'descending index columns'
 CREATE TEMPORARY TABLE tmp (id INT);
@@ -286,7 +284,7 @@ SELECT COUNT(*) FROM information_schema.EVENTS;
 SELECT COUNT(*) FROM information_schema.PARAMETERS WHERE SPECIFIC_SCHEMA = 'tables';
 = COUNT(*)
 = 0
-SELECT COUNT(*) FROM information_schema.REFERENTIAL_CONSTRAINTS;
+SELECT COUNT(*) FROM information_schema.REFERENTIAL_CONSTRAINTS WHERE CONSTRAINT_SCHEMA = 'tables';
 =! COUNT(*)
 =! 0
 SELECT COUNT(*) > 0 FROM information_schema.COLLATIONS;

@@ -64,6 +64,9 @@ public final class CatalogEdit implements Catalog {
 
   /** Replaces a foreign key in the table that declares it. */
   public void replace(Reference reference, ForeignKey replacement) {
+    if (replacement.equals(reference.key())) {
+      return;
+    }
     TableDef child = table(reference.child().schema(), reference.child().name());
     List<Constraint> constraints = new ArrayList<>(child.constraints());
     constraints.set(constraints.indexOf(reference.key()), replacement);

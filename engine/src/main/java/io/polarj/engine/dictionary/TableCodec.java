@@ -168,7 +168,7 @@ final class TableCodec {
       for (int n = in.readUnsignedShort(); n > 0; n--) {
         options.put(string(in), string(in));
       }
-      List<Constraint> constraints = format == 1 ? List.of() : constraints(in);
+      List<Constraint> constraints = format == 1 ? extractChecks(options) : constraints(in);
       TableDef def =
           new TableDef(id, version, schema, name, columns, indexes, options, constraints);
       return new StoredTable(KeyVersions.upgradeUnindexed(def), stored);
@@ -237,6 +237,19 @@ final class TableCodec {
             ? IndexOptions.DEFAULT
             : new IndexOptions(string(in), in.readBoolean(), in.readBoolean(), in.readBoolean());
     indexes.add(new IndexDef(id, name, primary, unique, parts, options));
+  }
+
+  /** Format 1 stored each CHECK constraint as a table option named "CHECK name". */
+  private static List<Constraint> extractChecks(Map<String, String> options) {
+    String prefix = "CHECK ";
+    List<Constraint> checks = new ArrayList<>();
+    for (String option : List.copyOf(options.keySet())) {
+      if (option.startsWith(prefix)) {
+        checks.add(
+            new CheckConstraint(option.substring(prefix.length()), options.remove(option), true));
+      }
+    }
+    return checks;
   }
 
   private static List<Constraint> constraints(DataInputStream in) throws IOException {

@@ -46,6 +46,10 @@ public record AutoIncrementSequence(long step, long offset, long limit) {
     return value != MAX_UNSIGNED && capped(value) == value;
   }
 
+  public static long max(long a, long b) {
+    return Long.compareUnsigned(a, b) > 0 ? a : b;
+  }
+
   private static long plus(long value, long addend) {
     return Long.compareUnsigned(value + addend, value) < 0 ? MAX_UNSIGNED : value + addend;
   }

@@ -28,7 +28,8 @@ public final class AutoIncrement {
   }
 
   long advance(LongUnaryOperator function, AutoIncrementSequence sequence) {
-    long previous = next.getAndUpdate(value -> max(value, function.applyAsLong(value)));
+    long previous =
+        next.getAndUpdate(value -> AutoIncrementSequence.max(value, function.applyAsLong(value)));
     long needed = next.get();
     if (Long.compareUnsigned(needed, bound) > 0) {
       raiseBound(needed, sequence);
@@ -53,10 +54,6 @@ public final class AutoIncrement {
   synchronized void reset(long value) {
     next.set(value);
     settle();
-  }
-
-  private static long max(long a, long b) {
-    return Long.compareUnsigned(a, b) > 0 ? a : b;
   }
 
   /** Stores the exact counter; for a clean stop. */

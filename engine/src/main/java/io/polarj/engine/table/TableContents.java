@@ -46,7 +46,7 @@ public record TableContents(TableData table) implements TableChange.Contents {
       Object largest = table.rows().decode(version, Version.HEADER)[column];
       lowest = AutoIncrementSequence.of(def()).after(largest);
     }
-    counter.reset(Long.compareUnsigned(next, lowest) > 0 ? next : lowest);
+    counter.reset(AutoIncrementSequence.max(next, lowest));
   }
 
   private static byte[] firstKey(IndexTree index, KeyRange range, boolean reverse) {

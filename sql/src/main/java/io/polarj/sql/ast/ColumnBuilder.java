@@ -14,9 +14,20 @@ import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.WrittenType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** A column's definition while its attributes are read; the last word on each counts. One use. */
 public final class ColumnBuilder {
+  private static final Set<TypeKind> AUTO_INCREMENT_TYPES =
+      Set.of(
+          TypeKind.TINYINT,
+          TypeKind.SMALLINT,
+          TypeKind.MEDIUMINT,
+          TypeKind.INT,
+          TypeKind.BIGINT,
+          TypeKind.FLOAT,
+          TypeKind.DOUBLE);
+
   private final String name;
   private final List<IndexSpec> indexes = new ArrayList<>();
   private ColumnType type;
@@ -93,7 +104,10 @@ public final class ColumnBuilder {
   /** {@code replaced} and {@code place} as in {@link PutColumn}. */
   public PutColumn put(String replaced, Place place) {
     boolean nothing = "NULL".equalsIgnoreCase(defaultSql);
-    if (nothing && !nullable) {
+    if (autoIncrement && !AUTO_INCREMENT_TYPES.contains(type.kind())) {
+      throw SqlError.WRONG_FIELD_SPEC.with(name);
+    }
+    if (autoIncrement ? defaultSql != null && !nothing : nothing && !nullable) {
       throw SqlError.INVALID_DEFAULT.with(name);
     }
     boolean collated = charset != null || collation != null;

@@ -2,6 +2,7 @@ package io.polarj.sql.ast;
 
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.IndexOptions;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -53,9 +54,6 @@ public sealed interface Statement {
   /** A column of an index; {@code length} 0 when no prefix was given. */
   record IndexPart(String column, int length) {}
 
-  /** A foreign key as written; the name may be null. */
-  record ForeignKey(String name, List<IndexPart> columns, TableName references) {}
-
   /** Where the rows of CREATE TABLE ... SELECT come from. */
   record Rows(SqlNode query, InsertMode mode) {}
 
@@ -70,7 +68,7 @@ public sealed interface Statement {
       boolean temporary,
       List<ColumnDef> columns,
       List<IndexSpec> indexes,
-      List<ForeignKey> foreignKeys,
+      List<Constraint> constraints,
       Map<String, String> options,
       Set<String> collated,
       Rows rows)
@@ -108,8 +106,7 @@ public sealed interface Statement {
           }
         }
         case AlterAction.AddIndex add -> indexes.add(add.index());
-        case AlterAction.AddForeignKey add -> foreignKeys.add(add.key());
-        case AlterAction.AddCheck add -> add.check().addTo(options, name.name());
+        case AlterAction.AddConstraint add -> constraints.add(add.constraint());
         default -> throw new IllegalArgumentException("no part of a new table: " + element);
       }
     }
@@ -141,9 +138,6 @@ public sealed interface Statement {
 
     record RenameTo(TableName name) implements AlterAction {}
 
-    /** What follows change the shape of the table. */
-    sealed interface Reshape extends AlterAction {}
-
     /** FIRST, or AFTER a column; {@code after} null: first. */
     record Place(String after) {}
 
@@ -157,31 +151,32 @@ public sealed interface Statement {
         boolean collationGiven,
         List<IndexSpec> indexes,
         Place place)
-        implements Reshape {}
+        implements AlterAction {}
 
     /** FORCE. */
-    record Rebuild() implements Reshape {}
+    record Rebuild() implements AlterAction {}
 
-    record IndexVisibility(String name, boolean visible) implements Reshape {}
+    record IndexVisibility(String name, boolean visible) implements AlterAction {}
 
-    record DropColumn(String name) implements Reshape {}
+    record DropColumn(String name) implements AlterAction {}
 
-    record RenameColumn(String from, String to) implements Reshape {}
+    record RenameColumn(String from, String to) implements AlterAction {}
 
-    record RenameIndex(String from, String to) implements Reshape {}
+    record RenameIndex(String from, String to) implements AlterAction {}
 
     /** ALTER COLUMN; {@code defaultSql} null: DROP DEFAULT. */
-    record SetDefault(String column, String defaultSql) implements Reshape {}
+    record SetDefault(String column, String defaultSql) implements AlterAction {}
 
     /** CONVERT TO CHARACTER SET. */
-    record Convert(Collation collation) implements Reshape {}
+    record Convert(Collation collation) implements AlterAction {}
 
-    record AddCheck(CheckConstraint check) implements Reshape {}
+    /** The name and the parent's schema are null if the statement omits them. */
+    record AddConstraint(Constraint constraint) implements AlterAction {}
 
-    record AddForeignKey(ForeignKey key) implements AlterAction {}
+    /** DROP FOREIGN KEY, DROP CHECK or, with {@code Constraint.class}, DROP CONSTRAINT. */
+    record DropConstraint(String name, Class<? extends Constraint> kind) implements AlterAction {}
 
-    /** DROP FOREIGN KEY, DROP CHECK and DROP CONSTRAINT. */
-    record DropConstraint(String name) implements AlterAction {}
+    record EnforceCheck(String name, boolean enforced) implements AlterAction {}
 
     /** DISABLE/ENABLE KEYS, ENGINE=, COMMENT= and the like. */
     record Options(Map<String, String> options) implements AlterAction {}

@@ -30,6 +30,7 @@ final class FromBinder {
   private final BindSession bind;
   private final QueryBinder queries;
   private final RowScope outer;
+  private boolean rowIds;
   private final SqlSelect select;
 
   /** Whether the query returns its rows in the order of its only table. */
@@ -53,6 +54,12 @@ final class FromBinder {
     this.outer = outer;
   }
 
+  /** Adds the row id to each table without a primary key, so that its rows can be changed. */
+  FromBinder withRowIds() {
+    rowIds = true;
+    return this;
+  }
+
   FromResult bind(SqlNode item) {
     if (item instanceof SqlJoin join) {
       return join(join);
@@ -64,7 +71,7 @@ final class FromBinder {
     }
     PolarTable table = bind.validator.table(name);
     if (table != null) {
-      return scan(table, alias);
+      return scan(rowIds ? table.withRowId(bind.types) : table, alias);
     }
     SqlWithItem common = bind.validator.commonTable(name);
     return derived(common.query, alias, common.columnList == null ? List.of() : common.columnList);

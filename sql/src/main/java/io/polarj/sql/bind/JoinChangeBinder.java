@@ -47,7 +47,7 @@ final class JoinChangeBinder {
       throw SqlError.WRONG_USAGE.with(what, order.isEmpty() ? "LIMIT" : "ORDER BY");
     }
     feed = bind.validator.feed(expressions, joined, where, order, null);
-    from = new FromBinder(bind, queries, null).bind(feed.getFrom());
+    from = new FromBinder(bind, queries, null).withRowIds().bind(feed.getFrom());
     scope = RowScope.over(bind, null, from);
     tables(feed.getFrom());
   }
@@ -77,10 +77,6 @@ final class JoinChangeBinder {
     PolarTable table = tables.get(source);
     if (table == null) {
       throw SqlError.NON_UPDATABLE_TABLE.with(from.sources().get(source).alias(), what);
-    }
-    if (table.def().primary().columns().isEmpty()) {
-      throw SqlError.NOT_SUPPORTED_YET.with(
-          what + " of a join that changes " + table.def().name() + ", which has no primary key");
     }
     return DmlBinder.writable(table);
   }

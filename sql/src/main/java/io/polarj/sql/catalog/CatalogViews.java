@@ -8,7 +8,6 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
-import io.polarj.sql.ast.CheckConstraint;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,35 +43,7 @@ final class CatalogViews {
     tables.add(tablesTable());
     tables.add(columnsTable());
     tables.add(statisticsTable());
-    tables.add(
-        VirtualTable.named("KEY_COLUMN_USAGE")
-            .text(
-                "CONSTRAINT_CATALOG",
-                "CONSTRAINT_SCHEMA",
-                "CONSTRAINT_NAME",
-                "TABLE_CATALOG",
-                "TABLE_SCHEMA",
-                "TABLE_NAME",
-                "COLUMN_NAME")
-            .number("ORDINAL_POSITION", "POSITION_IN_UNIQUE_CONSTRAINT")
-            .text("REFERENCED_TABLE_SCHEMA", "REFERENCED_TABLE_NAME", "REFERENCED_COLUMN_NAME")
-            .rows(s -> keyColumns()));
-    tables.add(
-        VirtualTable.named("TABLE_CONSTRAINTS")
-            .text(
-                "CONSTRAINT_CATALOG",
-                "CONSTRAINT_SCHEMA",
-                "CONSTRAINT_NAME",
-                "TABLE_SCHEMA",
-                "TABLE_NAME",
-                "CONSTRAINT_TYPE",
-                "ENFORCED")
-            .rows(s -> constraints()));
-    tables.add(
-        VirtualTable.named("CHECK_CONSTRAINTS")
-            .text("CONSTRAINT_CATALOG", "CONSTRAINT_SCHEMA", "CONSTRAINT_NAME")
-            .longText("CHECK_CLAUSE")
-            .rows(s -> checks()));
+    tables.addAll(new ConstraintViews(catalog).tables());
     tables.addAll(emptyTables());
     return tables;
   }
@@ -138,20 +109,6 @@ final class CatalogViews {
 
   private static List<VirtualTable> emptyTables() {
     return List.of(
-        VirtualTable.named("REFERENTIAL_CONSTRAINTS")
-            .text(
-                "CONSTRAINT_CATALOG",
-                "CONSTRAINT_SCHEMA",
-                "CONSTRAINT_NAME",
-                "UNIQUE_CONSTRAINT_CATALOG",
-                "UNIQUE_CONSTRAINT_SCHEMA",
-                "UNIQUE_CONSTRAINT_NAME",
-                "MATCH_OPTION",
-                "UPDATE_RULE",
-                "DELETE_RULE",
-                "TABLE_NAME",
-                "REFERENCED_TABLE_NAME")
-            .empty(),
         VirtualTable.named("VIEWS")
             .text("TABLE_CATALOG", "TABLE_SCHEMA", "TABLE_NAME")
             .longText("VIEW_DEFINITION")
@@ -440,67 +397,6 @@ final class CatalogViews {
             null
           });
     });
-    return rows;
-  }
-
-  private List<Object[]> keyColumns() {
-    List<Object[]> rows = new ArrayList<>();
-    eachIndexPart((table, index, position) -> {
-      if (index.unique()) {
-        ColumnDef column = table.columns().get(index.columns().get(position).column());
-        rows.add(
-            new Object[] {
-              CATALOG,
-              table.schema(),
-              name(index),
-              CATALOG,
-              table.schema(),
-              table.name(),
-              column.name(),
-              position + 1L,
-              null,
-              null,
-              null,
-              null
-            });
-      }
-    });
-    return rows;
-  }
-
-  private List<Object[]> constraints() {
-    List<Object[]> rows = new ArrayList<>();
-    eachIndexPart((table, index, position) -> {
-      if (index.unique() && position == 0) {
-        rows.add(
-            new Object[] {
-              CATALOG,
-              table.schema(),
-              name(index),
-              table.schema(),
-              table.name(),
-              index.primary() ? "PRIMARY KEY" : "UNIQUE",
-              "YES"
-            });
-      }
-    });
-    eachCheck((table, check) ->
-        rows.add(
-            new Object[] {
-              CATALOG, table.schema(), check.name(), table.schema(), table.name(), "CHECK", "YES"
-            }));
-    return rows;
-  }
-
-  private void eachCheck(BiConsumer<TableDef, CheckConstraint> consumer) {
-    eachTable((table, virtual) ->
-        CheckConstraint.of(table).forEach(check -> consumer.accept(table, check)));
-  }
-
-  private List<Object[]> checks() {
-    List<Object[]> rows = new ArrayList<>();
-    eachCheck((table, check) ->
-        rows.add(new Object[] {CATALOG, table.schema(), check.name(), check.condition()}));
     return rows;
   }
 }

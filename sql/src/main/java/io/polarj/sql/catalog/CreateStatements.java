@@ -1,6 +1,7 @@
 package io.polarj.sql.catalog;
 
 import io.polarj.engine.api.Catalog;
+import io.polarj.engine.schema.CheckConstraint;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
@@ -9,7 +10,6 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexOptions;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
-import io.polarj.sql.ast.CheckConstraint;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.session.SessionContext;
@@ -64,13 +64,17 @@ public final class CreateStatements {
     for (IndexDef index : TableDescription.orderedIndexes(table)) {
       lines.add("  " + indexLine(table, index));
     }
-    for (CheckConstraint check : CheckConstraint.of(table)) {
-      lines.add("  CONSTRAINT " + name(check.name()) + " CHECK " + check.condition());
+    table
+        .foreignKeys()
+        .forEach(key -> lines.add("  " + ForeignKeyText.definition(key, table.schema())));
+    for (CheckConstraint check : table.checks()) {
+      String enforcement = check.enforced() ? "" : " /*!80016 NOT ENFORCED */";
+      lines.add("  CONSTRAINT " + name(check.name()) + " CHECK " + check.condition() + enforcement);
     }
     StringBuilder text = new StringBuilder("CREATE TABLE ").append(name(table.name()));
     text.append(" (\n").append(String.join(",\n", lines)).append("\n) ENGINE=InnoDB");
-    if (nextAutoIncrement > 1) {
-      text.append(" AUTO_INCREMENT=").append(nextAutoIncrement);
+    if (Long.compareUnsigned(nextAutoIncrement, 1) > 0) {
+      text.append(" AUTO_INCREMENT=").append(Long.toUnsignedString(nextAutoIncrement));
     }
     text.append(" DEFAULT CHARSET=").append(collation.characterSet().sqlName());
     if (!isImplied(collation)) {

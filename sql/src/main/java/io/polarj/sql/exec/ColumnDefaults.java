@@ -1,5 +1,6 @@
 package io.polarj.sql.exec;
 
+import io.polarj.engine.schema.CheckConstraint;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
@@ -9,6 +10,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.ddl.Defaults;
 import io.polarj.sql.exec.operator.Execution;
+import io.polarj.sql.exec.write.RowChecks;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.RexCompiler;
 import io.polarj.sql.expr.StoreConversion;
@@ -16,11 +18,14 @@ import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.session.SessionContext;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rex.RexNode;
 
 /** Evaluates the DEFAULT clauses of columns and the CHECKs of tables. */
 final class ColumnDefaults implements Defaults {
@@ -74,7 +79,7 @@ final class ColumnDefaults implements Defaults {
   public Consumer<Object[]> checks(TableDef table, SessionContext session) {
     RowChecks checks = RowChecks.of(table, binder, session);
     Execution execution = new Execution(null, session, null, null);
-    return row -> checks.allow(row, execution, false);
+    return row -> checks.verify(row, execution);
   }
 
   @Override
@@ -89,5 +94,12 @@ final class ColumnDefaults implements Defaults {
     Execution execution = new Execution(null, session, null, null);
     return () ->
         StoreConversion.toColumn(expr.eval(Execution.NO_ROW, execution), column, session, 1, false);
+  }
+
+  @Override
+  public List<Integer> columnsOf(CheckConstraint check, TableDef table, SessionContext session) {
+    RexNode condition =
+        binder.bindCondition(MySqlParser.parseExpression(check.condition()), table, session);
+    return RelOptUtil.InputFinder.bits(condition).toList();
   }
 }

@@ -1,18 +1,20 @@
 package io.polarj.sql.exec;
 
 import io.polarj.engine.api.Row;
-import io.polarj.engine.api.Table;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.exec.operator.Execution;
 import io.polarj.sql.exec.operator.PlanNode;
 import io.polarj.sql.exec.operator.RowSource;
+import io.polarj.sql.exec.write.TableWriter;
+import io.polarj.sql.exec.write.WriteTarget;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import java.util.ArrayList;
 import java.util.List;
 
 /** DELETE from one table; {@code source} and {@code collect} as in {@link UpdatePlan}. */
-record DeletePlan(Basis basis, int ordinal, PlanNode source, boolean collect, boolean unkeyed)
+record DeletePlan(
+    Basis basis, WriteTarget target, PlanNode source, boolean collect, boolean unkeyed)
     implements StatementPlan {
   @Override
   public boolean writes() {
@@ -21,12 +23,12 @@ record DeletePlan(Basis basis, int ordinal, PlanNode source, boolean collect, bo
 
   @Override
   public boolean changes(TableDef def) {
-    return def.id() == basis.tables().get(ordinal).id();
+    return def.id() == target.table().id();
   }
 
   @Override
   public boolean stores() {
-    return true;
+    return !target.ignore();
   }
 
   @Override
@@ -36,7 +38,7 @@ record DeletePlan(Basis basis, int ordinal, PlanNode source, boolean collect, bo
 
   @Override
   public void run(Execution execution, ResultSink sink) {
-    Table table = execution.table(ordinal);
+    TableWriter writer = target.open(execution);
     long deleted = 0;
     try (RowSource rows = source.open(execution)) {
       List<Row> found = new ArrayList<>();
@@ -45,12 +47,13 @@ record DeletePlan(Basis basis, int ordinal, PlanNode source, boolean collect, bo
         if (collect) {
           execution.keep(row);
           found.add(current);
-        } else {
-          table.delete(execution.transaction(), current);
+        } else if (writer.delete(current)) {
+          deleted++;
         }
-        deleted++;
       }
-      found.forEach(row -> table.delete(execution.transaction(), row));
+      for (Row row : found) {
+        deleted += writer.delete(row) ? 1 : 0;
+      }
     }
     sink.ok(deleted, 0, "");
   }

@@ -21,7 +21,6 @@ import java.util.function.Consumer;
 record InsertPlan(
     Basis basis,
     InsertTarget target,
-    int ordinal,
     int[] targetColumns,
     List<Expr[]> rows,
     PlanNode source,
@@ -53,7 +52,7 @@ record InsertPlan(
   @Override
   public void run(Execution execution, ResultSink sink) {
     int warnings = execution.session().warningCount();
-    InsertRun run = new InsertRun(target, ordinal, execution, rows == null ? 0 : rows.size());
+    InsertRun run = new InsertRun(target, execution, rows == null ? 0 : rows.size());
     List<Object[]> collected = new ArrayList<>();
     Consumer<Object[]> computed =
         values -> {

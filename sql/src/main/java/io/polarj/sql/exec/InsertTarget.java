@@ -2,20 +2,20 @@ package io.polarj.sql.exec;
 
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.Statement.InsertMode;
+import io.polarj.sql.exec.write.WriteTarget;
 import io.polarj.sql.expr.Expr;
 
 /**
- * The table that rows are inserted into and what happens on the way: an expression per column for
- * its default (null: none), the AUTO_INCREMENT column (-1: none), and what to do about a duplicate
- * key ({@code onDuplicate} may be null).
+ * The table of an INSERT or REPLACE.
+ *
+ * @param defaults the default of each column, or null where there is none
+ * @param onDuplicate the assignments of ON DUPLICATE KEY UPDATE, or null
  */
-record InsertTarget(
-    TableDef table,
-    InsertMode mode,
-    Expr[] defaults,
-    int autoIncrement,
-    RowChecks checks,
-    RowChange onDuplicate) {
+record InsertTarget(WriteTarget rows, InsertMode mode, Expr[] defaults, RowChange onDuplicate) {
+  TableDef table() {
+    return rows.table();
+  }
+
   boolean ignore() {
     return mode == InsertMode.IGNORE;
   }

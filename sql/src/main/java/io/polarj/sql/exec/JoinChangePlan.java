@@ -1,15 +1,12 @@
 package io.polarj.sql.exec;
 
-import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
-import io.polarj.engine.api.Savepoint;
-import io.polarj.engine.api.Table;
-import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.operator.Execution;
 import io.polarj.sql.exec.operator.PlanNode;
 import io.polarj.sql.exec.operator.RowSource;
+import io.polarj.sql.exec.write.TableWriter;
+import io.polarj.sql.exec.write.WriteTarget;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import java.nio.ByteBuffer;
@@ -22,19 +19,19 @@ import java.util.Map;
 /**
  * UPDATE of, or DELETE from, tables of a join. The joined rows are all read first, under exclusive
  * locks, and the new values computed from them; then each row of a table that is among them is
- * changed once, found again by its primary key. A table that is joined with itself is changed once
- * for each alias, and keeps what the alias before has set.
+ * changed once, found again by its primary key or row id. A table that is joined with itself is
+ * changed once for each alias, and keeps what the alias before has set.
  */
 record JoinChangePlan(
     Basis basis, PlanNode source, List<Target> targets, boolean ignore, boolean unkeyed)
     implements StatementPlan {
   /**
-   * A table to change: {@code key} are the places of its primary key in the joined row, {@code
-   * change} is null when its rows are deleted.
+   * A table to change: {@code key} are the places of its row key in the joined row, {@code change}
+   * is null when its rows are deleted.
    */
-  record Target(TableDef table, int ordinal, int[] key, RowChange change) {}
+  record Target(WriteTarget rows, int[] key, RowChange change) {}
 
-  /** A row to change: its primary key, and a value for each assignment. */
+  /** A row to change: its row key, and a value for each assignment. */
   private record Found(Object[] key, Object[] values) {}
 
   @Override
@@ -44,7 +41,7 @@ record JoinChangePlan(
 
   @Override
   public boolean changes(TableDef def) {
-    return targets.stream().anyMatch(t -> t.table().id() == def.id());
+    return targets.stream().anyMatch(t -> t.rows().table().id() == def.id());
   }
 
   @Override
@@ -65,8 +62,9 @@ record JoinChangePlan(
     long matched = found.stream().mapToLong(Map::size).sum();
     long changed = 0;
     for (int i = 0; i < targets.size(); i++) {
+      TableWriter writer = targets.get(i).rows().open(execution);
       for (Found row : found.get(i).values()) {
-        changed += changed(targets.get(i), row, execution) ? 1 : 0;
+        changed += changed(writer, targets.get(i).change(), row, execution) ? 1 : 0;
       }
     }
     if (deletes) {
@@ -121,36 +119,16 @@ record JoinChangePlan(
     return key;
   }
 
-  private boolean changed(Target target, Found found, Execution execution) {
-    Table table = execution.table(target.ordinal());
-    Row current =
-        table.get(
-            execution.transaction(), target.table().primary(), found.key(), ReadMode.FOR_UPDATE);
+  private static boolean changed(
+      TableWriter writer, RowChange change, Found found, Execution execution) {
+    Row current = writer.find(found.key());
     if (current == null) {
       return false;
     }
-    if (target.change() == null) {
-      table.delete(execution.transaction(), current);
-      return true;
+    if (change == null) {
+      return writer.delete(current);
     }
     Object[] row = current.toArray();
-    if (!target.change().set(found.values(), row, execution, ignore)) {
-      return false;
-    }
-    if (!ignore) {
-      table.update(execution.transaction(), current, row);
-      return true;
-    }
-    Savepoint before = execution.transaction().savepoint();
-    try {
-      table.update(execution.transaction(), current, row);
-      return true;
-    } catch (EngineException.DuplicateKey e) {
-      execution.transaction().rollbackTo(before);
-      execution
-          .session()
-          .warn(SqlError.DUP_ENTRY, e.key(), target.table().name() + "." + e.index());
-      return false;
-    }
+    return change.set(found.values(), row, execution) && writer.update(current, row);
   }
 }

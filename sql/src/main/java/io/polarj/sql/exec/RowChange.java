@@ -19,7 +19,7 @@ import java.util.Objects;
  * those before it, then ON UPDATE CURRENT_TIMESTAMP if something changed. The table's columns stand
  * at {@code offset} of the row that the expressions see. Immutable.
  */
-record RowChange(TableDef table, int offset, List<Assignment> assignments, RowChecks checks) {
+record RowChange(TableDef table, int offset, List<Assignment> assignments) {
   /** {@code column = value}. */
   record Assignment(int column, Expr value) {}
 
@@ -35,11 +35,11 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments, RowCh
 
   /**
    * Computes the assigned values over {@code row}, which takes each of them, and sets them in
-   * {@code stored}, the table's own columns. Returns whether a value changed and may be stored;
-   * {@code ignore}: a row that violates a constraint is warned of and stays as it is.
+   * {@code stored}, the table's own columns. Returns whether a value changed . With {@code ignore},
+   * invalid values are adjusted with a warning.
    */
   boolean apply(Object[] row, Object[] stored, Execution execution, int rowNumber, boolean ignore) {
-    return set(values(row, execution, rowNumber, ignore), stored, execution, ignore);
+    return set(values(row, execution, rowNumber, ignore), stored, execution);
   }
 
   /** The first half of {@link #apply}: a value for each assignment. */
@@ -61,7 +61,7 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments, RowCh
   }
 
   /** The second half of {@link #apply}. */
-  boolean set(Object[] values, Object[] stored, Execution execution, boolean ignore) {
+  boolean set(Object[] values, Object[] stored, Execution execution) {
     boolean changed = false;
     for (int i = 0; i < values.length; i++) {
       int column = assignments.get(i).column();
@@ -71,7 +71,7 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments, RowCh
     if (changed) {
       stamp(stored, execution.session());
     }
-    return changed && checks.allow(stored, execution, ignore);
+    return changed;
   }
 
   private void stamp(Object[] stored, SessionContext session) {

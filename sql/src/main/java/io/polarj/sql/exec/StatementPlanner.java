@@ -7,6 +7,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.ast.Statement.InsertMode;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.BoundAssignment;
 import io.polarj.sql.bind.BoundDelete;
@@ -27,6 +28,8 @@ import io.polarj.sql.exec.operator.ScanNode;
 import io.polarj.sql.exec.operator.SortNode;
 import io.polarj.sql.exec.operator.TableAccess;
 import io.polarj.sql.exec.operator.VirtualScanNode;
+import io.polarj.sql.exec.write.RowChecks;
+import io.polarj.sql.exec.write.WriteTarget;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.plan.PlanContext;
 import io.polarj.sql.plan.QueryPlanner;
@@ -162,21 +165,13 @@ final class StatementPlanner {
   private StatementPlan insert(BoundInsert insert, PlanContext context, long catalogVersion) {
     requireStored(insert.table());
     TableDef def = insert.table().def();
-    int ordinal = context.ordinal(def);
-    int automatic = -1;
-    for (int i = 0; i < def.columns().size(); i++) {
-      if (def.columns().get(i).autoIncrement()) {
-        automatic = i;
-      }
-    }
+    WriteTarget table = target(def, insert.mode() == InsertMode.IGNORE, context);
     Expr[] defaults = expressions(insert.defaults(), context);
     InsertTarget target =
         new InsertTarget(
-            def,
+            table,
             insert.mode(),
             defaults,
-            automatic,
-            checks(def, context),
             insert.onDuplicate().isEmpty()
                 ? null
                 : change(def, 0, insert.onDuplicate(), defaults, context));
@@ -200,7 +195,6 @@ final class StatementPlanner {
     return new InsertPlan(
         basis(insert, context, catalogVersion),
         target,
-        ordinal,
         insert.targetColumns().stream().mapToInt(Integer::intValue).toArray(),
         rows,
         source,
@@ -235,8 +229,9 @@ final class StatementPlanner {
     };
   }
 
-  private RowChecks checks(TableDef def, PlanContext context) {
-    return RowChecks.of(def, binder, context.peek().session());
+  private WriteTarget target(TableDef def, boolean ignore, PlanContext context) {
+    RowChecks checks = RowChecks.of(def, binder, context.peek().session());
+    return new WriteTarget(engine, def, context.ordinal(def), checks, ignore);
   }
 
   private RowChange change(
@@ -253,7 +248,7 @@ final class StatementPlanner {
               : defaultOf(def, assignment.column(), defaults);
       compiled.add(new RowChange.Assignment(assignment.column(), value));
     }
-    return new RowChange(def, offset, compiled, checks(def, context));
+    return new RowChange(def, offset, compiled);
   }
 
   private static Expr defaultOf(TableDef def, int column, Expr[] defaults) {
@@ -269,7 +264,7 @@ final class StatementPlanner {
   private StatementPlan update(BoundUpdate update, PlanContext context, long catalogVersion) {
     requireStored(update.table());
     TableDef def = update.table().def();
-    int ordinal = context.ordinal(def);
+    WriteTarget target = target(def, update.ignore(), context);
     RowChange change =
         change(def, 0, update.assignments(), expressions(update.defaults(), context), context);
     context.lock(ReadMode.FOR_UPDATE);
@@ -278,13 +273,11 @@ final class StatementPlanner {
     List<RexNode> values = update.assignments().stream().map(BoundAssignment::value).toList();
     return new UpdatePlan(
         basis(update, context, catalogVersion),
-        def,
-        ordinal,
+        target,
         source,
         change,
-        update.ignore(),
         moves(source, change, def) || TableScans.of(update.table(), update.source(), values) > 1,
-        unkeyed(source, ordinal));
+        unkeyed(source, target.ordinal()));
   }
 
   /** Whether a changed row may be met again by the scan that found it. */
@@ -302,16 +295,16 @@ final class StatementPlanner {
 
   private StatementPlan delete(BoundDelete delete, PlanContext context, long catalogVersion) {
     requireStored(delete.table());
-    int ordinal = context.ordinal(delete.table().def());
+    WriteTarget target = target(delete.table().def(), delete.ignore(), context);
     context.lock(ReadMode.FOR_UPDATE);
     context.keysFirst(context.peek().session().safeUpdates());
     PlanNode source = QueryPlanner.changes(context, delete.source());
     return new DeletePlan(
         basis(delete, context, catalogVersion),
-        ordinal,
+        target,
         source,
         TableScans.of(delete.table(), delete.source(), List.of()) > 1,
-        unkeyed(source, ordinal));
+        unkeyed(source, target.ordinal()));
   }
 
   private StatementPlan joinChange(
@@ -330,15 +323,13 @@ final class StatementPlanner {
                   expressions(target.defaults(), context),
                   context);
       int[] key =
-          def.primary().columns().stream()
-              .mapToInt(part -> target.offset() + part.column())
-              .toArray();
-      targets.add(new JoinChangePlan.Target(def, context.ordinal(def), key, row));
+          Arrays.stream(def.rowKeyColumns()).map(column -> target.offset() + column).toArray();
+      targets.add(new JoinChangePlan.Target(target(def, change.ignore(), context), key, row));
     }
     context.lock(ReadMode.FOR_UPDATE);
     context.keysFirst(context.peek().session().safeUpdates());
     PlanNode source = QueryPlanner.query(context, change.source(), false);
-    int[] changed = targets.stream().mapToInt(JoinChangePlan.Target::ordinal).toArray();
+    int[] changed = targets.stream().mapToInt(target -> target.rows().ordinal()).toArray();
     return new JoinChangePlan(
         basis(change, context, catalogVersion),
         source,

@@ -48,7 +48,7 @@ final class TableFromQuery {
         written.temporary(),
         all,
         written.indexes(),
-        written.foreignKeys(),
+        written.constraints(),
         written.options(),
         all.stream()
             .filter(column ->

@@ -1,14 +1,12 @@
 package io.polarj.sql.exec;
 
 import io.polarj.engine.api.Row;
-import io.polarj.engine.api.Savepoint;
-import io.polarj.engine.api.Table;
-import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.operator.Execution;
 import io.polarj.sql.exec.operator.PlanNode;
 import io.polarj.sql.exec.operator.RowSource;
+import io.polarj.sql.exec.write.TableWriter;
+import io.polarj.sql.exec.write.WriteTarget;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import java.util.ArrayList;
@@ -23,11 +21,9 @@ import java.util.List;
  */
 record UpdatePlan(
     Basis basis,
-    TableDef table,
-    int ordinal,
+    WriteTarget target,
     PlanNode source,
     RowChange change,
-    boolean ignore,
     boolean collect,
     boolean unkeyed)
     implements StatementPlan {
@@ -41,12 +37,12 @@ record UpdatePlan(
 
   @Override
   public boolean changes(TableDef def) {
-    return def.id() == table.id();
+    return def.id() == table().id();
   }
 
   @Override
   public boolean stores() {
-    return !ignore;
+    return !target.ignore();
   }
 
   @Override
@@ -56,14 +52,15 @@ record UpdatePlan(
 
   @Override
   public void run(Execution execution, ResultSink sink) {
+    TableWriter writer = target.open(execution);
     int matched = 0;
     long changed = 0;
     int warnings = execution.session().warningCount();
     try (RowSource rows = source.open(execution)) {
       List<Change> found = new ArrayList<>();
       for (Object[] row = rows.next(); row != null; row = rows.next()) {
-        Object[] values = Arrays.copyOf(row, table.columns().size());
-        if (!change.apply(row, values, execution, ++matched, ignore)) {
+        Object[] values = Arrays.copyOf(row, table().columns().size());
+        if (!change.apply(row, values, execution, ++matched, target.ignore())) {
           continue;
         }
         Change next = new Change((Row) row[row.length - 1], values);
@@ -71,11 +68,11 @@ record UpdatePlan(
           execution.keep(values);
           found.add(next);
         } else {
-          changed += store(next, execution) ? 1 : 0;
+          changed += writer.update(next.current(), next.values()) ? 1 : 0;
         }
       }
       for (Change next : found) {
-        changed += store(next, execution) ? 1 : 0;
+        changed += writer.update(next.current(), next.values()) ? 1 : 0;
       }
     }
     sink.ok(
@@ -89,21 +86,7 @@ record UpdatePlan(
             + (execution.session().warningCount() - warnings));
   }
 
-  /** False when another row has the key and that is ignored. */
-  private boolean store(Change next, Execution execution) {
-    Table target = execution.table(ordinal);
-    if (!ignore) {
-      target.update(execution.transaction(), next.current(), next.values());
-      return true;
-    }
-    Savepoint before = execution.transaction().savepoint();
-    try {
-      target.update(execution.transaction(), next.current(), next.values());
-      return true;
-    } catch (EngineException.DuplicateKey e) {
-      execution.transaction().rollbackTo(before);
-      execution.session().warn(SqlError.DUP_ENTRY, e.key(), table.name() + "." + e.index());
-      return false;
-    }
+  TableDef table() {
+    return target.table();
   }
 }

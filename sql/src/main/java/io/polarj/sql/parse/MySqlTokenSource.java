@@ -288,7 +288,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
         switch (word) {
           case "RECURSIVE" -> after("WITH");
           case "LATERAL", "WINDOW", "PARTITION", "FULLTEXT", "SPATIAL" -> true;
-          case "NOT" -> next.is("ENFORCED");
+
           case "MATCH" -> next.isOperator("(");
           case "MEMBER" -> next.is("OF");
 
@@ -306,7 +306,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
             case "INTO" -> "SELECT ... INTO a file";
             case "MEMBER" -> "MEMBER OF";
             case "FULLTEXT", "SPATIAL" -> word + " indexes";
-            case "NOT" -> "CHECK ... NOT ENFORCED";
+
             default -> index == 1 && definition ? before(1).upper() + " " + objectKind(word) : word;
           });
     }

@@ -49,9 +49,10 @@ public final class PlanContext {
 
   /** The ordinal of the table, added if it is new. */
   public int ordinal(TableDef def) {
-    int known = tables.indexOf(def);
-    if (known >= 0) {
-      return known;
+    for (int i = 0; i < tables.size(); i++) {
+      if (tables.get(i).id() == def.id() && tables.get(i).version() == def.version()) {
+        return i;
+      }
     }
     tables.add(def);
     opened.add(opener.apply(def));

@@ -3,6 +3,7 @@ package io.polarj.sql.validate;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.type.MySqlTypes;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptAbstractTable;
 import org.apache.calcite.prepare.Prepare;
@@ -35,6 +36,16 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
       builder.add(column.name(), MySqlTypes.of(column.type(), column.nullable()));
     }
     return builder.build();
+  }
+
+  /** The table with its row id as an additional last column, unless it has a primary key. */
+  public PolarTable withRowId(RelDataTypeFactory types) {
+    if (virtual || def.hasPrimaryKey()) {
+      return this;
+    }
+    List<ColumnDef> columns = new ArrayList<>(def.columns());
+    columns.add(ColumnDef.of("DB_ROW_ID", MySqlTypes.BIGINT, false));
+    return new PolarTable(def.withColumns(columns), false, types, names);
   }
 
   public TableDef def() {

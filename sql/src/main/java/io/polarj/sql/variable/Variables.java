@@ -98,6 +98,8 @@ public final class Variables {
       declare(implemented("last_insert_id", SESSION, UNSIGNED, 0L));
   public static final SystemVariable<Boolean> FOREIGN_KEY_CHECKS =
       declare(implemented("foreign_key_checks", BOTH, BOOLEAN, true));
+  public static final SystemVariable<Boolean> RESTRICT_FK_ON_NON_STANDARD_KEY =
+      declare(implemented("restrict_fk_on_non_standard_key", BOTH, BOOLEAN, true));
   public static final SystemVariable<Boolean> READ_ONLY =
       declare(readOnly("read_only", GLOBAL, BOOLEAN, false));
   public static final SystemVariable<Boolean> SUPER_READ_ONLY =

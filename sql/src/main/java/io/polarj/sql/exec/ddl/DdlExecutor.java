@@ -1,14 +1,15 @@
 package io.polarj.sql.exec.ddl;
 
+import io.polarj.engine.api.Catalog;
+import io.polarj.engine.api.CatalogEdit;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.ObjectName;
-import io.polarj.engine.api.TableRename;
-import io.polarj.engine.api.Transaction;
+import io.polarj.engine.api.Reference;
+import io.polarj.engine.api.TableChange;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
-import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.ast.CheckConstraint;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.Statement.AlterAction;
 import io.polarj.sql.ast.Statement.AlterTable;
@@ -20,22 +21,19 @@ import io.polarj.sql.ast.Statement.Ddl;
 import io.polarj.sql.ast.Statement.DropDatabase;
 import io.polarj.sql.ast.Statement.DropIndex;
 import io.polarj.sql.ast.Statement.DropTable;
-import io.polarj.sql.ast.Statement.ForeignKey;
-import io.polarj.sql.ast.Statement.IndexSpec;
 import io.polarj.sql.ast.Statement.RenameTable;
 import io.polarj.sql.ast.Statement.Truncate;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.error.SqlException;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.Collations;
 import io.polarj.sql.variable.CharsetVariables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Runs one DDL statement. One use, one thread; the session's transaction has been committed. */
 public final class DdlExecutor {
@@ -74,12 +72,14 @@ public final class DdlExecutor {
       case DropTable drop -> dropTables(drop);
       case Truncate truncate -> {
         TableDef table = existing(truncate.table());
+        rules(engine.catalog()).requireTruncatable(table);
         engine.truncateTable(table.schema(), table.name(), waitSeconds);
       }
-      case CreateIndex create -> addIndex(existing(create.table()), create.index());
-      case DropIndex drop -> dropIndex(existing(drop.table()), drop.index());
+      case CreateIndex create ->
+          alter(create.table(), List.of(new AlterAction.AddIndex(create.index())));
+      case DropIndex drop -> alter(drop.table(), List.of(new AlterAction.DropIndex(drop.index())));
       case RenameTable rename -> rename(rename);
-      case AlterTable alter -> alter(alter);
+      case AlterTable alter -> alter(alter.table(), alter.actions());
     }
     return 0;
   }
@@ -147,10 +147,12 @@ public final class DdlExecutor {
       session.note(SqlError.DB_DROP_EXISTS, drop.name());
       return 0;
     }
-    int tables = engine.catalog().tables(drop.name()).size();
+    engine.blockWriters(List.of(ObjectName.ofSchema(drop.name())), waitSeconds);
+    List<TableDef> tables = engine.catalog().tables(drop.name());
+    prepareToDrop(tables);
     engine.dropSchema(drop.name(), waitSeconds);
     session.schemaDropped(drop.name());
-    return tables;
+    return tables.size();
   }
 
   /** Whether the table is to be created; false after a note that it is there already. */
@@ -184,13 +186,6 @@ public final class DdlExecutor {
                     column, create.collated().contains(column.name()), collation, session))
             .map(column -> defaults.checked(column, session))
             .toList();
-    List<IndexSpec> indexes = new ArrayList<>(create.indexes());
-    for (ForeignKey key : create.foreignKeys()) {
-      requireUnchecked(key);
-      if (indexes.stream().noneMatch(index -> leads(index, key))) {
-        indexes.add(new IndexSpec(key.name(), false, false, key.columns()));
-      }
-    }
     TableDef definition =
         TableDefinition.of(
             new CreateTable(
@@ -198,62 +193,43 @@ public final class DdlExecutor {
                 create.ifNotExists(),
                 false,
                 columns,
-                indexes,
+                create.indexes(),
                 List.of(),
                 TableOptions.withCollation(create.options(), collation),
                 create.collated(),
                 null),
             schema);
+    create(definition, create.constraints());
+  }
+
+  private void create(TableDef table, List<Constraint> written) {
+    List<ObjectName> related = new ArrayList<>(NewConstraints.parents(written, table.schema()));
+    related.addAll(engine.catalog().relatedTables(ObjectName.of(table)));
+    engine.blockWriters(related, waitSeconds);
+    List<Constraint> constraints =
+        NewConstraints.complete(written, List.of(), table, engine.catalog());
+    TableDef definition = table.withConstraints(constraints);
     defaults.checks(definition, session);
+    rules(engine.catalog()).validate(definition, constraints);
     engine.createTable(definition, waitSeconds);
   }
 
-  /** Whether the foreign key's columns are the first of the index. */
-  private static boolean leads(IndexSpec index, ForeignKey key) {
-    int count = key.columns().size();
-    return index.parts().size() >= count
-        && IntStream.range(0, count)
-            .allMatch(
-                i -> index.parts().get(i).column().equalsIgnoreCase(key.columns().get(i).column()));
+  private ConstraintRules rules(Catalog catalog) {
+    return new ConstraintRules(catalog, session, defaults);
   }
 
-  /** Foreign keys are not enforced; whoever does not want them to be may define them. */
-  private void requireUnchecked(ForeignKey key) {
-    if (!Long.valueOf(0).equals(session.systemVariable("foreign_key_checks"))) {
-      throw SqlError.NOT_SUPPORTED_YET.with(
-          "FOREIGN KEY; after SET foreign_key_checks = 0 its definition is accepted, but not"
-              + " enforced");
-    }
-    session.warn(
-        SqlError.UNKNOWN,
-        "the foreign key to " + key.references().name() + " is not enforced: it is only an index");
-  }
-
+  /** As in MySQL, the copy has no foreign keys, and its CHECK constraints get generated names. */
   private void createTableLike(CreateTableLike create) {
     TableDef like = existing(create.like());
     String schema = schema(create.name());
     if (!absent(schema, create.name().name(), create.ifNotExists())) {
       return;
     }
-    List<IndexDef> indexes = new ArrayList<>();
-    for (IndexDef i : like.indexes()) {
-      indexes.add(new IndexDef(0, i.name(), i.primary(), i.unique(), i.columns(), i.options()));
-    }
-    engine.createTable(
-        new TableDef(
-            0, 0, schema, create.name().name(), like.columns(), indexes, optionsLike(like, create)),
-        waitSeconds);
-  }
-
-  /** The names of constraints are made anew. */
-  private Map<String, String> optionsLike(TableDef like, CreateTableLike create) {
     Map<String, String> options =
         TableOptions.withCollation(like.options(), TableOptions.collation(like, engine.catalog()));
-    List<CheckConstraint> checks = CheckConstraint.of(like);
-    checks.forEach(check -> options.remove(CheckConstraint.find(options, check.name())));
-    checks.forEach(
-        check -> new CheckConstraint(null, check.condition()).addTo(options, create.name().name()));
-    return options;
+    create(
+        like.withName(schema, create.name().name()).withOptions(options),
+        like.checks().stream().<Constraint>map(check -> check.withName(null)).toList());
   }
 
   private void dropTables(DropTable drop) {
@@ -271,158 +247,46 @@ public final class DdlExecutor {
     if (!unknown.isEmpty() && !drop.ifExists()) {
       throw SqlError.BAD_TABLE.with(String.join(",", unknown));
     }
+    prepareToDrop(tables);
     unknown.forEach(name -> session.note(SqlError.BAD_TABLE, name));
     tables.forEach(t -> engine.dropTable(t.schema(), t.name(), waitSeconds));
   }
 
-  private void addIndex(TableDef table, IndexSpec spec) {
-    IndexDef index = TableDefinition.index(spec, table.columns(), table.indexes());
-    engine.createIndex(table.schema(), table.name(), index, waitSeconds);
-  }
-
-  private void dropIndex(TableDef table, String name) {
-    boolean found =
-        table.indexes().stream()
-            .anyMatch(i -> !i.columns().isEmpty() && i.name().equalsIgnoreCase(name));
-    if (!found) {
-      throw SqlError.CANT_DROP_FIELD_OR_KEY.with(name);
-    }
-    if (table.primary().name().equalsIgnoreCase(name)) {
-      reshape(table, List.of(new AlterAction.DropIndex(name)));
-      return;
-    }
-    TableDefinition.checkAutoIncrementWithout(table, name);
-    engine.dropIndex(table.schema(), table.name(), name, waitSeconds);
+  /** Refuses to drop referenced tables, and locks the parents that lose a child. */
+  private void prepareToDrop(List<TableDef> tables) {
+    rules(engine.catalog()).requireDroppable(tables);
+    engine.blockWriters(
+        Reference.declaredBy(tables.stream()).stream().map(Reference::parent).toList(),
+        waitSeconds);
   }
 
   private void rename(RenameTable statement) {
-    engine.renameTables(
+    List<ObjectName> related =
         statement.renames().stream()
-            .map(step -> new TableRename(qualified(step.from()), qualified(step.to())))
-            .toList(),
-        waitSeconds);
+            .flatMap(step -> Stream.of(step.from(), step.to()))
+            .flatMap(name -> engine.catalog().relatedTables(qualified(name)).stream())
+            .toList();
+    engine.blockWriters(related, waitSeconds);
+    CatalogEdit edit = new CatalogEdit(engine.catalog());
+    statement.renames().forEach(step -> edit.rename(qualified(step.from()), qualified(step.to())));
+    edit.changes().forEach(change -> rules(edit).validate(change.definition(), List.of()));
+    engine.alterTables(edit.changes(), TableChange.Verifier.NONE, waitSeconds);
   }
 
   private ObjectName qualified(TableName name) {
     return new ObjectName(schema(name), name.name());
   }
 
-  private void rename(TableDef from, TableName to) {
-    String schema = schema(to);
-    absent(schema, to.name(), false);
-    engine.renameTable(from.schema(), from.name(), schema, to.name(), waitSeconds);
-  }
-
-  private void alter(AlterTable alter) {
-    TableDef table = existing(alter.table());
-    List<AlterAction> rest = alter.actions();
-    if (alter.actions().stream().anyMatch(action -> reshapes(action, table))) {
-      reshape(table, alter.actions().stream().filter(a -> !separate(a, table)).toList());
-      rest = alter.actions().stream().filter(a -> separate(a, table)).toList();
-    }
-    alter(table, rest);
-  }
-
-  /** Whether it can only be done by writing the table anew. */
-  private static boolean reshapes(AlterAction action, TableDef table) {
-    return switch (action) {
-      case AlterAction.Reshape reshape -> true;
-      case AlterAction.AddIndex add -> add.index().primary();
-      case AlterAction.DropIndex drop ->
-          drop.name().equalsIgnoreCase("PRIMARY") && !table.primary().columns().isEmpty();
-      case AlterAction.Options options -> !isAutoIncrement(options);
-      case AlterAction.DropConstraint drop -> isCheck(drop, table);
-      default -> false;
-    };
-  }
-
-  private static boolean isCheck(AlterAction.DropConstraint drop, TableDef table) {
-    return CheckConstraint.find(table.options(), drop.name()) != null;
-  }
-
-  private static boolean separate(AlterAction action, TableDef table) {
-    return action instanceof AlterAction.RenameTo
-        || action instanceof AlterAction.AddForeignKey
-        || isAutoIncrement(action)
-        || (action instanceof AlterAction.DropConstraint drop && !isCheck(drop, table));
-  }
-
-  private static boolean isAutoIncrement(AlterAction action) {
-    return action instanceof AlterAction.Options options
-        && options.options().containsKey("AUTO_INCREMENT");
-  }
-
-  private void reshape(TableDef table, List<AlterAction> actions) {
-    TableAlteration alteration =
-        new TableAlteration(
-            table,
-            TableAlteration.defaultCollation(
-                actions, TableOptions.collation(table, engine.catalog())),
-            session,
-            defaults);
-    actions.forEach(alteration::apply);
-    TableDef definition = alteration.definition();
-    engine.rebuildTable(
-        table.schema(), table.name(), definition, alteration.conversion(definition), waitSeconds);
-  }
-
-  private void alter(TableDef given, List<AlterAction> actions) {
-    TableDef table = given;
+  private void alter(TableName name, List<AlterAction> actions) {
+    TableDef table = existing(name);
+    ObjectName newName = ObjectName.of(table);
     for (AlterAction action : actions) {
-      switch (action) {
-        case AlterAction.AddIndex add -> addIndex(current(table), add.index());
-        case AlterAction.DropIndex drop -> dropIndex(current(table), drop.name());
-        case AlterAction.RenameTo rename -> {
-          rename(current(table), rename.name());
-          table = engine.catalog().table(schema(rename.name()), rename.name().name());
-        }
-        case AlterAction.Options options when isAutoIncrement(options) ->
-            raiseAutoIncrement(current(table), options.options().get("AUTO_INCREMENT"));
-        case AlterAction.AddForeignKey add -> {
-          requireUnchecked(add.key());
-          TableDef now = current(table);
-          boolean indexed =
-              now.indexes().stream()
-                  .map(index -> TableDefinition.spec(index, now))
-                  .anyMatch(index -> leads(index, add.key()));
-          if (!indexed) {
-            addIndex(now, new IndexSpec(add.key().name(), false, false, add.key().columns()));
-          }
-        }
-        case AlterAction.DropConstraint drop ->
-            throw SqlError.CANT_DROP_FIELD_OR_KEY.with(drop.name());
-        case AlterAction.Options options -> {
-          // Of the other options none means anything here.
-        }
-        case AlterAction.Reshape reshape ->
-            throw new IllegalArgumentException("reshaping is done before: " + reshape);
+      if (action instanceof AlterAction.RenameTo rename) {
+        newName = qualified(rename.name());
       }
     }
-  }
-
-  /** The counter is never lowered; MySQL lowers it to what the rows allow. */
-  private void raiseAutoIncrement(TableDef table, String text) {
-    long next;
-    try {
-      next = Long.parseLong(text);
-    } catch (NumberFormatException e) {
-      throw new SqlException(
-          SqlError.PARSE, SqlError.PARSE.with("AUTO_INCREMENT = " + text).getMessage(), e);
+    if (!actions.isEmpty()) {
+      new AlterTableRun(engine, session, defaults, table, newName).run(actions, waitSeconds);
     }
-    if (table.columns().stream().anyMatch(ColumnDef::autoIncrement) && next > 1) {
-      Transaction transaction = session.transaction();
-      engine
-          .openTableToWrite(transaction, table.schema(), table.name())
-          .observeAutoIncrement(next - 1);
-      session.implicitCommit();
-    }
-  }
-
-  private TableDef current(TableDef table) {
-    TableDef now = engine.catalog().table(table.schema(), table.name());
-    if (now == null) {
-      throw SqlError.NO_SUCH_TABLE.with(table.schema(), table.name());
-    }
-    return now;
   }
 }

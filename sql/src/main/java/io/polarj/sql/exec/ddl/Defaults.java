@@ -1,8 +1,10 @@
 package io.polarj.sql.exec.ddl;
 
+import io.polarj.engine.schema.CheckConstraint;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.session.SessionContext;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -16,4 +18,7 @@ public interface Defaults {
 
   /** Compiles the table's CHECKs; what it returns fails for a row that violates one. */
   Consumer<Object[]> checks(TableDef table, SessionContext session);
+
+  /** The ordinals of the columns that a CHECK reads. */
+  List<Integer> columnsOf(CheckConstraint check, TableDef table, SessionContext session);
 }

@@ -1,11 +1,12 @@
 package io.polarj.sql.exec.ddl;
 
+import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.ast.CheckConstraint;
 import io.polarj.sql.ast.Statement.AlterAction;
 import io.polarj.sql.ast.Statement.CreateTable;
 import io.polarj.sql.ast.Statement.IndexPart;
@@ -14,6 +15,7 @@ import io.polarj.sql.ast.TableName;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.exec.write.GeneratedIds;
 import io.polarj.sql.expr.StoreConversion;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.Collations;
@@ -23,6 +25,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -43,11 +47,25 @@ final class TableAlteration {
   private final List<Part> parts = new ArrayList<>();
   private final List<IndexSpec> indexes = new ArrayList<>();
   private final Map<String, String> options;
+  private final ConstraintAlteration constraints;
+
+  /** The indexes whose trees can be kept, under their new names. */
+  private final Map<String, IndexDef> keptIndexes = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+  private boolean rebuildRequested;
+  private boolean dropsOutdatedIndex;
+  private boolean addsIndex;
 
   /** {@code collation}: the table's default after the statement; see {@link #defaultCollation}. */
-  TableAlteration(TableDef old, Collation collation, SessionContext session, Defaults defaults) {
+  TableAlteration(
+      TableDef old,
+      Collation collation,
+      ConstraintAlteration constraints,
+      SessionContext session,
+      Defaults defaults) {
     this.collation = collation;
     this.old = old;
+    this.constraints = constraints;
     this.session = session;
     this.defaults = defaults;
     this.options = new LinkedHashMap<>(old.options());
@@ -55,6 +73,7 @@ final class TableAlteration {
       parts.add(new Part(old.columns().get(i), i));
     }
     for (IndexDef index : old.indexes()) {
+      keptIndexes.put(index.name(), index);
       if (!index.columns().isEmpty()) {
         indexes.add(TableDefinition.spec(index, old));
       }
@@ -77,7 +96,7 @@ final class TableAlteration {
 
   void apply(AlterAction action) {
     switch (action) {
-      case AlterAction.Rebuild _ -> {}
+      case AlterAction.Rebuild _ -> rebuildRequested = true;
       case AlterAction.IndexVisibility change -> {
         int at = index(change.name());
         IndexSpec i = indexes.get(at);
@@ -98,6 +117,7 @@ final class TableAlteration {
       }
       case AlterAction.RenameIndex rename -> {
         int at = index(rename.from());
+        keptIndexes.put(rename.to(), keptIndexes.remove(rename.from()));
         IndexSpec i = indexes.get(at);
         indexes.set(
             at, new IndexSpec(rename.to(), i.primary(), i.unique(), i.parts(), i.options()));
@@ -106,14 +126,37 @@ final class TableAlteration {
       case AlterAction.Convert convert ->
           parts.replaceAll(part ->
               new Part(StringColumns.convert(part.column(), convert.collation()), part.source()));
-      case AlterAction.AddIndex add -> indexes.add(add.index());
-      case AlterAction.DropIndex drop -> indexes.remove(index(drop.name()));
-      case AlterAction.Options given -> options.putAll(given.options());
-      case AlterAction.AddCheck add -> add.check().addTo(options, old.name());
-      case AlterAction.DropConstraint drop ->
-          options.remove(CheckConstraint.find(options, drop.name()));
-      default -> throw new IllegalArgumentException("no change of a table's shape: " + action);
+      case AlterAction.AddIndex add -> {
+        indexes.add(add.index());
+        addsIndex = true;
+      }
+      case AlterAction.DropIndex drop -> dropIndex(drop.name());
+      case AlterAction.Options given -> {
+        options.putAll(given.options());
+        rebuildRequested |= given.options().containsKey("ENGINE");
+      }
+      case AlterAction.AddConstraint add -> constraints.add(add.constraint());
+      case AlterAction.EnforceCheck change -> constraints.enforce(change);
+      case AlterAction.DropConstraint drop -> {
+        if (!constraints.drop(drop)) {
+          dropIndex(drop.name());
+        }
+      }
+      case AlterAction.RenameTo _ -> {
+        // The caller renames the table after all other changes.
+      }
     }
+  }
+
+  /** Dropping and re-adding an index upgrades its sort keys, which only a copy can do. */
+  boolean rebuildRequested() {
+    return rebuildRequested || (dropsOutdatedIndex && addsIndex);
+  }
+
+  private void dropIndex(String name) {
+    rebuildRequested |= indexes.remove(index(name)).primary();
+    IndexDef dropped = keptIndexes.remove(name);
+    dropsOutdatedIndex |= dropped != null && KeyVersions.outdatedIndexes(old).contains(dropped);
   }
 
   private int find(String column) {
@@ -198,10 +241,36 @@ final class TableAlteration {
     replace(set.column(), c.withDefault(set.defaultSql()));
   }
 
-  /** The checked new definition. */
-  TableDef definition() {
+  /** The validated new definition, still without constraints. */
+  ColumnMapping result() {
+    TableDef table = definition();
+    List<IndexDef> identified = table.indexes().stream().map(this::withExistingId).toList();
+    return new ColumnMapping(
+        old, table.withIndexes(identified), parts.stream().map(Part::source).toList());
+  }
+
+  private IndexDef withExistingId(IndexDef index) {
+    IndexDef kept = keptIndexes.get(index.name());
+    boolean same =
+        kept != null && kept.unique() == index.unique() && kept.columns().equals(index.columns());
+    return same
+        ? new IndexDef(
+            kept.id(),
+            index.name(),
+            index.primary(),
+            index.unique(),
+            index.columns(),
+            index.options())
+        : index;
+  }
+
+  private TableDef definition() {
     List<ColumnDef> columns =
-        parts.stream().map(part -> defaults.checked(part.column(), session)).toList();
+        parts.stream()
+            .map(Part::column)
+            .map(column ->
+                old.columns().contains(column) ? column : defaults.checked(column, session))
+            .toList();
     return TableDefinition.of(
         new CreateTable(
             new TableName(old.schema(), old.name()),
@@ -216,8 +285,20 @@ final class TableAlteration {
         old.schema());
   }
 
-  /** From the old table's rows to those of {@code target}. */
-  UnaryOperator<Object[]> conversion(TableDef target) {
+  /**
+   * From the old table's rows to those of {@code target}. {@code numbered}: generate ids for NULL
+   * and 0.
+   */
+  UnaryOperator<Object[]> conversion(TableDef target, boolean numbered) {
+    AtomicLong counter = new AtomicLong(TableDefinition.firstAutoIncrement(target.options()));
+    GeneratedIds ids =
+        new GeneratedIds(
+            target,
+            function ->
+                counter.getAndUpdate(
+                    value -> AutoIncrementSequence.max(value, function.applyAsLong(value))),
+            session,
+            0);
     int[] number = new int[1];
     List<Function<Object[], Object>> values = new ArrayList<>(parts.size());
     for (int i = 0; i < parts.size(); i++) {
@@ -230,6 +311,10 @@ final class TableAlteration {
       for (int i = 0; i < made.length; i++) {
         made[i] = values.get(i).apply(row);
       }
+      if (numbered) {
+        ids.assign(made);
+        ids.inserted(made);
+      }
       checks.accept(made);
       return made;
     };
@@ -239,7 +324,7 @@ final class TableAlteration {
   private Function<Object[], Object> value(int source, ColumnDef column, int[] number) {
     if (source < 0) {
       Supplier<Object> added =
-          column.autoIncrement() ? () -> (long) number[0] : defaults.values(column, session);
+          column.autoIncrement() ? () -> null : defaults.values(column, session);
       return row -> added.get();
     }
     ColumnDef before = old.columns().get(source);
@@ -248,6 +333,9 @@ final class TableAlteration {
   }
 
   private Object converted(Object value, int source, ColumnDef column, int row) {
+    if (value == null && column.autoIncrement()) {
+      return null;
+    }
     if (value == null && !column.nullable() && session.strictMode()) {
       throw SqlError.INVALID_USE_OF_NULL.with();
     }

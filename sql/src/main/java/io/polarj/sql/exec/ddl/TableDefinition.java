@@ -9,11 +9,14 @@ import io.polarj.sql.ast.Statement.CreateTable;
 import io.polarj.sql.ast.Statement.IndexPart;
 import io.polarj.sql.ast.Statement.IndexSpec;
 import io.polarj.sql.error.SqlError;
+import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /** Checks what CREATE TABLE and CREATE INDEX say, and makes definitions of it. Stateless. */
@@ -45,16 +48,49 @@ public final class TableDefinition {
     }
     checkRowSize(columns);
     List<IndexDef> indexes = new ArrayList<>();
-    List<IndexSpec> ordered = new ArrayList<>(create.indexes());
-    ordered.sort(Comparator.comparingInt(s -> s.primary() ? 0 : s.unique() ? 1 : 2));
-    for (IndexSpec spec : ordered) {
-      indexes.add(index(spec, columns, indexes));
+    for (int i = 0; i < create.indexes().size(); i++) {
+      if (!isRedundant(create.indexes(), i)) {
+        indexes.add(index(create.indexes().get(i), columns, indexes));
+      }
     }
+    indexes.sort(Comparator.comparingInt(i -> i.primary() ? 0 : i.unique() ? 1 : 2));
     if (indexes.isEmpty() || !indexes.get(0).primary()) {
       indexes.add(0, new IndexDef(0, HIDDEN, true, true, List.of()));
     }
     checkAutoIncrement(columns, indexes);
+    firstAutoIncrement(create.options());
     return new TableDef(0, 0, schema, create.name().name(), columns, indexes, create.options());
+  }
+
+  /** The unsigned value of the AUTO_INCREMENT table option, or 1. */
+  static long firstAutoIncrement(Map<String, String> options) {
+    String text = options.getOrDefault("AUTO_INCREMENT", "1");
+    if (!text.matches("[0-9]{1,20}") || new BigInteger(text).bitLength() > Long.SIZE) {
+      throw SqlError.PARSE.with("AUTO_INCREMENT must be an unsigned 64-bit integer, not " + text);
+    }
+    return new BigInteger(text).max(BigInteger.ONE).longValue();
+  }
+
+  /** An implicit index yields to any explicit, longer or newer index that starts with its parts. */
+  private static boolean isRedundant(List<IndexSpec> indexes, int position) {
+    IndexSpec index = indexes.get(position);
+    for (int i = 0; i < indexes.size() && index.options().implicit(); i++) {
+      IndexSpec other = indexes.get(i);
+      boolean preferred =
+          !other.options().implicit()
+              || other.parts().size() > index.parts().size()
+              || i > position;
+      if (preferred && Collections.indexOfSubList(normalized(other), normalized(index)) == 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static List<IndexPart> normalized(IndexSpec index) {
+    return index.parts().stream()
+        .map(part -> new IndexPart(part.column().toLowerCase(Locale.ROOT), part.length()))
+        .toList();
   }
 
   /** An index as it would be written. */
@@ -226,12 +262,5 @@ public final class TableDefinition {
   private static boolean leads(List<IndexDef> indexes, int column) {
     return indexes.stream()
         .anyMatch(i -> !i.columns().isEmpty() && i.columns().get(0).column() == column);
-  }
-
-  /** Whether an AUTO_INCREMENT column would be left without an index that it leads. */
-  static void checkAutoIncrementWithout(TableDef table, String droppedIndex) {
-    List<IndexDef> left =
-        table.indexes().stream().filter(i -> !i.name().equalsIgnoreCase(droppedIndex)).toList();
-    checkAutoIncrement(table.columns(), left);
   }
 }

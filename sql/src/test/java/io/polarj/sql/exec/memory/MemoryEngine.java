@@ -6,6 +6,7 @@ import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Table;
+import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.TableRename;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
@@ -177,6 +178,29 @@ public final class MemoryEngine implements Engine, Catalog {
     } catch (EngineException e) {
       renameTable(to.schema(), to.table(), from.schema(), from.table(), waitSeconds);
       throw e;
+    }
+  }
+
+  @Override
+  public void alterTables(
+      List<TableChange> changes, TableChange.Verifier verifier, int waitSeconds) {
+    for (TableChange change : changes) {
+      if (change.conversion() != null) {
+        throw new EngineException.NotSupported("copying a table");
+      }
+      ddl();
+      TableDef def = change.definition();
+      MemoryTable table = schemas.get(change.table().schema()).remove(change.table().table());
+      table.redefine(
+          new TableDef(
+              table.def().id(),
+              version,
+              def.schema(),
+              def.name(),
+              def.columns(),
+              numbered(def.indexes()),
+              def.options()));
+      schemas.get(def.schema()).put(def.name(), table);
     }
   }
 

@@ -1,7 +1,7 @@
-package io.polarj.sql.exec;
+package io.polarj.sql.exec.write;
 
+import io.polarj.engine.schema.CheckConstraint;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.ast.CheckConstraint;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.operator.Execution;
@@ -11,15 +11,16 @@ import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.session.SessionContext;
 import java.util.List;
 
-/** The CHECK constraints of a table, made ready for its rows. Immutable. */
-record RowChecks(List<Check> checks) {
+/** The compiled CHECK constraints of a table. Immutable. */
+public record RowChecks(List<Check> checks) {
   private static final RowChecks NONE = new RowChecks(List.of());
 
   private record Check(String name, Expr condition) {}
 
   /** The table need not exist yet. */
-  static RowChecks of(TableDef table, Binder binder, SessionContext session) {
-    List<CheckConstraint> written = CheckConstraint.of(table);
+  public static RowChecks of(TableDef table, Binder binder, SessionContext session) {
+    List<CheckConstraint> written =
+        table.checks().stream().filter(CheckConstraint::enforced).toList();
     if (written.isEmpty()) {
       return NONE;
     }
@@ -37,17 +38,21 @@ record RowChecks(List<Check> checks) {
             .toList());
   }
 
-  /** Whether the row may be stored. An unknown condition holds. {@code ignore}: warn, else fail. */
-  boolean allow(Object[] row, Execution execution, boolean ignore) {
+  /** Fails the statement if an existing row violates a constraint. */
+  public void verify(Object[] row, Execution execution) {
+    try {
+      require(row, execution);
+    } catch (ConstraintViolation e) {
+      throw e.toError();
+    }
+  }
+
+  /** A condition that evaluates to NULL is satisfied. */
+  void require(Object[] row, Execution execution) {
     for (Check check : checks) {
       if (!check.condition().holds(row, execution)) {
-        if (!ignore) {
-          throw SqlError.CHECK_CONSTRAINT_VIOLATED.with(check.name());
-        }
-        execution.session().warn(SqlError.CHECK_CONSTRAINT_VIOLATED, check.name());
-        return false;
+        throw new ConstraintViolation(SqlError.CHECK_CONSTRAINT_VIOLATED, check.name());
       }
     }
-    return true;
   }
 }

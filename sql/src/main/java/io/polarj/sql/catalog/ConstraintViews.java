@@ -1,0 +1,135 @@
+package io.polarj.sql.catalog;
+
+import io.polarj.engine.api.Catalog;
+import io.polarj.engine.schema.CheckConstraint;
+import io.polarj.engine.schema.ForeignKey;
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.TableDef;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** The tables of information_schema that describe keys and CHECK constraints. */
+record ConstraintViews(Catalog catalog) {
+  private static final String CATALOG = "def";
+
+  /** Receives a row. Every view starts with the constraint's catalog, schema and name. */
+  private interface Rows {
+    void add(String constraint, Object... otherColumns);
+  }
+
+  List<VirtualTable> tables() {
+    return List.of(
+        view("KEY_COLUMN_USAGE")
+            .text("TABLE_CATALOG", "TABLE_SCHEMA", "TABLE_NAME", "COLUMN_NAME")
+            .number("ORDINAL_POSITION", "POSITION_IN_UNIQUE_CONSTRAINT")
+            .text("REFERENCED_TABLE_SCHEMA", "REFERENCED_TABLE_NAME", "REFERENCED_COLUMN_NAME")
+            .rows(_ -> collect(ConstraintViews::keyColumns)),
+        view("TABLE_CONSTRAINTS")
+            .text("TABLE_SCHEMA", "TABLE_NAME", "CONSTRAINT_TYPE", "ENFORCED")
+            .rows(_ -> collect(ConstraintViews::constraints)),
+        view("CHECK_CONSTRAINTS")
+            .longText("CHECK_CLAUSE")
+            .rows(_ -> collect(ConstraintViews::checks)),
+        view("REFERENTIAL_CONSTRAINTS")
+            .text("UNIQUE_CONSTRAINT_CATALOG", "UNIQUE_CONSTRAINT_SCHEMA", "UNIQUE_CONSTRAINT_NAME")
+            .text("MATCH_OPTION", "UPDATE_RULE", "DELETE_RULE")
+            .text("TABLE_NAME", "REFERENCED_TABLE_NAME")
+            .rows(_ -> collect(this::foreignKeys)));
+  }
+
+  private static VirtualTable.Builder view(String name) {
+    return VirtualTable.named(name)
+        .text("CONSTRAINT_CATALOG", "CONSTRAINT_SCHEMA", "CONSTRAINT_NAME");
+  }
+
+  private List<Object[]> collect(BiConsumer<TableDef, Rows> producer) {
+    List<Object[]> result = new ArrayList<>();
+    for (String schema : catalog.schemas()) {
+      Rows rows =
+          (name, others) ->
+              result.add(
+                  Stream.concat(Stream.of(CATALOG, schema, name), Arrays.stream(others)).toArray());
+      catalog.tables(schema).forEach(table -> producer.accept(table, rows));
+    }
+    return result;
+  }
+
+  private static List<IndexDef> uniqueKeys(TableDef table) {
+    return table.indexes().stream()
+        .filter(index -> index.unique() && !index.columns().isEmpty())
+        .toList();
+  }
+
+  private static void keyColumns(TableDef table, Rows rows) {
+    for (IndexDef index : uniqueKeys(table)) {
+      for (int i = 0; i < index.columns().size(); i++) {
+        String column = table.columns().get(index.columns().get(i).column()).name();
+        rows.add(
+            index.name(),
+            CATALOG,
+            table.schema(),
+            table.name(),
+            column,
+            i + 1L,
+            null,
+            null,
+            null,
+            null);
+      }
+    }
+    for (ForeignKey key : table.foreignKeys()) {
+      for (int i = 0; i < key.columns().size(); i++) {
+        rows.add(
+            key.name(),
+            CATALOG,
+            table.schema(),
+            table.name(),
+            key.columns().get(i),
+            i + 1L,
+            i + 1L,
+            key.parentSchema(),
+            key.parentTable(),
+            key.parentColumns().get(i));
+      }
+    }
+  }
+
+  private static void constraints(TableDef table, Rows rows) {
+    for (IndexDef index : uniqueKeys(table)) {
+      String type = index.primary() ? "PRIMARY KEY" : "UNIQUE";
+      rows.add(index.name(), table.schema(), table.name(), type, "YES");
+    }
+    for (ForeignKey key : table.foreignKeys()) {
+      rows.add(key.name(), table.schema(), table.name(), "FOREIGN KEY", "YES");
+    }
+    for (CheckConstraint check : table.checks()) {
+      rows.add(
+          check.name(), table.schema(), table.name(), "CHECK", check.enforced() ? "YES" : "NO");
+    }
+  }
+
+  private static void checks(TableDef table, Rows rows) {
+    table.checks().forEach(check -> rows.add(check.name(), check.condition()));
+  }
+
+  private void foreignKeys(TableDef table, Rows rows) {
+    for (ForeignKey key : table.foreignKeys()) {
+      TableDef parent = catalog.table(key.parentSchema(), key.parentTable());
+      IndexDef index =
+          parent == null ? null : parent.indexStartingWith(parent.ordinals(key.parentColumns()));
+      rows.add(
+          key.name(),
+          CATALOG,
+          key.parentSchema(),
+          index == null ? null : index.name(),
+          "NONE",
+          key.onUpdate().sql(),
+          key.onDelete().sql(),
+          table.name(),
+          key.parentTable());
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package io.polarj.sql.exec.ddl;
+
+import io.polarj.engine.api.CatalogEdit;
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.Reference;
+import io.polarj.engine.api.TableChange.Contents;
+import io.polarj.engine.schema.CheckConstraint;
+import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.Constraint;
+import io.polarj.engine.schema.ForeignKey;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.ast.Statement.AlterAction;
+import io.polarj.sql.catalog.ForeignKeyText;
+import io.polarj.sql.catalog.TableOptions;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.exec.write.KeyColumns;
+import io.polarj.sql.session.SessionContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Executes one ALTER TABLE as a single atomic change. The table is copied only if its rows change
+ * format or the statement asks for a rebuild. Used once, by one thread.
+ */
+final class AlterTableRun {
+  private final Engine engine;
+  private final SessionContext session;
+  private final Defaults defaults;
+  private final TableDef old;
+  private final ObjectName oldName;
+  private final ObjectName newName;
+  private final CatalogEdit edit;
+  private final ConstraintRules rules;
+
+  AlterTableRun(
+      Engine engine, SessionContext session, Defaults defaults, TableDef old, ObjectName newName) {
+    this.engine = engine;
+    this.session = session;
+    this.defaults = defaults;
+    this.old = old;
+    this.newName = newName;
+    oldName = ObjectName.of(old);
+    edit = new CatalogEdit(engine.catalog());
+    rules = new ConstraintRules(edit, session, defaults);
+  }
+
+  void run(List<AlterAction> actions, int waitSeconds) {
+    ConstraintAlteration constraints = new ConstraintAlteration(old, edit, rules);
+    Collation collation =
+        TableAlteration.defaultCollation(actions, TableOptions.collation(old, edit));
+    TableAlteration alteration =
+        new TableAlteration(old, collation, constraints, session, defaults);
+    actions.forEach(alteration::apply);
+    ColumnMapping columns = alteration.result();
+
+    boolean renamed = !newName.equals(oldName);
+    List<ObjectName> affected = new ArrayList<>(constraints.affectedParents());
+    if (renamed || columns.renamesColumns()) {
+      affected.addAll(edit.relatedTables(oldName));
+      affected.addAll(edit.relatedTables(newName));
+    }
+    affected.add(oldName);
+    engine.blockWriters(affected, waitSeconds);
+
+    List<Constraint> added = constraints.apply(columns);
+    if (alteration.rebuildRequested() || !columns.keepsRows()) {
+      TableDef definition = edit.table(old.schema(), old.name());
+      edit.redefine(definition, alteration.conversion(definition, columns.addsAutoIncrement()));
+    }
+    if (renamed) {
+      edit.rename(oldName, newName);
+      rules.validate(edit.table(newName.schema(), newName.table()), List.of());
+    }
+    engine.alterTables(edit.changes(), tables -> verify(added, tables), waitSeconds);
+  }
+
+  /** Checks the existing rows against the added constraints, in one pass. */
+  private void verify(List<Constraint> added, Function<ObjectName, Contents> tables) {
+    TableDef table = edit.table(newName.schema(), newName.table());
+    List<Consumer<Object[]>> checks = new ArrayList<>();
+    for (Constraint constraint : added) {
+      if (constraint instanceof CheckConstraint check && check.enforced()) {
+        checks.add(defaults.checks(table.withConstraints(List.of(check)), session));
+      } else if (constraint instanceof ForeignKey key && rules.checksEnabled()) {
+        Reference reference = new Reference(table, key);
+        checks.add(
+            parentCheck(
+                reference, tables.apply(key.references(old) ? newName : reference.parent())));
+      }
+    }
+    if (!checks.isEmpty()) {
+      tables
+          .apply(newName)
+          .forEachRow(row -> {
+            session.checkInterrupted();
+            checks.forEach(check -> check.accept(row));
+          });
+    }
+  }
+
+  private static Consumer<Object[]> parentCheck(Reference reference, Contents parent) {
+    KeyColumns inChild = new KeyColumns(reference.child(), reference.key().columns());
+    KeyColumns inParent = new KeyColumns(parent.def(), reference.key().parentColumns());
+    return row -> {
+      Object[] key = inChild.of(column -> row[column]);
+      if (key != null && !(inParent.canMatch(key) && parent.contains(inParent.index(), key))) {
+        throw SqlError.NO_REFERENCED_ROW.with(ForeignKeyText.describe(reference));
+      }
+    };
+  }
+}

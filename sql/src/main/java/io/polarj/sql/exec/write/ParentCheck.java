@@ -1,0 +1,56 @@
+package io.polarj.sql.exec.write;
+
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.Reference;
+import io.polarj.engine.api.Row;
+import io.polarj.engine.api.Table;
+import io.polarj.engine.api.Transaction;
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.schema.ForeignKey;
+import io.polarj.sql.catalog.ForeignKeyText;
+import io.polarj.sql.error.SqlError;
+
+/** The child's side of one foreign key during a statement: finds and locks parent rows. */
+final class ParentCheck {
+  private final Engine engine;
+  private final Transaction transaction;
+  private final Reference reference;
+  private final KeyColumns childColumns;
+  private Table parent;
+  private KeyColumns parentColumns;
+
+  ParentCheck(Engine engine, Transaction transaction, Reference reference) {
+    this.engine = engine;
+    this.transaction = transaction;
+    this.reference = reference;
+    childColumns = new KeyColumns(reference.child(), reference.key().columns());
+  }
+
+  boolean keyChanges(Row before, Object[] after) {
+    return childColumns.differ(before, after);
+  }
+
+  /** Locks the row's parent. Returns false if the row needs a parent and has none. */
+  boolean lockParent(Object[] row) {
+    Object[] key = childColumns.of(column -> row[column]);
+    return key == null || (openParent() && parentColumns.lockIfPresent(parent, transaction, key));
+  }
+
+  ConstraintViolation violation() {
+    return new ConstraintViolation(SqlError.NO_REFERENCED_ROW, ForeignKeyText.describe(reference));
+  }
+
+  private boolean openParent() {
+    if (parent == null) {
+      ForeignKey key = reference.key();
+      try {
+        parent = engine.openTable(transaction, key.parentSchema(), key.parentTable());
+      } catch (EngineException.NoSuchTable _) {
+        // The parent was dropped, or never created, while foreign_key_checks was off.
+        return false;
+      }
+      parentColumns = new KeyColumns(parent.def(), key.parentColumns());
+    }
+    return true;
+  }
+}

@@ -1,0 +1,147 @@
+package io.polarj.sql.exec.write;
+
+import io.polarj.engine.api.LockMode;
+import io.polarj.engine.api.ReadMode;
+import io.polarj.engine.api.Row;
+import io.polarj.engine.api.Savepoint;
+import io.polarj.engine.api.Table;
+import io.polarj.engine.api.Transaction;
+import io.polarj.engine.error.EngineException.DuplicateKey;
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.exec.operator.Execution;
+import java.util.Arrays;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Changes the rows of one table for one statement. Values must already have their columns' types,
+ * and existing rows must be locked exclusively. Each method returns whether it wrote the row. After
+ * an exception, the caller rolls back the statement. Used by one thread.
+ */
+public final class TableWriter {
+  /** Handles an existing row that has a unique key of the new row. */
+  public interface ConflictHandler {
+    /** Returns true to try the insert again, or false to discard the new row. */
+    boolean resolve(Row existing, Object[] row);
+  }
+
+  private final WriteTarget target;
+  private final Execution execution;
+  private final Transaction transaction;
+  private final Table table;
+  private final RowStore store;
+  private final GeneratedIds ids;
+
+  TableWriter(WriteTarget target, Execution execution, int expectedInserts) {
+    this.target = target;
+    this.execution = execution;
+    transaction = execution.transaction();
+    table = execution.table(target.ordinal());
+    store = new RowStore(target.engine(), table, execution);
+    ids =
+        new GeneratedIds(
+            table.def(), table::advanceAutoIncrement, execution.session(), expectedInserts);
+  }
+
+  /**
+   * Inserts a row and fills in its AUTO_INCREMENT value. If {@code onConflict} is null, a duplicate
+   * key is a violation.
+   */
+  public boolean insert(Object[] row, ConflictHandler onConflict) {
+    boolean inserted =
+        write(() -> {
+          target.checks().require(row, execution);
+          ids.assign(row);
+          if (onConflict != null) {
+            return insertOrResolve(row, onConflict);
+          }
+          store.insert(row, LockMode.SHARED);
+          return true;
+        });
+    if (inserted) {
+      ids.inserted(row);
+    }
+    return inserted;
+  }
+
+  public boolean update(Row current, Object[] row) {
+    return write(() -> {
+      target.checks().require(row, execution);
+      store.update(current, row);
+      ids.updated(current, row);
+      return true;
+    });
+  }
+
+  public boolean delete(Row row) {
+    // An earlier row's cascade may have changed or deleted this row since the statement read it.
+    Row current = store.changedByCascade() ? find(keyOf(row)) : row;
+    return current != null
+        && write(() -> {
+          store.delete(current);
+          return true;
+        });
+  }
+
+  /** Locks and returns the row with these values in its row key columns, or returns null. */
+  public Row find(Object[] key) {
+    return table.get(transaction, table.def().primary(), key, ReadMode.FOR_UPDATE);
+  }
+
+  /** The first AUTO_INCREMENT value that was generated for an inserted row, or 0. */
+  public long firstGeneratedId() {
+    return ids.firstGenerated();
+  }
+
+  private Object[] keyOf(Row row) {
+    return Arrays.stream(table.def().rowKeyColumns()).mapToObj(row::get).toArray();
+  }
+
+  private boolean insertOrResolve(Object[] row, ConflictHandler onConflict) {
+    while (true) {
+      Savepoint before = transaction.savepoint();
+      try {
+        store.insert(row, LockMode.EXCLUSIVE);
+        return true;
+      } catch (DuplicateKey duplicate) {
+        transaction.rollbackTo(before);
+        Row existing = conflictingRow(duplicate, row);
+        if (existing != null && !onConflict.resolve(existing, row)) {
+          return false;
+        }
+        execution.session().checkInterrupted();
+      }
+    }
+  }
+
+  private Row conflictingRow(DuplicateKey duplicate, Object[] row) {
+    IndexDef index =
+        table.def().indexes().stream()
+            .filter(i -> i.name().equals(duplicate.index()))
+            .findFirst()
+            .orElseThrow();
+    Object[] key = index.columns().stream().map(part -> row[part.column()]).toArray();
+    return table.get(transaction, index, key, ReadMode.FOR_UPDATE);
+  }
+
+  /** Runs one row's change. With IGNORE, a violation undoes the change and its cascades. */
+  private boolean write(BooleanSupplier change) {
+    Savepoint before = target.ignore() ? transaction.savepoint() : null;
+    ConstraintViolation violation;
+    try {
+      return change.getAsBoolean();
+    } catch (DuplicateKey e) {
+      violation =
+          new ConstraintViolation(
+              SqlError.DUP_ENTRY, e.key(), table.def().name() + "." + e.index());
+    } catch (ConstraintViolation e) {
+      violation = e;
+    }
+    if (!target.ignore()) {
+      throw violation.toError();
+    }
+    transaction.rollbackTo(before);
+    violation.warn(execution.session());
+    return false;
+  }
+}
