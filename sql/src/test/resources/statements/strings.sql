@@ -26,15 +26,17 @@ SELECT REPLACE('abcabc', 'b', 'X'), REPLACE('abc', '', 'x'), INSERT('abcdef', 2,
 SELECT ASCII('a'), ASCII(''), ORD('é'), CHAR(65, 66), CHAR(77, 121), HEX('é'), HEX(NULL), UNHEX('zz'), QUOTE('it''s'), QUOTE(NULL), SOUNDEX('Robert'), SOUNDEX('Rupert');
 =! ASCII('a') | ASCII('') | ORD('é') | CHAR(65, 66) | CHAR(77, 121) | HEX('é') | HEX(NULL) | UNHEX('zz') | QUOTE('it''s') | QUOTE(NULL) | SOUNDEX('Robert') | SOUNDEX('Rupert')
 =! 97 | 0 | 50089 | 0x4142 | 0x4d79 | C3A9 | NULL | NULL | 'it\\'s' | NULL | R163 | R163
+=! warning 1411: Incorrect string value: ''zz'' for function unhex
 SELECT MD5('a'), SHA1('a'), SHA('a'), SHA2('a', 256), SHA2('a', 224), SHA2('a', 512), TO_BASE64('abc'), FROM_BASE64('YWJj'), HEX(FROM_BASE64('!!'));
 =! MD5('a') | SHA1('a') | SHA('a') | SHA2('a', 256) | SHA2('a', 224) | SHA2('a', 512) | TO_BASE64('abc') | FROM_BASE64('YWJj') | HEX(FROM_BASE64('!!'))
-=! 0cc175b9c0f1b6a831c399e269772661 | 86f7e437faa5a7fce15d1ddcb9eaeaea377667b8 | 86f7e437faa5a7fce15d1ddcb9eaeaea377667b8 | ca978112ca1bbdcafac231b39a23dc4da786eff8147c4e72b9807785afee48bb | abd37534c7d9a2efb9465de931cd7055ffdb8879563ae98078d6d6d5 | 1f40fc92da241694750979ee6cf582f2d5d7d28e18335de05abc54d0560e0f5302860c652bf08d560252aa5e74210546f369fbbbce8c12cfc7957b2652fe9a75 | YWJj | 0x616263 | 
+=! 0cc175b9c0f1b6a831c399e269772661 | 86f7e437faa5a7fce15d1ddcb9eaeaea377667b8 | 86f7e437faa5a7fce15d1ddcb9eaeaea377667b8 | ca978112ca1bbdcafac231b39a23dc4da786eff8147c4e72b9807785afee48bb | abd37534c7d9a2efb9465de931cd7055ffdb8879563ae98078d6d6d5 | 1f40fc92da241694750979ee6cf582f2d5d7d28e18335de05abc54d0560e0f5302860c652bf08d560252aa5e74210546f369fbbbce8c12cfc7957b2652fe9a75 | YWJj | 0x616263 | NULL
 SELECT 'a' = 'A', 'a' = 'á', 'ß' = 'ss', 'a' = 'a ', 'a' < 'B', 'a' LIKE 'A', 'abc' LIKE 'a%', 'abc' LIKE '_b_', 'a%c' LIKE 'a\%c', 'abc' LIKE 'a\%c', 'a|%' LIKE 'a||%' ESCAPE '|', 'abc' NOT LIKE 'b%', '' LIKE '', 'a' LIKE '', NULL LIKE 'a', 5 LIKE '5';
 =! 'a' = 'A' | 'a' = 'á' | 'ß' = 'ss' | 'a' = 'a ' | 'a' < 'B' | 'a' LIKE 'A' | 'abc' LIKE 'a%' | 'abc' LIKE '_b_' | 'a%c' LIKE 'a\\%c' | 'abc' LIKE 'a\\%c' | 'a|%' LIKE 'a||%' ESCAPE '|' | 'abc' NOT LIKE 'b%' | '' LIKE '' | 'a' LIKE '' | NULL LIKE 'a' | 5 LIKE '5'
 =! 1 | 1 | 1 | 0 | 1 | 1 | 1 | 1 | 1 | 0 | 1 | 1 | 1 | 0 | NULL | 1
 SELECT BINARY 'a' = 'A', 'a' = BINARY 'A', 'a' COLLATE utf8mb4_bin = 'A', CAST('a' AS BINARY) = 'a', CONVERT('a' USING utf8mb4), CONVERT('é' USING latin1), _utf8mb4'x', N'x', CAST('abc' AS CHAR(2)), CAST('abc' AS BINARY(5));
 =! BINARY 'a' = 'A' | 'a' = BINARY 'A' | 'a' COLLATE utf8mb4_bin = 'A' | CAST('a' AS BINARY) = 'a' | CONVERT('a' USING utf8mb4) | CONVERT('é' USING latin1) | x | x | CAST('abc' AS CHAR(2)) | CAST('abc' AS BINARY(5))
 =! 0 | 0 | 0 | 1 | a | é | x | x | ab | 0x6162630000
+=! warning 1292: Truncated incorrect CHAR(2) value: 'abc'
 SELECT 'abc' REGEXP 'b', 'abc' REGEXP '^b', 'ABC' REGEXP 'b', 'abc' RLIKE 'a.c', 'abc' NOT REGEXP 'z', 'a1' REGEXP '[[:digit:]]', 'a' REGEXP 'a|b', REGEXP_REPLACE('abc', 'b', 'X'), REGEXP_SUBSTR('abc123', '[0-9]+'), REGEXP_INSTR('abc', 'c');
 = 'abc' REGEXP 'b' | 'abc' REGEXP '^b' | 'ABC' REGEXP 'b' | 'abc' RLIKE 'a.c' | 'abc' NOT REGEXP 'z' | 'a1' REGEXP '[[:digit:]]' | 'a' REGEXP 'a|b' | REGEXP_REPLACE('abc', 'b', 'X') | REGEXP_SUBSTR('abc123', '[0-9]+') | REGEXP_INSTR('abc', 'c')
 = 1 | 0 | 1 | 1 | 1 | 1 | 1 | aXc | 123 | 3
@@ -44,6 +46,7 @@ SELECT REGEXP_LIKE('abc', 'B'), REGEXP_LIKE('abc', 'B', 'c');
 SELECT FORMAT(1234.5, 1), FORMAT(1234.5, 1, 'de_DE'), FORMAT('abc', 2), FORMAT(-0.5, 0), LPAD(FORMAT(5, 2), 10, ' '), EXPORT_SET(5, 'Y', 'N', ',', 4), MAKE_SET(5, 'a', 'b', 'c'), CHARSET('a');
 =! FORMAT(1234.5, 1) | FORMAT(1234.5, 1, 'de_DE') | FORMAT('abc', 2) | FORMAT(-0.5, 0) | LPAD(FORMAT(5, 2), 10, ' ') | EXPORT_SET(5, 'Y', 'N', ',', 4) | MAKE_SET(5, 'a', 'b', 'c') | CHARSET('a')
 =! 1,234.5 | 1.234,5 | 0.00 | -1 |       5.00 | Y,N,Y,N | a,c | utf8mb4
+=! warning 1292: Truncated incorrect DOUBLE value: 'abc'
 SELECT INET_ATON('10.0.5.9'), INET_NTOA(167773449), HEX(INET6_ATON('::1')), INET6_NTOA(UNHEX('00000000000000000000000000000001')), IS_IPV4('1.2.3.4'), IS_IPV6('::1'), IS_IPV4('x');
 = INET_ATON('10.0.5.9') | INET_NTOA(167773449) | HEX(INET6_ATON('::1')) | INET6_NTOA(UNHEX('00000000000000000000000000000001')) | IS_IPV4('1.2.3.4') | IS_IPV6('::1') | IS_IPV4('x')
 = 167773449 | 10.0.5.9 | 00000000000000000000000000000001 | ::1 | 1 | 1 | 0
@@ -178,7 +181,7 @@ SELECT UPPER(vb), CONCAT(vb, 'x'), CONCAT(id, 'x'), CONCAT(bl, t) FROM s WHERE i
 = 0x61 | 0x6178 | 1x | 0x626c6f6274657874
 SELECT la = 'é', la LIKE 'É', HEX(la), LENGTH(la) FROM s WHERE id = 1;
 =! la = 'é' | la LIKE 'É' | HEX(la) | LENGTH(la)
-=! 1 | 1 | C3A9 | 2
+=! 1 | 1 | E9 | 1
 CREATE TABLE w (a VARCHAR(20), KEY (a));
 = rows 0
 INSERT INTO w VALUES ('b'), ('A'), ('a'), ('B'), ('ä'), ('Z'), ('_'), ('1'), ('10'), ('2'), (''), (NULL), ('a b'), ('ab'), ('a-b'), ('ß'), ('ss'), ('é'), ('e'), ('f'), ('日');

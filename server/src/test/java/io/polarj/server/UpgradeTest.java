@@ -43,6 +43,35 @@ final class UpgradeTest {
     Tool.run("check", "--data", data.toString()).done();
   }
 
+  @Test
+  void outdatedIndexesWorkUntilARebuildSucceeds() throws Exception {
+    Program.run("tar", "-xzf", FIXTURE + "/868dc57e.tar.gz", "-C", data.toString());
+    assertThat(Tool.run("check", "--data", data.toString()).done().out())
+        .contains("index PRIMARY of shop.town has key version 1");
+    try (var cluster = EmbeddedPolarJ.start(data, 1)) {
+      int port = cluster.port();
+      // These two names differ under key version 1 and are equal in MySQL.
+      query(port, "INSERT INTO town (name, n) VALUES ('Garður', 8), ('Gardur', 9)");
+      query(port, "ALTER DATABASE CHARACTER SET latin1");
+      assertThat(sql(port, "ALTER TABLE town FORCE").err()).startsWith("ERROR 1062");
+      assertThat(query(port, "CHECK TABLE town")).contains("key version 1").endsWith("OK");
+      assertThat(query(port, "SELECT COUNT(*), SUM(name = 'gardur') FROM town")).isEqualTo("10 1");
+      assertThat(query(port, "SELECT n FROM town WHERE name = 'gardur'")).isEqualTo("9");
+      assertThat(
+              query(
+                  port,
+                  "SELECT SUM(n) FROM town GROUP BY name COLLATE utf8mb4_0900_ai_ci HAVING COUNT(*) > 1"))
+          .isEqualTo("17");
+
+      query(port, "DELETE FROM town WHERE n = 9; ALTER TABLE town FORCE");
+      assertThat(query(port + 1, "SELECT n FROM town WHERE name = 'gardur'")).isEqualTo("8");
+      assertThat(query(port, "SHOW CREATE TABLE visit")).contains("DEFAULT CHARSET=utf8mb4");
+      assertRows(port);
+    }
+    assertThat(Tool.run("check", "--data", data.toString()).done().out())
+        .doesNotContain("shop.town");
+  }
+
   private void assertRows(int port) {
     assertThat(query(port, "SHOW TABLES")).isEqualTo("item town visit");
     assertThat(

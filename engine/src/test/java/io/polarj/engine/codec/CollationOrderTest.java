@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.engine.schema.Collation;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 
 class CollationOrderTest {
@@ -72,5 +74,32 @@ class CollationOrderTest {
         }
       }
     }
+  }
+
+  @Test
+  void keyVersion1KeepsItsOwnEqualities() {
+    equal(Collation.UTF8MB4_0900_AI_CI_V1, "мой", "мои");
+    ascending(UTF8MB4_0900_AI_CI, "мои", "мой");
+    ascending(Collation.UTF8MB4_0900_AI_CI_V1, "d", "ð");
+    equal(UTF8MB4_0900_AI_CI, "d", "ð");
+  }
+
+  /** Stored indexes depend on these bytes. Only a newly added collation may change the checksum. */
+  @Test
+  void sortKeysArePinned() {
+    int[] codePoints =
+        IntStream.iterate(0, c -> c <= Character.MAX_CODE_POINT, c -> c + (c < 0x20000 ? 1 : 997))
+            .toArray();
+    String text = new String(codePoints, 0, codePoints.length);
+    CRC32 checksum = new CRC32();
+    Collation.DECLARABLE.forEach(
+        collation -> checksum.update(CollationOrder.sortKey(collation, text)));
+    assertThat(checksum.getValue()).isEqualTo(4246111542L);
+  }
+
+  @Test
+  void keysTakeOneBytePerAsciiCharacterAndThreePerIdeograph() {
+    assertThat(CollationOrder.sortKey(UTF8MB4_0900_AI_CI, "Az 09-")).hasSize(6);
+    assertThat(CollationOrder.sortKey(UTF8MB4_0900_AI_CI, "数据").length).isLessThanOrEqualTo(6);
   }
 }

@@ -11,6 +11,7 @@ import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.UserVariable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -209,13 +210,13 @@ public final class SessionStatements {
   }
 
   /** The value of an expression in this session. */
-  private Object evaluate(String expression) {
+  private UserVariable evaluate(String expression) {
     OneValue value = new OneValue();
     long foundRows = session.foundRows();
     String query = "SELECT (" + expression + ") LIMIT 1"; // overrides sql_select_limit
     session.transactions().withLockingReads(() -> engine.execute(session, query, value));
     session.foundRows(foundRows);
-    return value.value;
+    return UserVariable.of(value.value, value.columns.getFirst().type());
   }
 
   private static final class OneValue implements ResultSink {

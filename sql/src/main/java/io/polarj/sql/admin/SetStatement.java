@@ -5,6 +5,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.session.VariableAssignments;
 import io.polarj.sql.type.Collations;
 import io.polarj.sql.variable.CharsetVariables;
@@ -23,12 +24,12 @@ final class SetStatement {
   private final Words words;
   private final Session session;
   private final VariableAssignments assignments;
-  private final Function<String, Object> evaluator;
+  private final Function<String, UserVariable> evaluator;
 
   /** The most recent scope keyword also applies to later assignments that have none. */
   private VariableScope scope = VariableScope.SESSION;
 
-  SetStatement(Words words, Session session, Function<String, Object> evaluator) {
+  SetStatement(Words words, Session session, Function<String, UserVariable> evaluator) {
     this.words = words;
     this.session = session;
     this.assignments = new VariableAssignments(session);
@@ -133,7 +134,7 @@ final class SetStatement {
         default -> {}
       }
     }
-    return evaluator.apply(words.expressionText());
+    return evaluator.apply(words.expressionText()).value();
   }
 
   private void transaction(VariableScope target) {

@@ -14,7 +14,9 @@ final class ColumnAlignment {
           && MySqlTypes.isUnsigned64(from) == MySqlTypes.isUnsigned64(to);
     }
     if (MySqlTypes.isString(to)) {
-      return MySqlTypes.isString(from) && MySqlTypes.isBinary(from) == MySqlTypes.isBinary(to);
+      return MySqlTypes.isString(from)
+          && MySqlTypes.isBinary(from) == MySqlTypes.isBinary(to)
+          && from.collation().characterSet() == to.collation().characterSet();
     }
     return from.kind() == to.kind()
         && (to.kind() != TypeKind.DECIMAL || from.scale() == to.scale());

@@ -1,10 +1,14 @@
 package io.polarj.sql.bind;
 
+import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.ComparisonType;
 import io.polarj.sql.expr.MySqlFunction;
+import io.polarj.sql.type.Derivation;
 import io.polarj.sql.type.MySqlType;
+import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -44,7 +48,7 @@ final class ComparisonBinder {
 
   RexNode between(SqlCall call) {
     List<RexNode> operands = expressions.bindAll(call.getOperandList());
-    RexNode value = operands.get(0);
+    RexNode value = collatedFirst(operands, "between");
     return rex.truth(
         SqlStdOperatorTable.AND,
         rex.truth(
@@ -74,6 +78,7 @@ final class ComparisonBinder {
     }
     List<RexNode> operands = new ArrayList<>(expressions.bindAll(list));
     operands.addFirst(value.scalar);
+    operands.set(0, collatedFirst(operands, " IN "));
     return rex.truth(MySqlFunction.IN_LIST, operands);
   }
 
@@ -119,7 +124,30 @@ final class ComparisonBinder {
     return rest;
   }
 
+  /** Returns the first operand in the collation that all operands share, if they are strings. */
+  private RexNode collatedFirst(List<RexNode> operands, String operation) {
+    List<ColumnType> types = types(operands);
+    if (!types.stream()
+        .allMatch(type -> MySqlTypes.isString(type) && type.kind() != TypeKind.JSON)) {
+      return operands.getFirst();
+    }
+    Derivation common =
+        new Derivation(Derivation.forComparison(types, operation), Coercibility.EXPLICIT);
+    return common.collation() == types.getFirst().collation()
+        ? operands.getFirst()
+        : rex.coerce(operands.getFirst(), common.string(common.lengthOf(types.getFirst())));
+  }
+
+  private static List<ColumnType> types(List<RexNode> operands) {
+    return operands.stream().map(node -> MySqlTypes.columnType(node.getType())).toList();
+  }
+
   private RexNode compare(SqlKind kind, RexNode a, RexNode b) {
+    List<ColumnType> types = types(List.of(a, b));
+    if (types.stream().allMatch(type -> MySqlTypes.isText(type.kind()))) {
+      // Reports conflicting collations under the name of this operator.
+      Derivation.forComparison(types, kind == SqlKind.IS_NOT_DISTINCT_FROM ? "<=>" : kind.sql);
+    }
     return kind == SqlKind.IS_NOT_DISTINCT_FROM
         ? rex.makeCall(
             MySqlType.truth(false), SqlStdOperatorTable.IS_NOT_DISTINCT_FROM, List.of(a, b))

@@ -1,6 +1,8 @@
 package io.polarj.sql.bind;
 
+import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.ast.CastType;
 import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.MySqlFunction;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -88,7 +91,7 @@ final class ExpressionBinder {
       return subQueries.scalar(expression);
     }
     return switch (expression) {
-      case SqlLiteral e -> bind.rex.constant(Expressions.constant(e));
+      case SqlLiteral e -> bind.rex.constant(Expressions.constant(e), bind.validator.typeOf(e));
       case SqlDynamicParam e -> bind.parameter(e.getIndex());
       case SqlIdentifier e -> scope.resolve(ColumnName.of(e));
       case OuterExpression e -> scope.resolve(e);
@@ -122,7 +125,7 @@ final class ExpressionBinder {
       case PLUS, MINUS, TIMES, DIVIDE, MOD -> arithmetic(e);
       case MINUS_PREFIX ->
           bind.rex.call(bind.typeOf(e), SqlStdOperatorTable.UNARY_MINUS, bind(e.operand(0)));
-      case CAST -> bind.rex.cast(bind(e.operand(0)), bind.typeOf(e));
+      case CAST -> cast(e);
       case ROW -> throw SqlError.OPERAND_COLUMNS.with(1);
       case DEFAULT -> throw SqlError.NOT_SUPPORTED_YET.with("DEFAULT in an expression");
       default -> {
@@ -157,7 +160,8 @@ final class ExpressionBinder {
       }
       case "|", "&", "^", "<<", ">>", "~", "||", "->" -> function(Expressions.libraryName(name), e);
       case "->>" ->
-          bind.rex.makeCall(
+          bind.rex.call(
+              bind.typeOf(e),
               MySqlFunction.find("JSON_UNQUOTE"),
               bind.rex.makeCall(MySqlFunction.find("JSON_EXTRACT"), bindAll(e.getOperandList())));
       case "BINARY" -> bind.rex.cast(bind(e.operand(0)), bind.typeOf(e));
@@ -172,6 +176,16 @@ final class ExpressionBinder {
       case "@@" -> functions.systemVariable(e);
       default -> throw SqlError.NOT_SUPPORTED_YET.with(name);
     };
+  }
+
+  private RexNode cast(SqlCall e) {
+    ColumnType type = bind.typeOf(e);
+    RexNode cast = bind.rex.cast(bind(e.operand(0)), type);
+    long length = ((CastType) e.<SqlDataTypeSpec>operand(1).getTypeNameSpec()).type().length();
+    return MySqlTypes.isString(type) && type.kind() != TypeKind.JSON && length >= 0
+        ? bind.rex.call(
+            type, MySqlFunction.find(MySqlFunction.CAST_LENGTH), cast, bind.rex.constant(length))
+        : cast;
   }
 
   private RexNode regexp(SqlCall e) {

@@ -24,7 +24,10 @@ final class MySqlRexBuilder extends RexBuilder {
   }
 
   RexNode constant(Object value) {
-    RelDataType type = MySqlTypes.ofConstant(value, typeFactory);
+    return constant(value, MySqlTypes.ofConstant(value, typeFactory));
+  }
+
+  RexNode constant(Object value, RelDataType type) {
     return switch (value) {
       case null -> makeNullLiteral(type);
       case Boolean bool -> makeLiteral(bool, type, SqlTypeName.BOOLEAN);
@@ -54,6 +57,9 @@ final class MySqlRexBuilder extends RexBuilder {
 
   /** An implicit conversion to a type that several expressions share. */
   RexNode coerce(RexNode value, ColumnType type) {
+    if (MySqlTypes.isText(type.kind())) {
+      return call(type, MySqlFunction.COLLATE, value);
+    }
     return type.kind() == TypeKind.DECIMAL
         ? call(type, MySqlFunction.AS_DECIMAL, value)
         : cast(value, type);

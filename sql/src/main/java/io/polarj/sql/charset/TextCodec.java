@@ -4,6 +4,7 @@ import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -99,6 +100,22 @@ public abstract sealed class TextCodec permits UnicodeCodec, CodePageCodec {
     StringBuilder valid = new StringBuilder(text.length());
     text.codePoints().forEach(c -> valid.appendCodePoint(contains(c) ? c : '?'));
     return valid.toString();
+  }
+
+  /** The longest prefix of valid text that takes at most {@code limitBytes}. */
+  public final String truncate(String text, long limitBytes) {
+    if ((long) text.length() * characterSet.maxBytes() <= limitBytes) {
+      return text;
+    }
+    byte[] bytes = encode(text);
+    return bytes.length <= limitBytes ? text : validPrefix(Arrays.copyOf(bytes, (int) limitBytes));
+  }
+
+  /** Decodes up to the first invalid or incomplete character. */
+  public final String validPrefix(byte[] bytes) {
+    String text = decode(bytes);
+    int invalid = firstInvalid(text);
+    return invalid < 0 ? text : text.substring(0, invalid);
   }
 
   /** The first bytes of the text as MySQL quotes them in errors, for example {@code \xFEab}. */

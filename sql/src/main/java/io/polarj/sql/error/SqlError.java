@@ -185,7 +185,9 @@ public enum SqlError {
   TOO_BIG_SCALE(1425, "42000", "Too big scale %d specified for column '%s'. Maximum is %d."),
   M_BIGGER_THAN_D(
       1427, "42000", "For float(M,D), double(M,D) or decimal(M,D), M must be >= D (column '%s')."),
-  REGEXP_ERROR(3691, "HY000", "Illegal argument to a regular expression: %s"),
+  REGEXP_MISMATCHED_PAREN(3691, "HY000", "Mismatched parenthesis in regular expression."),
+  WRONG_PARAMETERS_TO_NATIVE_FCT(
+      1583, "42000", "Incorrect parameters in the call to native function '%s'"),
   WRONG_VALUE_FOR_TYPE(1411, "HY000", "Incorrect %s value: '%s' for function %s"),
   TRUNCATED_WRONG_VALUE(1292, "22007", "Truncated incorrect %s value: '%s'"),
   WRONG_VALUE(1292, "22007", "Incorrect %s value: '%s'"),

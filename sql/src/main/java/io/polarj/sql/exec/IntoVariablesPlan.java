@@ -5,6 +5,7 @@ import io.polarj.sql.exec.operator.Execution;
 import io.polarj.sql.expr.StoreConversion;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.UserVariable;
 import java.util.List;
 
 /** SELECT ... INTO @a, @b: the one row of a query goes into variables. */
@@ -66,7 +67,9 @@ record IntoVariablesPlan(QueryPlan query, List<String> variables) implements Sta
     }
     for (int i = 0; i < variables.size(); i++) {
       Object value = StoreConversion.toVariable(found[0][i], query.columns().get(i).type());
-      execution.session().userVariable(variables.get(i), value);
+      execution
+          .session()
+          .userVariable(variables.get(i), UserVariable.of(value, query.columns().get(i).type()));
     }
     sink.ok(1, 0, "");
   }

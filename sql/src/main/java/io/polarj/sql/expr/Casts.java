@@ -9,7 +9,6 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.time.LocalDateTime;
-import java.util.Arrays;
 import org.apache.calcite.rex.RexNode;
 
 /** CAST, with warnings for what is lost. Values are not NULL. */
@@ -40,33 +39,8 @@ final class Casts {
                   value instanceof String
                       ? JsonFunctions.stored(value)
                       : JsonValues.of(value, source));
-      default -> Coercion.STRING.from(operand).andThen((value, context) -> string(value, type));
+      default -> StringConversion.explicit(source, type.collation());
     };
-  }
-
-  private static Object string(Object value, ColumnType type) {
-    return switch (type.kind()) {
-      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> binary(value, type);
-
-      default -> text(value, type);
-    };
-  }
-
-  private static Object text(Object value, ColumnType type) {
-    String text = Values.toText(value);
-    int limit = type.length();
-    if (limit > 0 && text.length() > limit && text.codePointCount(0, text.length()) > limit) {
-      return text.substring(0, text.offsetByCodePoints(0, limit));
-    }
-    return text;
-  }
-
-  private static Object binary(Object value, ColumnType type) {
-    byte[] bytes = Values.toBytes(value);
-    boolean fixed = type.kind() == TypeKind.BINARY;
-    return type.length() > 0 && (bytes.length > type.length() || fixed)
-        ? Arrays.copyOf(bytes, type.length())
-        : bytes;
   }
 
   private static Converter integer(RexNode operand, boolean unsigned) {

@@ -85,7 +85,7 @@ enum Coercion {
           MySqlTypes.isString(type)
               ? Converter.IDENTITY
               : (value, context) -> ValueText.string(value, type);
-      case BYTES -> STRING.from(type).andThen((value, context) -> Values.toBytes(value));
+      case BYTES -> StringConversion.toBytes(type);
       case TEXT -> STRING.from(type).andThen((value, context) -> Values.toText(value));
       case DATE_FIELDS -> scalar(type).andThen(TemporalConversion::fields);
       case DATETIME -> scalar(type).andThen(TemporalConversion::calendarDateTime);

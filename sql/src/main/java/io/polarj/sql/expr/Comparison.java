@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.engine.codec.CollationOrder;
 import io.polarj.engine.schema.Collation;
 import io.polarj.sql.json.JsonOrder;
-import io.polarj.sql.type.MySqlTypes;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -31,18 +30,6 @@ final class Comparison {
       case JsonNode x -> JsonOrder.INSTANCE.compare(x, (JsonNode) b);
       default -> Arrays.compareUnsigned(Values.toBytes(a), Values.toBytes(b));
     };
-  }
-
-  /** Compares strings as strings and any other pair as numbers, as FIELD does. */
-  static int compare(Object a, Object b, Collation collation, EvalContext context) {
-    if (a instanceof Number || b instanceof Number) {
-      Converter number = Coercion.DOUBLE.from(MySqlTypes.DOUBLE);
-      return compare(
-          a instanceof Number ? a : number.convert(a, context),
-          b instanceof Number ? b : number.convert(b, context),
-          collation);
-    }
-    return compare(a, b, collation);
   }
 
   static boolean isTemporal(Object value) {

@@ -104,18 +104,11 @@ public record ComparisonType(
         switch (domain) {
           case EXACT -> Coercion.NUMBER.from(node);
           case DOUBLE -> Coercion.DOUBLE.from(node);
-          case STRING -> string(node, collation);
+          case STRING -> StringConversion.implicit(type(node), collation, "=");
           case DATETIME -> dateTime(!lenient && RexCompiler.constantForStatement(node));
           case TIME -> Converter.IDENTITY;
           case JSON -> Coercion.JSON.from(node);
         });
-  }
-
-  private static Converter string(RexNode node, Collation collation) {
-    if (collation == Collation.BINARY) {
-      return Coercion.BYTES.from(node);
-    }
-    return MySqlTypes.isText(type(node).kind()) ? Converter.IDENTITY : Coercion.TEXT.from(node);
   }
 
   /** An invalid date is error 1525 if {@code required}, and otherwise counts as the zero date. */

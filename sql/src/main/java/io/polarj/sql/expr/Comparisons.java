@@ -4,9 +4,11 @@ import static io.polarj.sql.expr.FunctionLibrary.always;
 import static io.polarj.sql.expr.FunctionLibrary.lenient;
 import static io.polarj.sql.expr.FunctionLibrary.strict;
 
+import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.type.Derivation;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.Arrays;
 import java.util.List;
@@ -102,6 +104,9 @@ public final class Comparisons {
 
   private static ColumnType extremeType(List<ColumnType> arguments) {
     ColumnType type = FunctionLibrary.widest(arguments);
+    if (type.coercibility() == Coercibility.NONE) {
+      throw Derivation.illegalMix(arguments, "least or greatest");
+    }
     return switch (type.kind()) {
       case JSON, ENUM, SET -> MySqlTypes.string(MySqlTypes.length(type), type.collation());
       default -> type;

@@ -1,14 +1,17 @@
 package io.polarj.sql.expr;
 
 import static io.polarj.sql.expr.FunctionLibrary.always;
-import static io.polarj.sql.expr.FunctionLibrary.strict;
 import static io.polarj.sql.expr.FunctionLibrary.unstable;
+import static io.polarj.sql.expr.StringFunction.Parameter.BYTES;
+import static io.polarj.sql.expr.StringFunction.define;
 
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.type.MySqlTypes;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
@@ -24,10 +27,16 @@ final class EncryptionFunctions {
   private EncryptionFunctions() {}
 
   static void register() {
-    strict("AES_ENCRYPT", 2, 2, always(MySqlTypes.binary(65535)), (a, c) -> aes(a, true));
-    strict("AES_DECRYPT", 2, 2, always(MySqlTypes.binary(65535)), (a, c) -> aes(a, false));
-    strict("COMPRESS", 1, 1, always(MySqlTypes.binary(65535)), (a, c) -> deflated(a[0]));
-    strict("UNCOMPRESS", 1, 1, always(MySqlTypes.binary(65535)), (a, c) -> inflated(a[0]));
+    StringFunction.Result binary = StringFunction.Result.binary(65535);
+    define("AES_ENCRYPT", binary, List.of(BYTES, BYTES), a -> aes(a, true));
+    define("AES_DECRYPT", binary, List.of(BYTES, BYTES), a -> aes(a, false));
+    define("COMPRESS", binary, List.of(BYTES), a -> deflated(a.bytes(0)));
+    define("UNCOMPRESS", binary, List.of(BYTES), a -> inflated(a.bytes(0)));
+    define(
+        "UNCOMPRESSED_LENGTH",
+        StringFunction.Result.INTEGER,
+        List.of(BYTES),
+        a -> (long) uncompressedLength(a.bytes(0)));
     unstable(
         "RANDOM_BYTES",
         1,
@@ -45,8 +54,8 @@ final class EncryptionFunctions {
   }
 
   /** The key's bytes are laid over each other when there are too many. */
-  private static Object aes(Object[] a, boolean encrypt) {
-    byte[] given = Values.toBytes(a[1]);
+  private static Object aes(StringArguments a, boolean encrypt) {
+    byte[] given = a.bytes(1);
     byte[] key = new byte[KEY_BYTES];
     for (int i = 0; i < given.length; i++) {
       key[i % KEY_BYTES] ^= given[i];
@@ -56,7 +65,7 @@ final class EncryptionFunctions {
       Cipher cipher = Cipher.getInstance("AES/ECB/PKCS5Padding");
       cipher.init(
           encrypt ? Cipher.ENCRYPT_MODE : Cipher.DECRYPT_MODE, new SecretKeySpec(key, "AES"));
-      return cipher.doFinal(Values.toBytes(a[0]));
+      return cipher.doFinal(a.bytes(0));
     } catch (GeneralSecurityException e) {
       // A wrong key, or no encrypted value: NULL, as in MySQL.
       return null;
@@ -64,8 +73,7 @@ final class EncryptionFunctions {
   }
 
   /** The length in four bytes, the least first, and a zlib stream. */
-  private static Object deflated(Object value) {
-    byte[] bytes = Values.toBytes(value);
+  private static Object deflated(byte[] bytes) {
     if (bytes.length == 0) {
       return bytes;
     }
@@ -84,16 +92,12 @@ final class EncryptionFunctions {
     return out.toByteArray();
   }
 
-  private static Object inflated(Object value) {
-    byte[] bytes = Values.toBytes(value);
+  private static Object inflated(byte[] bytes) {
     if (bytes.length <= 4) {
       return bytes.length == 0 ? bytes : null;
     }
-    int length = 0;
-    for (int i = 3; i >= 0; i--) {
-      length = length << 8 | (bytes[i] & 255);
-    }
-    if (length < 0 || length > MAX_UNCOMPRESSED) {
+    int length = uncompressedLength(bytes);
+    if (length > MAX_UNCOMPRESSED) {
       return null;
     }
     byte[] result = new byte[length];
@@ -103,5 +107,11 @@ final class EncryptionFunctions {
     } catch (DataFormatException e) {
       return null;
     }
+  }
+
+  private static int uncompressedLength(byte[] bytes) {
+    return bytes.length <= Integer.BYTES
+        ? 0
+        : Integer.reverseBytes(ByteBuffer.wrap(bytes).getInt()) & 0x3fffffff;
   }
 }

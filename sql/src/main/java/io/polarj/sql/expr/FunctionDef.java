@@ -17,6 +17,13 @@ public record FunctionDef(
     boolean stable,
     Implementation implementation) {
 
+  /** Whether the type rule derives a string result's collation from the arguments. */
+  public boolean derivesCollation() {
+    return implementation instanceof StringFunction
+        || name.equals("LEAST")
+        || name.equals("GREATEST");
+  }
+
   /** The result's type from those of the arguments. */
   @FunctionalInterface
   public interface TypeRule {

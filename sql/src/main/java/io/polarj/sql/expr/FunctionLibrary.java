@@ -1,8 +1,8 @@
 package io.polarj.sql.expr;
 
-import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.type.Derivation;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,15 +14,12 @@ import java.util.Set;
 final class FunctionLibrary {
   private static final Map<String, FunctionDef> ALL = new HashMap<>();
 
-  /** Those that take their arguments as text. */
-  private static final Set<String> TEXTUAL;
-
   /** Those that tell JSON from text. */
   private static final Set<String> DOCUMENTS;
 
   static {
     StringFunctions.register();
-    TEXTUAL = Set.copyOf(ALL.keySet());
+
     NumericFunctions.register();
     TemporalFunctions.register();
     SessionFunctions.register();
@@ -36,10 +33,6 @@ final class FunctionLibrary {
   }
 
   private FunctionLibrary() {}
-
-  static boolean textual(FunctionDef def) {
-    return TEXTUAL.contains(def.name());
-  }
 
   static boolean takesDocuments(FunctionDef def) {
     return DOCUMENTS.contains(def.name());
@@ -86,38 +79,7 @@ final class FunctionLibrary {
   }
 
   static FunctionDef.TypeRule text(long length) {
-    return arguments -> MySqlTypes.string(length, collation(arguments));
-  }
-
-  /** As long as all arguments together. */
-  static ColumnType joined(List<ColumnType> arguments) {
-    long length = 0;
-    for (ColumnType argument : arguments) {
-      length += argument == MySqlTypes.NULL ? 0 : MySqlTypes.length(argument);
-    }
-    return MySqlTypes.string(length, collation(arguments));
-  }
-
-  /** A string of the first argument's length. */
-  static ColumnType first(List<ColumnType> arguments) {
-    return MySqlTypes.string(
-        MySqlTypes.length(arguments.get(0)), collation(arguments.subList(0, 1)));
-  }
-
-  static Collation collation(List<ColumnType> arguments) {
-    Collation collation = null;
-    for (ColumnType argument : arguments) {
-      if (argument != MySqlTypes.NULL && MySqlTypes.isString(argument)) {
-        if (MySqlTypes.isBinary(argument)) {
-          return Collation.BINARY;
-        }
-        collation =
-            collation == null
-                ? argument.collation()
-                : MySqlTypes.collation(MySqlTypes.string(1, collation), argument);
-      }
-    }
-    return collation == null ? Collation.UTF8MB4_0900_AI_CI : collation;
+    return always(Derivation.NUMERIC.string(length));
   }
 
   /** The type that holds all arguments. */

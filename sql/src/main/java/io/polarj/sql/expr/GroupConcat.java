@@ -2,6 +2,7 @@ package io.polarj.sql.expr;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.variable.Variables;
@@ -20,6 +21,7 @@ final class GroupConcat implements Accumulator {
   private final String separator;
   private final List<ColumnType> types;
   private final boolean binary;
+  private final TextCodec codec;
   private final List<Object[]> rows = new ArrayList<>();
   private Comparator<Object[]> order = (_, _) -> 0;
 
@@ -27,6 +29,7 @@ final class GroupConcat implements Accumulator {
     this.separator = ((MySqlAggregate) call.getAggregation()).separator();
     this.types = types;
     this.binary = MySqlTypes.isBinary(MySqlTypes.columnType(call.getType()));
+    this.codec = TextCodec.of(MySqlTypes.columnType(call.getType()).collation());
     int position = types.size();
     for (RelFieldCollation key : call.getCollation().getFieldCollations()) {
       Comparator<Object[]> ascending =
@@ -73,7 +76,7 @@ final class GroupConcat implements Accumulator {
     ByteArrayOutputStream joined = new ByteArrayOutputStream();
     int count = 0;
     while (count < rows.size() && joined.size() <= limit) {
-      joined.writeBytes(Values.toBytes(count == 0 ? "" : separator));
+      joined.writeBytes(codec.encode(count == 0 ? "" : separator));
       Object[] row = rows.get(count++);
       for (int i = 0; i < types.size(); i++) {
         joined.writeBytes(bytes(row[i], types.get(i), context));
@@ -82,20 +85,19 @@ final class GroupConcat implements Accumulator {
     byte[] bytes = joined.toByteArray();
     if (bytes.length > limit) {
       context.lost(SqlError.CUT_VALUE_GROUP_CONCAT, count);
-      int end = (int) limit;
-      while (!binary && end > 0 && (bytes[end] & 0xc0) == 0x80) {
-        end--;
-      }
-      bytes = Arrays.copyOf(bytes, end);
+      bytes = Arrays.copyOf(bytes, (int) limit);
     }
-    return binary ? bytes : Values.toText(bytes);
+    return binary ? bytes : codec.validPrefix(bytes);
   }
 
-  private static byte[] bytes(Object value, ColumnType type, EvalContext context) {
+  private byte[] bytes(Object value, ColumnType type, EvalContext context) {
     Object local =
         type.kind() == TypeKind.TIMESTAMP
             ? Temporals.local((LocalDateTime) value, context.session().timeZone())
             : value;
-    return Values.toBytes(MySqlTypes.isString(type) ? value : ValueText.of(local, type));
+    return value instanceof byte[] bytes
+        ? bytes
+        : (binary ? TextCodec.of(type.collation()) : codec)
+            .encode(MySqlTypes.isString(type) ? Values.toText(value) : ValueText.of(local, type));
   }
 }

@@ -2,10 +2,39 @@ package io.polarj.sql.expr;
 
 import io.polarj.engine.codec.CollationOrder;
 import io.polarj.engine.schema.Collation;
+import io.polarj.sql.error.SqlError;
+import java.util.List;
+import java.util.Objects;
 
 /** LIKE: {@code %} any characters, {@code _} one, each other one by the collation. */
 final class LikePattern {
+  static final StringFunction OPERATOR =
+      new StringFunction(
+          "like",
+          List.of(
+              StringFunction.Parameter.STRING,
+              StringFunction.Parameter.STRING,
+              StringFunction.Parameter.CONVERTED),
+          false,
+          StringFunction.Result.TRUTH,
+          LikePattern::like);
+
   private LikePattern() {}
+
+  private static Object like(StringArguments a) {
+    String escape = Objects.requireNonNullElse(a.string(2, null), "\\");
+    if (StringFunctions.count(escape) > 1) {
+      throw SqlError.WRONG_ARGUMENTS.with("ESCAPE");
+    }
+    return a.isNull(0) || a.isNull(1)
+        ? null
+        : Truth.of(
+            matches(
+                a.string(0),
+                a.string(1),
+                escape.isEmpty() ? -1 : escape.codePointAt(0),
+                a.collation()));
+  }
 
   static boolean matches(String value, String pattern, int escape, Collation collation) {
     int[] text = value.codePoints().toArray();
@@ -23,7 +52,7 @@ final class LikePattern {
       boolean escaped = p + 1 < wild.length && wild[p] == escape;
       int at = escaped ? p + 1 : p;
       boolean one = p < wild.length && !escaped && wild[p] == '_';
-      if (p < wild.length && (one || same(text[t], wild[at], collation))) {
+      if (p < wild.length && (one || CollationOrder.sameCharacter(collation, text[t], wild[at]))) {
         p = at + 1;
         t++;
       } else if (starPattern >= 0) {
@@ -37,18 +66,5 @@ final class LikePattern {
       p++;
     }
     return p == wild.length;
-  }
-
-  private static boolean same(int a, int b, Collation collation) {
-    if (a == b) {
-      return true;
-    }
-    if (collation == Collation.BINARY || collation == Collation.UTF8MB4_BIN) {
-      return false;
-    }
-    if (a < 128 && b < 128) {
-      return Character.toLowerCase(a) == Character.toLowerCase(b);
-    }
-    return CollationOrder.equal(collation, Character.toString(a), Character.toString(b));
   }
 }

@@ -1,6 +1,5 @@
 package io.polarj.sql.expr;
 
-import io.polarj.engine.schema.Collation;
 import java.util.List;
 
 /** Three-valued logic and conditional expressions. */
@@ -69,28 +68,6 @@ final class Logic {
         }
       }
       return null;
-    };
-  }
-
-  static Expr like(List<Expr> operands, Collation collation) {
-    Expr value = operands.get(0);
-    Expr pattern = operands.get(1);
-    Expr escape = operands.size() > 2 ? operands.get(2) : null;
-    return (row, context) -> {
-      Object text = value.eval(row, context);
-      Object like = pattern.eval(row, context);
-      if (text == null || like == null) {
-        return null;
-      }
-      int escapeCharacter = '\\';
-      if (escape != null) {
-        Object given = escape.eval(row, context);
-        String character = given == null ? "\\" : Values.toText(given);
-        escapeCharacter = character.isEmpty() ? -1 : character.codePointAt(0);
-      }
-      return Truth.of(
-          LikePattern.matches(
-              Values.toText(text), Values.toText(like), escapeCharacter, collation));
     };
   }
 }

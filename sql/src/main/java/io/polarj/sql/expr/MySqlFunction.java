@@ -31,6 +31,9 @@ public final class MySqlFunction extends SqlFunction {
   /** A number with the scale of the call's DECIMAL type. Unlike CAST, it loses no digits. */
   public static final MySqlFunction AS_DECIMAL = internal("$DECIMAL");
 
+  /** The name of the function that applies the n of CAST(... AS CHAR(n)) and BINARY(n). */
+  public static final String CAST_LENGTH = "$CAST";
+
   private final FunctionDef def;
 
   private MySqlFunction(FunctionDef def) {

@@ -1,7 +1,6 @@
 package io.polarj.sql.expr;
 
 import com.fasterxml.jackson.databind.node.BooleanNode;
-import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
@@ -302,7 +301,7 @@ public final class RexCompiler {
       case CAST, SAFE_CAST, REINTERPRET -> cast(call.getOperands().get(0), first, call.getType());
       case CASE -> Logic.caseOf(operands);
       case COALESCE -> Logic.coalesce(operands);
-      case LIKE -> Logic.like(operands, collation(call));
+      case LIKE -> LikePattern.OPERATOR.compile(call, operands);
       default -> throw SqlError.INTERNAL.with("no evaluation for " + call.getOperator());
     };
   }
@@ -323,19 +322,6 @@ public final class RexCompiler {
     };
   }
 
-  /** The operand in string context. Plain numbers stay numbers: they can be counts or positions. */
-  private static Expr text(RexNode node, Expr expr) {
-    ColumnType type = MySqlTypes.columnType(node.getType());
-    if (type.kind() == TypeKind.DECIMAL) {
-      return decimal(expr, type.scale());
-    }
-    return TypedValue.isNeeded(type)
-            && !type.equals(MySqlTypes.DOUBLE)
-            && type.kind() != TypeKind.BIT
-        ? Coercion.STRING.apply(node, expr)
-        : expr;
-  }
-
   private static Expr cast(RexNode operand, Expr given, RelDataType relType) {
     if (relType.getSqlTypeName() == SqlTypeName.BOOLEAN) {
       return (row, context) -> {
@@ -344,41 +330,6 @@ public final class RexCompiler {
       };
     }
     return Casts.converter(operand, MySqlTypes.columnType(relType)).applyTo(given);
-  }
-
-  static Collation collation(RexCall call) {
-    List<RexNode> operands = call.getOperands();
-    ColumnType type = MySqlTypes.columnType(operands.get(0).getType());
-    Collation explicit = explicit(operands.get(0));
-    for (int i = 1; i < operands.size(); i++) {
-      ColumnType other = MySqlTypes.columnType(operands.get(i).getType());
-      explicit = explicit == null ? explicit(operands.get(i)) : explicit;
-      if (MySqlTypes.isString(other)
-          && !MySqlTypes.isNull(operands.get(i).getType())
-          && !(operands.get(i) instanceof RexLiteral)
-          && !(operands.get(i) instanceof RexDynamicParam)) {
-        Collation common = MySqlTypes.collation(type, other);
-        type = MySqlTypes.string(10, common);
-      }
-    }
-    return explicit != null
-        ? explicit
-        : MySqlTypes.isString(type) && !MySqlTypes.isNull(operands.get(0).getType())
-            ? literalFirst(operands, type)
-            : Collation.UTF8MB4_0900_AI_CI;
-  }
-
-  /** A literal on the left takes the collation of what is on the right. */
-  private static Collation literalFirst(List<RexNode> operands, ColumnType type) {
-    return type.kind() == TypeKind.VARBINARY || MySqlTypes.isBinary(type)
-        ? Collation.BINARY
-        : type.collation();
-  }
-
-  private static Collation explicit(RexNode node) {
-    return node instanceof RexCall call && call.getOperator() == MySqlFunction.COLLATE
-        ? MySqlTypes.columnType(call.getType()).collation()
-        : null;
   }
 
   private static Expr function(RexCall call, MySqlFunction function, List<Expr> operands) {
@@ -394,10 +345,11 @@ public final class RexCompiler {
       };
     }
     if (function == MySqlFunction.COLLATE) {
-      return (row, context) -> {
-        Object value = first.eval(row, context);
-        return value == null ? null : Values.toText(value);
-      };
+      return StringConversion.implicit(
+              MySqlTypes.columnType(call.getOperands().get(0).getType()),
+              MySqlTypes.columnType(call.getType()).collation(),
+              "convert")
+          .applyTo(first);
     }
     ColumnType type = MySqlTypes.columnType(call.getType());
     if (function == MySqlFunction.BETWEEN_BOUND) {
@@ -416,11 +368,6 @@ public final class RexCompiler {
     FunctionDef.Implementation implementation = function.def().implementation();
     boolean strict = function.def().strict();
     Expr[] arguments = operands.toArray(new Expr[0]);
-    if (FunctionLibrary.textual(function.def())) {
-      for (int i = 0; i < arguments.length; i++) {
-        arguments[i] = text(call.getOperands().get(i), arguments[i]);
-      }
-    }
 
     if (FunctionLibrary.takesDocuments(function.def())) {
       for (int i = 0; i < arguments.length; i++) {

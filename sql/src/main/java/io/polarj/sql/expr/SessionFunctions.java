@@ -5,11 +5,15 @@ import static io.polarj.sql.expr.FunctionLibrary.always;
 import static io.polarj.sql.expr.FunctionLibrary.text;
 import static io.polarj.sql.expr.FunctionLibrary.unstable;
 
+import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.variable.Variables;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.calcite.rex.RexCall;
 
 /** Functions of the session. */
 final class SessionFunctions {
@@ -19,15 +23,7 @@ final class SessionFunctions {
 
   static void register() {
     unstable("@", 1, 1, text(255), (a, c) -> c.session().userVariable((String) a[0]));
-    unstable(
-        "@:=",
-        2,
-        2,
-        a -> a.get(1),
-        (a, c) -> {
-          c.session().userVariable((String) a[0], a[1]);
-          return a[1];
-        });
+    unstable("@:=", 2, 2, a -> a.get(1), (CallCompiler) SessionFunctions::assignment);
     unstable("@@", 1, 1, text(255), (a, c) -> c.session().systemVariable((String) a[0]));
     unstable("DATABASE", 0, 0, text(64), (a, c) -> c.session().currentSchema());
     alias("SCHEMA", "DATABASE");
@@ -65,6 +61,17 @@ final class SessionFunctions {
         1,
         always(MySqlTypes.BIGINT),
         (a, c) -> sleep(a[0] == null ? 0 : Values.toDouble(a[0]), c.session()));
+  }
+
+  private static Expr assignment(RexCall call, List<Expr> operands) {
+    ColumnType type = MySqlTypes.columnType(call.getType());
+    return (row, context) -> {
+      Object value = operands.get(1).eval(row, context);
+      context
+          .session()
+          .userVariable((String) operands.get(0).eval(row, context), UserVariable.of(value, type));
+      return value;
+    };
   }
 
   private static void locks() {

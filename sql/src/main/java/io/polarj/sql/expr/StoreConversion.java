@@ -1,8 +1,10 @@
 package io.polarj.sql.expr;
 
+import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.json.JsonText;
 import io.polarj.sql.session.SessionContext;
@@ -29,6 +31,9 @@ public final class StoreConversion {
   private final SessionContext session;
   private final int rowNumber;
   private final boolean strict;
+
+  /** The character set of the value, for error messages. */
+  private CharacterSet source = CharacterSet.UTF8MB4;
 
   private StoreConversion(ColumnDef column, SessionContext session, int rowNumber, boolean ignore) {
     this.column = column;
@@ -93,6 +98,7 @@ public final class StoreConversion {
 
   private Object convert(Object value, boolean ignore) {
     if (value instanceof TypedValue typed) {
+      source = typed.type().collation().characterSet();
       return convert(typed.toward(type, session), ignore);
     }
     if (value instanceof Instant instant) {
@@ -272,24 +278,39 @@ public final class StoreConversion {
   }
 
   private Object text(Object value) {
-    String text = Values.toText(value);
-    boolean counted = type.kind() == TypeKind.CHAR || type.kind() == TypeKind.VARCHAR;
-    if (counted) {
+    String text = validText(value);
+    if (type.kind() == TypeKind.CHAR || type.kind() == TypeKind.VARCHAR) {
       return limited(text);
     }
     int limit = MySqlTypes.length(type);
-    if (text.length() > limit / 4) {
-      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-      if (bytes.length > limit) {
-        int end = limit;
-        while (end > 0 && (bytes[end] & 0xc0) == 0x80) {
-          end--;
-        }
-        String cut = new String(bytes, 0, end, StandardCharsets.UTF_8);
-        return tooLong(cut);
-      }
+    String cut = TextCodec.of(type.collation()).truncate(text, limit);
+    return cut.length() < text.length() ? tooLong(cut) : text;
+  }
+
+  /** Bytes are read in the column's character set. */
+  private String decoded(Object value) {
+    return value instanceof byte[] bytes
+        ? TextCodec.of(type.collation()).reinterpret(bytes)
+        : Values.toText(value);
+  }
+
+  /** Error 1366. As a warning, invalid bytes end the text and a missing character becomes "?". */
+  private String validText(Object value) {
+    TextCodec codec = TextCodec.of(type.collation());
+    String text = decoded(value);
+    int invalid = codec.firstInvalid(text);
+    if (invalid < 0) {
+      return text;
     }
-    return text;
+    TextCodec from = value instanceof byte[] ? codec : TextCodec.of(source);
+    failed(
+        SqlError.TRUNCATED_WRONG_VALUE_FOR_FIELD,
+        null,
+        "string",
+        from.describe(text.substring(invalid)),
+        column.name(),
+        rowNumber);
+    return from.equals(codec) ? text.substring(0, invalid) : codec.replaceInvalid(text);
   }
 
   /** CHAR loses its trailing spaces; those beyond a VARCHAR's length may be lost too. */
@@ -301,7 +322,7 @@ public final class StoreConversion {
     }
     int end = text.offsetByCodePoints(0, limit);
     String cut = text.substring(0, end);
-    if (text.substring(end).isBlank()) {
+    if (text.substring(end).chars().allMatch(c -> c == ' ' || (c >= '\t' && c <= '\r'))) {
       session.note(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
       return cut;
     }
@@ -331,7 +352,7 @@ public final class StoreConversion {
       throw SqlError.INVALID_JSON_TEXT.with("not a JSON text, may need CAST", 0, column.name());
     }
     try {
-      return JsonText.print(JsonText.parse(text));
+      return JsonText.print(JsonText.parse(validText(text)));
     } catch (JsonText.Invalid e) {
       throw SqlError.INVALID_JSON_TEXT.with(e.getMessage(), e.position(), column.name());
     }
@@ -352,7 +373,7 @@ public final class StoreConversion {
       long index = (long) number.doubleValue();
       return index >= 1 && index <= members.size() ? members.get((int) index - 1) : truncated();
     }
-    String text = trailing(Values.toText(value));
+    String text = trailing(decoded(value));
     for (String member : members) {
       if (io.polarj.engine.codec.CollationOrder.equal(type.collation(), member, text)) {
         return member;
@@ -376,7 +397,7 @@ public final class StoreConversion {
       bits = Values.toBits(Values.toDecimal(value).setScale(0, RoundingMode.DOWN));
       all = type.members().size() == 64 || bits >>> type.members().size() == 0;
     } else {
-      String text = Values.toText(value);
+      String text = decoded(value);
       for (String item : text.isEmpty() ? new String[0] : text.split(",", -1)) {
         int index = member(trailing(item));
         all &= index >= 0;

@@ -1,12 +1,12 @@
 package io.polarj.sql.expr;
 
-import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.temporal.DateFormatParser;
 import io.polarj.sql.temporal.Interval;
 import io.polarj.sql.temporal.TemporalParser;
+import io.polarj.sql.type.Derivation;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.NumericTypes;
 import io.polarj.sql.type.ParameterType;
@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 /** Result types of date and time functions. */
 public final class TemporalTypes {
   private static final int MAX_DIGITS = 6;
-  private static final ColumnType TEXT = MySqlTypes.string(29, Collation.UTF8MB4_0900_AI_CI);
+  private static final ColumnType TEXT = Derivation.NUMERIC.string(29);
 
   private TemporalTypes() {}
 

@@ -1,7 +1,10 @@
 package io.polarj.sql.expr;
 
+import io.polarj.engine.schema.CharacterSet;
+import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.MySqlTypes;
 import java.math.BigInteger;
@@ -17,12 +20,22 @@ record TypedValue(Object value, ColumnType type, boolean hexLiteral) {
   static boolean isNeeded(ColumnType type) {
     return switch (type.kind()) {
       case ENUM, SET, JSON, BIT, YEAR, FLOAT, DOUBLE, TIME, DATETIME, TIMESTAMP -> true;
-      default -> type.zerofill();
+      default -> type.zerofill() || isOutsideUtf8(type);
     };
+  }
+
+  private static boolean isOutsideUtf8(ColumnType type) {
+    return type.collation() != Collation.BINARY
+        && type.collation().characterSet() != CharacterSet.UTF8MB4;
   }
 
   /** The form of the value that a column of the given type takes. */
   Object toward(ColumnType column, SessionContext session) {
+    boolean takesBytes =
+        MySqlTypes.isBinary(column) || (column.kind() == TypeKind.BIT && type.members().isEmpty());
+    if (value instanceof String text && isOutsideUtf8(type) && takesBytes) {
+      return TextCodec.of(type.collation()).encode(text);
+    }
     if (hexLiteral) {
       return MySqlTypes.isNumeric(column)
           ? Values.integer(new BigInteger(1, (byte[]) value))

@@ -1,6 +1,7 @@
 package io.polarj.sql.expr;
 
-import io.polarj.sql.lex.SqlText;
+import io.polarj.engine.schema.CharacterSet;
+import io.polarj.sql.charset.TextCodec;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -135,7 +136,9 @@ final class Values {
   }
 
   static byte[] toBytes(Object value) {
-    return value instanceof byte[] bytes ? bytes : SqlText.encode(toText(value));
+    return value instanceof byte[] bytes
+        ? bytes
+        : TextCodec.of(CharacterSet.UTF8MB4).encode(toText(value));
   }
 
   private static String text(byte[] bytes) {

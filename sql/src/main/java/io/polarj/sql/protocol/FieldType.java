@@ -1,6 +1,5 @@
 package io.polarj.sql.protocol;
 
-import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.result.ResultColumn;
@@ -35,8 +34,6 @@ final class FieldType {
   static final int BLOB = 252;
   static final int VAR_STRING = 253;
   static final int STRING = 254;
-
-  private static final int UTF8MB4_BYTES = 4;
 
   private FieldType() {}
 
@@ -75,19 +72,8 @@ final class FieldType {
     return kind.ordinal() <= TypeKind.YEAR.ordinal() && kind != TypeKind.BIT;
   }
 
-  static int charset(ColumnType type) {
-    if (!isText(type.kind())) {
-      return Collation.BINARY.id();
-    }
-    Collation collation =
-        type.collation() == null || type.collation() == Collation.BINARY
-            ? Collation.UTF8MB4_0900_AI_CI
-            : type.collation();
-    return collation.id();
-  }
-
   /** The longest value in bytes, as clients size their buffers by. */
-  static long displayBytes(ColumnType type) {
+  static long displayBytes(ColumnType type, long characterBytes) {
     return switch (type.kind()) {
       case TINYINT -> integerWidth(type, 4);
       case SMALLINT -> integerWidth(type, 6);
@@ -98,18 +84,19 @@ final class FieldType {
       case FLOAT, DOUBLE -> type.length() > 0 ? type.length() : MySqlTypes.length(type);
       case BIT -> type.length();
       case YEAR -> 4;
-      case CHAR, VARCHAR -> (long) type.length() * UTF8MB4_BYTES;
+      case CHAR, VARCHAR -> type.length() * characterBytes;
       case BINARY, VARBINARY -> type.length();
       case TINYBLOB -> 255;
       case BLOB -> 65535;
       case MEDIUMBLOB -> 16777215;
-      case TINYTEXT -> 255 * UTF8MB4_BYTES;
-      case TEXT -> 65535 * UTF8MB4_BYTES;
-      case MEDIUMTEXT -> 16777215 * UTF8MB4_BYTES;
+      case TINYTEXT -> 255 * characterBytes;
+      case TEXT -> 65535 * characterBytes;
+      case MEDIUMTEXT -> 16777215 * characterBytes;
       case LONGTEXT, LONGBLOB, JSON -> 4294967295L;
-      case ENUM -> type.members().stream().mapToInt(String::length).max().orElse(0) * 4L;
+      case ENUM ->
+          type.members().stream().mapToInt(String::length).max().orElse(0) * characterBytes;
       case SET ->
-          (type.members().stream().mapToInt(m -> m.length() + 1).sum() - 1L) * UTF8MB4_BYTES;
+          (type.members().stream().mapToInt(m -> m.length() + 1).sum() - 1L) * characterBytes;
       case DATE -> 10;
       case TIME -> 10 + (type.scale() > 0 ? type.scale() + 1 : 0);
       case DATETIME, TIMESTAMP -> 19 + (type.scale() > 0 ? type.scale() + 1 : 0);

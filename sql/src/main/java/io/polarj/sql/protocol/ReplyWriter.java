@@ -118,7 +118,7 @@ final class ReplyWriter {
         .writeLengthEncoded(encoding.metadata(column.name()));
     out.writeLengthEncoded(encoding.metadata(column.originalName()));
     out.writeByte(0x0c).writeShort(collation.id());
-    out.writeInt((int) FieldType.displayBytes(type));
+    out.writeInt((int) FieldType.displayBytes(type, collation.characterSet().maxBytes()));
     out.writeByte(FieldType.of(type.kind())).writeShort(FieldType.flags(column));
     out.writeByte(FieldType.decimals(type)).writeZeros(2);
     if (withDefault) {

@@ -6,6 +6,7 @@ import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionStatus;
+import io.polarj.engine.schema.Collation;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.SystemVariable;
@@ -207,11 +208,16 @@ public final class Session implements SessionContext, Client {
 
   @Override
   public Object userVariable(String name) {
-    return variables.user(name);
+    return variables.user(name).value();
   }
 
   @Override
-  public void userVariable(String name, Object value) {
+  public Collation userVariableCollation(String name) {
+    return variables.user(name).collation();
+  }
+
+  @Override
+  public void userVariable(String name, UserVariable value) {
     variables.user(name, value);
   }
 

@@ -4,6 +4,7 @@ import io.polarj.engine.api.LockMonitor;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionStatus;
+import io.polarj.engine.schema.Collation;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SystemVariable;
@@ -43,7 +44,12 @@ public interface SessionContext {
   /** The value of @name, null when unset. */
   Object userVariable(String name);
 
-  void userVariable(String name, Object value);
+  void userVariable(String name, UserVariable value);
+
+  /** The collation of @name, null unless it holds text. */
+  default Collation userVariableCollation(String name) {
+    return null;
+  }
 
   /** LAST_INSERT_ID(). */
   long lastInsertId();

@@ -13,7 +13,7 @@ import java.util.Map;
 public final class SessionVariables {
   private final GlobalVariables globals;
   private final long connectionId;
-  private final Map<String, Object> userVariables = new HashMap<>();
+  private final Map<String, UserVariable> userVariables = new HashMap<>();
   private VariableValues values;
 
   SessionVariables(GlobalVariables globals, long connectionId) {
@@ -46,11 +46,11 @@ public final class SessionVariables {
     values = variable.assign(values, value);
   }
 
-  Object user(String name) {
-    return userVariables.get(name.toLowerCase(Locale.ROOT));
+  UserVariable user(String name) {
+    return userVariables.getOrDefault(name.toLowerCase(Locale.ROOT), UserVariable.UNSET);
   }
 
-  void user(String name, Object value) {
+  void user(String name, UserVariable value) {
     userVariables.put(name.toLowerCase(Locale.ROOT), value);
   }
 }

@@ -27,7 +27,7 @@ public final class VariableAssignments {
     this.session = session;
   }
 
-  public void user(String name, Object value) {
+  public void user(String name, UserVariable value) {
     changes.add(() -> session.userVariable(name, value));
   }
 

@@ -1,5 +1,6 @@
 package io.polarj.sql.type;
 
+import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
@@ -114,6 +115,9 @@ public final class MySqlType extends BasicSqlType {
     }
     if (withDetail && columnType.collation() != Collation.BINARY) {
       text.append(' ').append(columnType.collation().sqlName());
+    }
+    if (withDetail && columnType.coercibility() != Coercibility.IMPLICIT) {
+      text.append(' ').append(columnType.coercibility());
     }
     if (withDetail && !columnType.members().isEmpty()) {
       text.append(columnType.members());

@@ -1,5 +1,6 @@
 package io.polarj.sql.type;
 
+import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
@@ -24,7 +25,8 @@ public final class MySqlTypes {
   public static final ColumnType INT = integer(TypeKind.INT, false, 11);
   public static final ColumnType DOUBLE = ColumnType.of(TypeKind.DOUBLE);
   public static final ColumnType DATE = ColumnType.of(TypeKind.DATE);
-  public static final ColumnType NULL = ColumnType.of(TypeKind.BINARY);
+  public static final ColumnType NULL =
+      ColumnType.of(TypeKind.BINARY).withCoercibility(Coercibility.IGNORABLE);
 
   /** So many digits may stand behind the point. */
   public static final int MOST_SCALE = 30;
@@ -297,11 +299,8 @@ public final class MySqlTypes {
       int scale = Math.max(a.scale(), b.scale());
       return a.kind() == b.kind() ? temporal(a.kind(), scale) : temporal(TypeKind.DATETIME, scale);
     }
-    long length = Math.max(length(a), length(b));
-    if (isBinary(a) || isBinary(b)) {
-      return binary(length);
-    }
-    return string(length, collation(a, b));
+    Derivation derivation = Derivation.combine(List.of(a, b), "UNION");
+    return derivation.string(Math.max(derivation.lengthOf(a), derivation.lengthOf(b)));
   }
 
   private static ColumnType numericUnion(ColumnType a, ColumnType b) {
@@ -357,27 +356,6 @@ public final class MySqlTypes {
 
   /** The collation in which two strings compare. */
   public static Collation collation(ColumnType a, ColumnType b) {
-    boolean aText = isString(a);
-    boolean bText = isString(b);
-    if (aText && bText) {
-      if (isBinary(a) || isBinary(b)) {
-        return Collation.BINARY;
-      }
-      if (a.collation() == b.collation()) {
-        return a.collation();
-      }
-      if (a.collation() == Collation.UTF8MB4_BIN || b.collation() == Collation.UTF8MB4_BIN) {
-        return Collation.UTF8MB4_BIN;
-      }
-      // The session's own collation is that of literals: the other one belongs to a column.
-      return a.collation() == Collation.UTF8MB4_0900_AI_CI ? b.collation() : a.collation();
-    }
-    if (aText && !isBinary(a)) {
-      return a.collation();
-    }
-    if (bText && !isBinary(b)) {
-      return b.collation();
-    }
-    return Collation.UTF8MB4_0900_AI_CI;
+    return Derivation.forComparison(List.of(a, b), "=");
   }
 }

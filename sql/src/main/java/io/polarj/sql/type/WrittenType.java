@@ -1,5 +1,6 @@
 package io.polarj.sql.type;
 
+import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
@@ -126,15 +127,20 @@ public record WrittenType(String name, int size, int scale, List<String> members
   public ColumnType cast(String charset) {
     TypeKind kind = FORMS.get(name).kind();
     return switch (kind) {
-      case CHAR, VARCHAR ->
-          MySqlTypes.collated(
-              type(TypeKind.VARCHAR, size),
-              charset == null ? Collation.UTF8MB4_0900_AI_CI : Collations.ofCharset(charset));
+      case CHAR, VARCHAR -> stringCast(charset == null ? impliedCharset() : charset);
       case BINARY -> type(size > 0 ? TypeKind.BINARY : TypeKind.VARBINARY, size);
       case DATETIME, TIMESTAMP -> temporal(TypeKind.DATETIME, "");
       case DATE, TIME, YEAR, DECIMAL, DOUBLE, FLOAT, JSON -> column("");
       case null, default -> null;
     };
+  }
+
+  /** Without a character set the result takes the connection's, as the text of a number does. */
+  private ColumnType stringCast(String charset) {
+    ColumnType type = type(TypeKind.VARCHAR, size);
+    return charset == null
+        ? type.withCoercibility(Coercibility.NUMERIC)
+        : MySqlTypes.collated(type, Collations.ofCharset(charset));
   }
 
   private int length() {

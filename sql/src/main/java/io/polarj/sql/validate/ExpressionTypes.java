@@ -6,10 +6,12 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.CastType;
 import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.expr.FunctionDef;
 import io.polarj.sql.expr.MySqlFunction;
 import io.polarj.sql.expr.TemporalTypes;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.Collations;
+import io.polarj.sql.type.Derivation;
 import io.polarj.sql.type.MySqlType;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.NumericTypes;
@@ -38,10 +40,12 @@ final class ExpressionTypes {
   private static final int GROUP_CONCAT_LENGTH = 1 << 20;
   private final MySqlValidator validator;
   private final SessionContext session;
+  private final StringTypes strings;
 
   ExpressionTypes(MySqlValidator validator, SessionContext session) {
     this.validator = validator;
     this.session = session;
+    this.strings = new StringTypes(session);
   }
 
   private RelDataType type(SqlNode node) {
@@ -52,11 +56,18 @@ final class ExpressionTypes {
     return MySqlTypes.columnType(type(node));
   }
 
+  /** Gives a string literal or parameter the connection's collation. */
+  RelDataType constant(RelDataType type) {
+    return MySqlTypes.isNull(type)
+        ? type
+        : MySqlTypes.of(strings.constant(MySqlTypes.columnType(type)), type.isNullable());
+  }
+
   RelDataType of(SqlCall call) {
     if (call instanceof SqlCase node) {
       List<SqlNode> results = new ArrayList<>(node.getThenOperands().getList());
       results.add(node.getElseOperand());
-      return common(results);
+      return common(results, "case");
     }
     return switch (call.getKind()) {
       case PLUS, MINUS, TIMES, DIVIDE, MOD -> arithmetic(call);
@@ -105,9 +116,10 @@ final class ExpressionTypes {
                   number(call.operand(0)).unsigned() || number(call.operand(1)).unsigned()));
       case "BINARY" -> computed(MySqlTypes.binary(4L * MySqlTypes.length(column(call.operand(0)))));
       case "COLLATE" -> collated(call);
-      case "@" -> computed(valueType(session.userVariable(Expressions.text(call.operand(0)))));
+      case "@" -> computed(userVariable(Expressions.text(call.operand(0))));
       case "@:=" -> computed(local(column(call.operand(1))));
-      case "@@" -> computed(valueType(session.systemVariable(variable(call))));
+      case "@@" ->
+          computed(strings.systemConstant(valueType(session.systemVariable(variable(call)))));
       case "INTERVAL" -> throw SqlError.WRONG_USAGE.with("INTERVAL", "expression");
       default -> {
         if (call.getOperator() == MySqlOperators.INSERTED_VALUE
@@ -131,12 +143,18 @@ final class ExpressionTypes {
             default -> null;
           });
     }
-    return computed(MySqlFunction.find(function).def().type().infer(types, constants));
+    FunctionDef def = MySqlFunction.find(function).def();
+    return computed(strings.result(def, def.type().infer(types, constants)));
   }
 
   private static String variable(SqlCall call) {
     String name = Expressions.text(call.operand(0)).toLowerCase(Locale.ROOT);
     return name.substring(name.lastIndexOf('.') + 1);
+  }
+
+  private ColumnType userVariable(String name) {
+    return strings.userVariable(
+        valueType(session.userVariable(name)), session.userVariableCollation(name));
   }
 
   private static ColumnType valueType(Object value) {
@@ -149,8 +167,8 @@ final class ExpressionTypes {
       return aggregate(name, call);
     }
     return switch (name) {
-      case "IF" -> common(call.getOperandList().subList(1, 3));
-      case "IFNULL", "COALESCE" -> common(call.getOperandList());
+      case "IF" -> common(call.getOperandList().subList(1, 3), "if");
+      case "IFNULL", "COALESCE" -> common(call.getOperandList(), name.toLowerCase(Locale.ROOT));
       case "NULLIF" -> computed(local(column(call.operand(0))));
       case "ISNULL" -> MySqlType.truth(false);
       case "MOD" -> arithmetic(call);
@@ -226,35 +244,22 @@ final class ExpressionTypes {
   private ColumnType cast(SqlCall call) {
     SqlDataTypeSpec spec = call.operand(1);
     ColumnType type = ((CastType) spec.getTypeNameSpec()).type();
-    if (type.length() != -1) {
-      return type;
-    }
-    int length = MySqlTypes.length(column(call.operand(0)));
-    return type.kind() == TypeKind.VARBINARY
-        ? MySqlTypes.binary(length)
-        : MySqlTypes.string(length, type.collation());
+    return MySqlTypes.isString(type) && type.kind() != TypeKind.JSON
+        ? strings.cast(column(call.operand(0)), type)
+        : type;
   }
 
   private RelDataType collated(SqlCall call) {
     Collation collation = Collations.byName(Expressions.text(call.operand(1)));
-    ColumnType type = column(call.operand(0));
-    boolean member = type.kind() == TypeKind.ENUM || type.kind() == TypeKind.SET;
-    ColumnType collated =
-        MySqlTypes.isString(type) && !MySqlTypes.isBinary(type)
-            ? new ColumnType(
-                member ? TypeKind.VARCHAR : type.kind(),
-                false,
-                MySqlTypes.length(type),
-                0,
-                collation,
-                List.of())
-            : MySqlTypes.string(MySqlTypes.length(type), collation);
-    return MySqlTypes.of(collated, type(call.operand(0)).isNullable());
+    return MySqlTypes.of(
+        strings.collate(column(call.operand(0)), collation), type(call.operand(0)).isNullable());
   }
 
-  private RelDataType common(List<SqlNode> values) {
+  private RelDataType common(List<SqlNode> values, String operation) {
+    // Reports conflicting collations under the name of this operation.
+    Derivation.combine(values.stream().map(this::column).toList(), operation);
     RelDataType type = MySqlTypes.union(values.stream().map(this::type).toList());
-    return MySqlTypes.of(local(MySqlTypes.columnType(type)), type.isNullable());
+    return MySqlTypes.of(strings.derived(local(MySqlTypes.columnType(type))), type.isNullable());
   }
 
   /** A computed TIMESTAMP is a DATETIME in the session's time zone. */
@@ -272,6 +277,15 @@ final class ExpressionTypes {
     }
     List<SqlNode> arguments =
         call.getOperandList().stream().filter(a -> !(a instanceof SqlNodeList)).toList();
+    if (name.equals("GROUP_CONCAT")) {
+      List<ColumnType> parts =
+          arguments.stream()
+              .filter(a -> a.getKind() != SqlKind.SEPARATOR)
+              .map(this::column)
+              .toList();
+      return computed(
+          strings.derived(Derivation.combine(parts, "group_concat").string(GROUP_CONCAT_LENGTH)));
+    }
     return MySqlTypes.of(aggregate(name, arguments.get(0)), !name.startsWith("BIT_"));
   }
 
@@ -285,11 +299,7 @@ final class ExpressionTypes {
               ? MySqlTypes.decimal(MySqlTypes.digits(number) + 22, MySqlTypes.scale(number))
               : number;
       case "AVG" -> quotient(number, MySqlTypes.BIGINT);
-      case "GROUP_CONCAT" ->
-          MySqlTypes.isBinary(type) && type != MySqlTypes.NULL
-              ? MySqlTypes.binary(GROUP_CONCAT_LENGTH)
-              : MySqlTypes.string(
-                  GROUP_CONCAT_LENGTH, MySqlTypes.isString(type) ? type.collation() : DEFAULT);
+
       case "BIT_AND", "BIT_OR", "BIT_XOR" -> MySqlTypes.UNSIGNED_BIGINT;
       case "MIN", "MAX", "ANY_VALUE" -> NumericTypes.withoutZerofill(type);
       default -> MySqlTypes.DOUBLE;

@@ -3,6 +3,7 @@ package io.polarj.sql.validate;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.type.Derivation;
 import io.polarj.sql.type.MySqlTypeFactory;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.ParameterType;
@@ -186,7 +187,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
       known =
           switch (expression) {
             case SqlLiteral literal ->
-                MySqlTypes.ofConstant(Expressions.constant(literal), typeFactory);
+                types.constant(MySqlTypes.ofConstant(Expressions.constant(literal), typeFactory));
             case SqlDynamicParam parameter -> parameterType(parameter.getIndex());
             case OuterExpression outer -> typeOf(outer.expression());
             case SqlCall call -> types.of(call);
@@ -204,7 +205,9 @@ public final class MySqlValidator extends SqlValidatorImpl {
 
   public RelDataType parameterType(int index) {
     ParameterType type = parameter(index);
-    return type == null || type.isNull() ? untyped() : MySqlTypes.of(type.columnType(), false);
+    return type == null || type.isNull()
+        ? untyped()
+        : types.constant(MySqlTypes.of(type.columnType(), false));
   }
 
   /** Of a parameter before its value is known, of DEFAULT and VALUES(column). */
@@ -387,6 +390,9 @@ public final class MySqlValidator extends SqlValidatorImpl {
       for (int i = 0; i < left.getFieldCount(); i++) {
         RelDataTypeField field = left.getFieldList().get(i);
         RelDataType other = right.getFieldList().get(i).getType();
+        // Rows are compared, so the collations must not tie.
+        Derivation.forComparison(
+            List.of(MySqlTypes.columnType(field.getType()), MySqlTypes.columnType(other)), "UNION");
         type.add(field.getName(), MySqlTypes.union(List.of(field.getType(), other)));
       }
       return type.build();

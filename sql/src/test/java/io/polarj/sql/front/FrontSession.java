@@ -3,6 +3,7 @@ package io.polarj.sql.front;
 import io.polarj.engine.api.Transaction;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SqlModes;
 import io.polarj.sql.variable.SystemVariable;
@@ -53,8 +54,8 @@ final class FrontSession implements SessionContext {
   }
 
   @Override
-  public void userVariable(String name, Object value) {
-    variables.put(name, value);
+  public void userVariable(String name, UserVariable value) {
+    variables.put(name, value.value());
   }
 
   @Override

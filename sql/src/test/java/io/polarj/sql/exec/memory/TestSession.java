@@ -5,6 +5,7 @@ import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Transaction;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SqlModes;
 import io.polarj.sql.variable.SystemVariable;
@@ -102,8 +103,8 @@ public final class TestSession implements SessionContext {
   }
 
   @Override
-  public void userVariable(String name, Object value) {
-    userVariables.put(name, value);
+  public void userVariable(String name, UserVariable value) {
+    userVariables.put(name, value.value());
   }
 
   @Override

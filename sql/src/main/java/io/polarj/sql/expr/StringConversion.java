@@ -1,0 +1,76 @@
+package io.polarj.sql.expr;
+
+import io.polarj.engine.schema.CharacterSet;
+import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.charset.TextCodec;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.type.Derivation;
+import io.polarj.sql.type.MySqlTypes;
+import java.util.List;
+
+/**
+ * Converts an operand to a string in a given collation: a byte array for {@code binary}, else a
+ * String that holds only characters of the collation's character set.
+ */
+final class StringConversion {
+  private StringConversion() {}
+
+  /** The operand's bytes in its own character set. */
+  static Converter toBytes(ColumnType source) {
+    TextCodec codec = TextCodec.of(source.collation());
+    return Coercion.STRING
+        .from(source)
+        .andThen((value, context) ->
+            value instanceof byte[] ? value : codec.encode(Values.toText(value)));
+  }
+
+  /** The conversion that an operation applies by itself. It fails if it would lose a character. */
+  static Converter implicit(ColumnType source, Collation target, String operation) {
+    if (target == Collation.BINARY) {
+      return toBytes(source);
+    }
+    CharacterSet to = target.characterSet();
+    if (MySqlTypes.isText(source.kind())
+        && (to == CharacterSet.UTF8MB4 || to == source.collation().characterSet())) {
+      return Converter.IDENTITY;
+    }
+    TextCodec codec = TextCodec.of(to);
+    return Coercion.STRING
+        .from(source)
+        .andThen((value, context) -> {
+          String text =
+              value instanceof byte[] bytes ? codec.reinterpret(bytes) : Values.toText(value);
+          if (codec.firstInvalid(text) < 0) {
+            return text;
+          }
+          throw value instanceof byte[]
+              ? SqlError.CANNOT_CONVERT_STRING.with(codec.describe(text), "binary", to.sqlName())
+              : Derivation.illegalMix(List.of(MySqlTypes.string(0, target), source), operation);
+        });
+  }
+
+  /** CAST and CONVERT: a missing character becomes a question mark, and invalid bytes give NULL. */
+  static Converter explicit(ColumnType source, Collation target) {
+    if (target == Collation.BINARY) {
+      return toBytes(source);
+    }
+    TextCodec codec = TextCodec.of(target);
+    return Coercion.STRING
+        .from(source)
+        .andThen((value, context) -> {
+          if (!(value instanceof byte[] bytes)) {
+            return codec.replaceInvalid(Values.toText(value));
+          }
+          String text = codec.reinterpret(bytes);
+          if (codec.firstInvalid(text) < 0) {
+            return text;
+          }
+          context.lost(
+              SqlError.INVALID_CHARACTER_STRING,
+              target.characterSet().sqlName(),
+              codec.invalidBytes(text));
+          return null;
+        });
+  }
+}
