@@ -54,7 +54,7 @@
     <polarj.jvm.flags>--enable-native-access=ALL-UNNAMED --add-exports java.base/jdk.internal.misc=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</polarj.jvm.flags>
     <polarj.test.flags>-XX:+EnableDynamicAgentLoading -Xmx1g -XX:MaxDirectMemorySize=2g</polarj.test.flags>
     <!-- Most test JVMs end before the optimizing compiler pays off, and most tests leave a core idle. -->
-    <polarj.test.jit>-XX:TieredStopAtLevel=1</polarj.test.jit>
+    <polarj.test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</polarj.test.jit>
     <forkCount>2</forkCount>
     <excludedGroups>system</excludedGroups>
     <polarj.campaign>false</polarj.campaign>

@@ -64,10 +64,11 @@ class SimCommandTest {
 
   @Test
   void powerCutAfterEveryFewRequestsLosesNothing() {
+    String step = Boolean.getBoolean("polarj.campaign") ? "25" : "75";
     for (String scenario : List.of("raft", "cluster", "paxos")) {
       bytes.reset();
       int code =
-          SimCommand.run(List.of("crash-points", "--scenario", scenario, "--step", "25"), out);
+          SimCommand.run(List.of("crash-points", "--scenario", scenario, "--step", step), out);
       assertThat(code).as(printed()).isEqualTo(SimCommand.PASSED);
       assertThat(printed()).containsPattern("[1-9][0-9]* crash points, 0 failed");
     }
