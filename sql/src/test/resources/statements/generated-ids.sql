@@ -205,6 +205,9 @@ ALTER TABLE ticket ADD b INT, AUTO_INCREMENT = 2;
 = rows 0
 INSERT INTO ticket (k) VALUES (6);
 = rows 1, key 8
+SELECT AUTO_INCREMENT FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = 'ticket';
+= AUTO_INCREMENT
+= 9
 CREATE TABLE ticket_copy LIKE ticket;
 = rows 0
 INSERT INTO ticket_copy (k) VALUES (1);

@@ -185,7 +185,7 @@ final class ShowStatement {
           0L,
           0L,
           0L,
-          null,
+          session.services().engine().nextAutoIncrement(definition).orElse(null),
           null,
           null,
           null,

@@ -1,6 +1,7 @@
 package io.polarj.sql.catalog;
 
 import io.polarj.engine.api.Catalog;
+import io.polarj.engine.api.Engine;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
@@ -20,11 +21,13 @@ import java.util.function.Supplier;
 final class CatalogViews {
   private static final String CATALOG = "def";
 
+  private final Engine engine;
   private final Catalog catalog;
   private final Supplier<List<TableDef>> virtualTables;
 
-  CatalogViews(Catalog catalog, Supplier<List<TableDef>> virtualTables) {
-    this.catalog = catalog;
+  CatalogViews(Engine engine, Supplier<List<TableDef>> virtualTables) {
+    this.engine = engine;
+    this.catalog = engine.catalog();
     this.virtualTables = virtualTables;
   }
 
@@ -257,7 +260,7 @@ final class CatalogViews {
             0L,
             0L,
             0L,
-            null,
+            engine.nextAutoIncrement(table).orElse(null),
             null,
             null,
             null,

@@ -1,5 +1,6 @@
 package io.polarj.sql.catalog;
 
+import io.polarj.engine.api.Engine;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.session.SessionContext;
 import java.util.List;
@@ -16,9 +17,8 @@ public final class InformationSchema {
    * {@code processes} gives the rows of PROCESSLIST: ID, USER, HOST, DB, COMMAND, TIME, STATE,
    * INFO.
    */
-  public InformationSchema(
-      io.polarj.engine.api.Catalog catalog, Supplier<List<Object[]>> processes) {
-    for (VirtualTable table : new CatalogViews(catalog, this::definitions).tables()) {
+  public InformationSchema(Engine engine, Supplier<List<Object[]>> processes) {
+    for (VirtualTable table : new CatalogViews(engine, this::definitions).tables()) {
       add(table);
     }
     for (VirtualTable table : ServerViews.tables(processes)) {

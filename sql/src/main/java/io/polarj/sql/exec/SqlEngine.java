@@ -61,8 +61,7 @@ public final class SqlEngine {
     this.engine = engine;
     this.memory = memory;
     this.server = server;
-    InformationSchema informationSchema =
-        new InformationSchema(engine.catalog(), () -> processes(server));
+    InformationSchema informationSchema = new InformationSchema(engine, () -> processes(server));
     this.binder = new Binder(new CatalogTables(engine.catalog(), informationSchema));
     this.planner = new StatementPlanner(engine, informationSchema, binder);
   }

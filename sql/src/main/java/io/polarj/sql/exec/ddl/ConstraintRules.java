@@ -141,7 +141,7 @@ record ConstraintRules(Catalog catalog, SessionContext session, Defaults express
       }
     }
     boolean usable =
-        added && requiresUniqueParentKey()
+        (added && requiresUniqueParentKey())
             ? isUniqueKey(parent, columns)
             : parent.indexStartingWith(columns) != null;
     if (!usable) {
