@@ -250,9 +250,17 @@ JAVACODE boolean operandIsJoin()
     int depth = 0;
     boolean first = true;
     boolean natural = false;
-    for (int i = 1; open > 0; i++) {
-        final int kind = getToken(i).kind;
-        if (kind == LPAREN) {
+    Token next = token;
+    while (open > 0) {
+        // getToken(i) would walk the chain from its start each time.
+        if (next.next == null) {
+            next.next = token_source.getNextToken();
+        }
+        next = next.next;
+        final int kind = next.kind;
+        if (kind == EOF) {
+            return false;
+        } else if (kind == LPAREN) {
             depth++;
         } else if (kind == RPAREN) {
             if (--depth < 0) {
@@ -270,7 +278,7 @@ JAVACODE boolean operandIsJoin()
                 first = false;
                 open += natural ? 0 : 1;
                 natural = false;
-            } else if (kind == EOF || kind == COMMA || kind == WHERE || kind == GROUP || kind == HAVING || kind == ORDER
+            } else if (kind == COMMA || kind == WHERE || kind == GROUP || kind == HAVING || kind == ORDER
                 || kind == LIMIT || kind == FOR || kind == LOCK || kind == UNION || kind == EXCEPT || kind == INTERSECT
                 || kind == SET || kind == ON_DUPLICATE_KEY_UPDATE) {
                 return false;

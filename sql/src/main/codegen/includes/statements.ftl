@@ -59,7 +59,7 @@ JAVACODE io.polarj.sql.lex.Token lexed(int ahead)
 JAVACODE void require(boolean condition)
 {
     if (!condition) {
-        throw generateParseException();
+        throw new ParseException("unexpected token");
     }
 }
 

@@ -2,6 +2,7 @@ package io.polarj.sql.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -188,7 +189,8 @@ class FuzzTest {
           createTables(client);
           for (int i = 0; i < 800; i++) {
             String sql = mutated(seeds);
-            RawClient.Reply reply = client.query(sql);
+            RawClient.Reply reply =
+                assertDoesNotThrow(() -> client.query(sql), "seed " + SEED + ": " + sql);
             accepted += reply.error() == 0 ? 1 : 0;
             if (reply.error() == INTERNAL_ERROR) {
               failures.putIfAbsent(reply.message(), sql);

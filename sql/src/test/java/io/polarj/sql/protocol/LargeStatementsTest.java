@@ -108,4 +108,10 @@ class LargeStatementsTest {
         .isEqualTo(3170);
     assertThat(ids("n = 1")).containsExactly("1");
   }
+
+  @Test
+  void unclosedParenthesesAreSyntaxErrors() throws IOException {
+    assertThat(client.query("SELECT 1 FROM t JOIN t u JOIN (t v").error()).isEqualTo(1064);
+    assertThat(client.query("SELECT " + "(".repeat(900) + "1").error()).isEqualTo(1064);
+  }
 }
