@@ -5,6 +5,7 @@ import io.polarj.engine.api.MetadataLockInfo;
 import io.polarj.engine.api.ObjectName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The holders and waiters of one name, guarded by this object's monitor.
@@ -114,9 +115,12 @@ final class MetadataLock {
     return queue.size();
   }
 
-  synchronized void describeTo(List<MetadataLockInfo> list) {
+  /** Lists the holders, and those requests that have passed deadlock detection. */
+  synchronized void describeTo(List<MetadataLockInfo> list, Set<Wait> blocked) {
     holders.forEach(ticket -> list.add(info(ticket, true)));
-    queue.forEach(request -> list.add(info(request.ticket, false)));
+    queue.stream()
+        .filter(blocked::contains)
+        .forEach(request -> list.add(info(request.ticket, false)));
   }
 
   private MetadataLockInfo info(Ticket ticket, boolean granted) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The metadata lock table: one {@link MetadataLock} per table or schema name, independent of how
@@ -135,7 +136,8 @@ public final class MetadataLocks {
   /** All granted and pending locks, ordered by name. */
   public List<MetadataLockInfo> list() {
     List<MetadataLockInfo> list = new ArrayList<>();
-    locks.values().forEach(lock -> lock.describeTo(list));
+    Set<Wait> blocked = graph.blocked().collect(Collectors.toSet());
+    locks.values().forEach(lock -> lock.describeTo(list, blocked));
     list.sort(Comparator.comparing(MetadataLockInfo::name));
     return list;
   }

@@ -45,6 +45,7 @@ public final class SessionStatements {
           "PREPARE",
           "EXECUTE",
           "DEALLOCATE",
+          "XA",
           "STANDBY",
           "DO");
 
@@ -62,8 +63,7 @@ public final class SessionStatements {
           "SHUTDOWN",
           "INSTALL",
           "UNINSTALL",
-          "HELP",
-          "XA");
+          "HELP");
 
   private final SqlEngine engine;
   private final Session session;
@@ -151,6 +151,7 @@ public final class SessionStatements {
       case "ANALYZE", "CHECK", "OPTIMIZE" ->
           new TableMaintenance(words, session, engine.engine()).run(first, sink);
       case "STANDBY" -> StandbyStatement.run(words, engine.server(), sink);
+      case "XA" -> XaStatements.run(words, session.xa(), sink);
       case "EXECUTE" -> prepared.execute(words, sink);
       default -> {
         runWithoutRows(first, words);

@@ -1,6 +1,8 @@
 package io.polarj.sql.catalog;
 
 import io.polarj.engine.api.LockReport;
+import io.polarj.engine.api.MetadataLockInfo;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
@@ -26,7 +28,7 @@ final class LockViews {
   private LockViews() {}
 
   static List<VirtualTable> tables() {
-    return List.of(innodbTrx(), dataLocks(), dataLockWaits(), innodbLockWaits());
+    return List.of(innodbTrx(), dataLocks(), dataLockWaits(), innodbLockWaits(), metadataLocks());
   }
 
   private static VirtualTable innodbTrx() {
@@ -126,6 +128,35 @@ final class LockViews {
       lock.mode(),
       status,
       lock.data()
+    };
+  }
+
+  private static VirtualTable metadataLocks() {
+    return VirtualTable.named("metadata_locks")
+        .in("performance_schema")
+        .text("OBJECT_TYPE", "OBJECT_SCHEMA", "OBJECT_NAME", "COLUMN_NAME")
+        .number("OBJECT_INSTANCE_BEGIN")
+        .text("LOCK_TYPE", "LOCK_DURATION", "LOCK_STATUS", "SOURCE")
+        .number("OWNER_THREAD_ID", "OWNER_EVENT_ID")
+        .rows(session -> session.metadataLocks().stream().map(LockViews::metadataRow).toList());
+  }
+
+  private static Object[] metadataRow(MetadataLockInfo lock) {
+    ObjectName name = lock.name();
+    boolean global = name.schema().isEmpty();
+    String scope = global ? "GLOBAL" : "SCHEMA";
+    return new Object[] {
+      name.isSchema() ? scope : "TABLE",
+      global ? null : name.schema(),
+      name.isSchema() ? null : name.table(),
+      null,
+      null,
+      lock.mode(),
+      "TRANSACTION",
+      lock.granted() ? "GRANTED" : "PENDING",
+      null,
+      lock.connectionId() == 0 ? null : lock.connectionId(),
+      null
     };
   }
 

@@ -220,6 +220,16 @@ public enum SqlError {
       1366, "HY000", "Incorrect %s value: '%s' for column '%s' at row %d"),
   NO_BINARY_LOGGING(1381, "HY000", "You are not using binary logging"),
   DATA_TOO_LONG(1406, "22001", "Data too long for column '%s' at row %d"),
+  XAER_NOTA(1397, "XAE04", "XAER_NOTA: Unknown XID"),
+  XAER_INVAL(1398, "XAE05", "XAER_INVAL: Invalid arguments (or unsupported command)"),
+  XAER_RMFAIL(
+      1399,
+      "XAE07",
+      "XAER_RMFAIL: The command cannot be executed when global transaction is in the  %s state"),
+  XAER_OUTSIDE(1400, "XAE09", "XAER_OUTSIDE: Some work is done outside global transaction"),
+  XAER_DUPID(1440, "XAE08", "XAER_DUPID: The XID already exists"),
+  XA_RBDEADLOCK(
+      1614, "XA102", "XA_RBDEADLOCK: Transaction branch was rolled back: deadlock was detected"),
   TABLE_DEF_CHANGED(1412, "HY000", "Table definition has changed, please retry transaction"),
   WRONG_NUMBER_OF_COLUMNS_IN_SELECT(
       1222, "21000", "The used SELECT statements have a different number of columns"),

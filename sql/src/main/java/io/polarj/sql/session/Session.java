@@ -3,6 +3,7 @@ package io.polarj.sql.session;
 import io.polarj.engine.api.Client;
 import io.polarj.engine.api.LockMonitor;
 import io.polarj.engine.api.LogPosition;
+import io.polarj.engine.api.MetadataLockInfo;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionStatus;
@@ -35,6 +36,7 @@ public final class Session implements SessionContext, Client {
   private final CurrentStatement statement;
   private final SessionConsistency consistency;
   private final SessionTracker tracker;
+  private final SessionXa xa;
   private volatile String user = "";
   private volatile String currentSchema;
   private boolean countsFoundRows;
@@ -58,6 +60,7 @@ public final class Session implements SessionContext, Client {
     this.locks = new SessionLocks(services.engine(), this, tableLocks);
     this.transaction =
         new SessionTransaction(services.engine(), this, tableLocks, consistency, variables);
+    this.xa = new SessionXa(this, transaction);
     this.statement = new CurrentStatement(services.clock());
   }
 
@@ -91,6 +94,10 @@ public final class Session implements SessionContext, Client {
 
   public SessionTracker tracker() {
     return tracker;
+  }
+
+  public SessionXa xa() {
+    return xa;
   }
 
   SessionConsistency consistency() {
@@ -137,6 +144,11 @@ public final class Session implements SessionContext, Client {
   @Override
   public LockMonitor lockMonitor() {
     return services.engine().lockMonitor();
+  }
+
+  @Override
+  public List<MetadataLockInfo> metadataLocks() {
+    return services.engine().metadataLocks();
   }
 
   @Override
@@ -418,6 +430,7 @@ public final class Session implements SessionContext, Client {
 
   /** Rolls back the open transaction and releases all locks. */
   public void close() {
+    xa.release();
     transaction.rollback();
     locks.releaseAll();
     userLocks().releaseAll(connectionId);

@@ -1,6 +1,7 @@
 package io.polarj.sql.session;
 
 import io.polarj.engine.api.LockMonitor;
+import io.polarj.engine.api.MetadataLockInfo;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionStatus;
@@ -147,6 +148,11 @@ public interface SessionContext {
 
   default LockMonitor lockMonitor() {
     return LockMonitor.NONE;
+  }
+
+  /** The metadata locks of all sessions on this node. */
+  default List<MetadataLockInfo> metadataLocks() {
+    return List.of();
   }
 
   /** The transactions of this node that have used a table, by their reported id. */

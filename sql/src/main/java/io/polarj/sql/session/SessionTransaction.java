@@ -30,6 +30,7 @@ public final class SessionTransaction {
   private volatile boolean used;
   private boolean locksAllReads;
   private boolean explicit;
+  private XaState xaState = XaState.NONE;
 
   /**
    * The source of the isolation level and access mode of the open transaction, or of the next one
@@ -52,6 +53,7 @@ public final class SessionTransaction {
 
   /** Returns the open transaction, beginning one if necessary. */
   Transaction require() {
+    xaState.requireEither(XaState.NONE, XaState.ACTIVE);
     Transaction transaction = current == null ? begin() : current;
     if (!used) {
       used = true;
@@ -105,6 +107,7 @@ public final class SessionTransaction {
 
   /** START TRANSACTION. {@code readOnly} is null if the statement gives no access mode. */
   public void start(Boolean readOnly, boolean withSnapshot) {
+    xaState.require(XaState.NONE);
     if (current != null) {
       commit();
     }
@@ -179,6 +182,7 @@ public final class SessionTransaction {
   }
 
   void commit() {
+    xaState.require(XaState.NONE);
     Transaction transaction = forget();
     if (transaction != null && transaction.active()) {
       transaction.commit();
@@ -189,6 +193,7 @@ public final class SessionTransaction {
   }
 
   void rollback() {
+    xaState.require(XaState.NONE);
     Transaction transaction = forget();
     if (transaction != null && transaction.active()) {
       transaction.rollback();
@@ -206,6 +211,7 @@ public final class SessionTransaction {
     }
     if (transaction.rolledBack() || !transaction.active()) {
       forget();
+      xaState = xaState == XaState.NONE ? XaState.NONE : XaState.ROLLBACK_ONLY;
     } else if (!explicit && autocommit()) {
       if (failed) {
         rollback();
@@ -224,6 +230,7 @@ public final class SessionTransaction {
   }
 
   public void rollbackTo(String name) {
+    xaState.requireEither(XaState.NONE, XaState.ACTIVE);
     int at = indexOf(name);
     current.rollbackTo(savepoints.get(at).savepoint());
     savepoints.subList(at + 1, savepoints.size()).clear();
@@ -250,7 +257,16 @@ public final class SessionTransaction {
     throw SqlError.SP_DOES_NOT_EXIST.with("SAVEPOINT", name);
   }
 
-  private Transaction forget() {
+  XaState xaState() {
+    return xaState;
+  }
+
+  void xaState(XaState state) {
+    xaState = state;
+  }
+
+  /** Detaches the transaction from the session without ending it. */
+  Transaction forget() {
     Transaction transaction = current;
     current = null;
     explicit = false;

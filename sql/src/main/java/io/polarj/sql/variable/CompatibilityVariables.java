@@ -29,6 +29,7 @@ final class CompatibilityVariables {
   /** Another value would change results in MySQL. */
   static final List<SystemVariable<?>> DEFAULT_ONLY =
       List.of(
+          defaultOnly("xa_detach_on_prepare", BOTH, BOOLEAN, true),
           defaultOnly("block_encryption_mode", BOTH, TEXT, "aes-128-ecb"),
           defaultOnly("default_storage_engine", BOTH, ENGINE, "InnoDB"),
           defaultOnly("default_tmp_storage_engine", BOTH, ENGINE, "InnoDB"),

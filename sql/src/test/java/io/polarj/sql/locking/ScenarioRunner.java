@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 
 /**
  * Runs scenarios against PolarJ or MySQL. After each step it waits until every session is idle or
- * appears as waiting in {@code performance_schema.data_locks}. The steps of a blocked session are
- * deferred until its statement returns.
+ * appears as waiting in {@code performance_schema}. The steps of a blocked session are deferred
+ * until its statement returns.
  */
 final class ScenarioRunner implements AutoCloseable {
   static final String OK = "ok";
@@ -49,11 +49,20 @@ final class ScenarioRunner implements AutoCloseable {
   private final Set<String> created = new HashSet<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Duration pollInterval;
+  private final String countWaiters;
 
   /** A wait counts once two polls in a row have seen it. */
   ScenarioRunner(String url, Duration pollInterval) throws SQLException {
     this.pollInterval = pollInterval;
     monitor = DriverManager.getConnection(url);
+    // MySQL lists metadata locks only if their instrumentation is enabled.
+    String metadataWaits =
+        monitor.getMetaData().getDatabaseProductVersion().contains("polarj")
+            ? "performance_schema.metadata_locks WHERE LOCK_STATUS = 'PENDING'"
+            : "information_schema.processlist WHERE db = DATABASE() AND state LIKE '%metadata lock'";
+    countWaiters =
+        "SELECT (SELECT COUNT(*)%s AND LOCK_STATUS = 'WAITING') + COUNT(*) FROM %s"
+            .formatted(ROW_LOCKS, metadataWaits);
     for (String name : List.of("A", "B", "C")) {
       sessions.put(name, new Session(DriverManager.getConnection(url)));
     }
@@ -86,6 +95,9 @@ final class ScenarioRunner implements AutoCloseable {
 
   private void setUp(Scenario scenario) throws SQLException {
     for (String sql : scenario.setup()) {
+      if (sql.startsWith("DROP")) {
+        created.clear();
+      }
       if (!sql.startsWith("CREATE") || created.add(sql)) {
         rows(monitor, sql);
       }
@@ -124,10 +136,7 @@ final class ScenarioRunner implements AutoCloseable {
           .completeOnTimeout(null, pollInterval.toNanos(), TimeUnit.NANOSECONDS)
           .join();
       int running = running().length;
-      boolean allWait =
-          running > 0
-              && outcome(monitor, "SELECT COUNT(*)" + ROW_LOCKS + " AND LOCK_STATUS = 'WAITING'")
-                  .equals("(" + running + ")");
+      boolean allWait = running > 0 && outcome(monitor, countWaiters).equals("(" + running + ")");
       if (allWait && running == waitingBefore) {
         return;
       }
