@@ -285,3 +285,11 @@ COMMIT;
 SELECT * FROM c;
 = a | b
 = 20 | NULL
+
+# A foreign key on the primary key is checked before other unique keys.
+CREATE TABLE sub (id INT PRIMARY KEY, u INT UNIQUE, FOREIGN KEY (id) REFERENCES p (id));
+= rows 0
+INSERT INTO sub VALUES (20, 1);
+= rows 1
+INSERT INTO sub VALUES (99, 1) ON DUPLICATE KEY UPDATE u = 2;
+= error 1452 23000: Cannot add or update a child row: a foreign key constraint fails (`foreign_keys`.`sub`, CONSTRAINT `sub_ibfk_1` FOREIGN KEY (`id`) REFERENCES `p` (`id`))

@@ -75,3 +75,13 @@ SELECT * FROM word ORDER BY id;
 = id | w | n
 = 1 | maple | 1
 = 4 | oaken | 5
+
+CREATE TABLE same (id INT AUTO_INCREMENT PRIMARY KEY, v INT);
+= rows 0
+INSERT IGNORE INTO same VALUES (1, 1), (2, 2), (1, 3);
+= rows 2, key 1
+= warning 1062: Duplicate entry '1' for key 'same.PRIMARY'
+REPLACE INTO same VALUES (1, 1);
+= rows 1, key 1
+REPLACE INTO same VALUES (1, 2);
+= rows 2, key 1

@@ -1,5 +1,6 @@
 package io.polarj.sql.exec;
 
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
@@ -30,7 +31,8 @@ final class InsertRun {
   private int records;
   private int duplicates;
   private long affected;
-  private long lastStoredId;
+  private boolean storedAny;
+  private Object[] lastRow;
 
   InsertRun(InsertTarget target, Execution execution, int rowsExpected) {
     this.target = target;
@@ -41,7 +43,7 @@ final class InsertRun {
     this.autoIncrement = def.autoIncrementColumn();
     this.several = rowsExpected != 1;
     if (target.mode() == InsertMode.REPLACE) {
-      onConflict = (existing, _) -> replace(existing);
+      onConflict = this::replace;
     } else {
       onConflict = target.onDuplicate() == null ? null : this::update;
     }
@@ -59,12 +61,17 @@ final class InsertRun {
     return affected;
   }
 
-  /** What the client is told: the first generated value, else that of LAST_INSERT_ID(value). */
+  /** The id in the OK packet: the first generated, LAST_INSERT_ID(value), or the last row's. */
   long insertId() {
     if (writer.firstGeneratedId() != 0) {
       return writer.firstGeneratedId();
     }
-    return session.lastInsertIdGiven() ? session.lastInsertId() : lastStoredId;
+    if (session.lastInsertIdGiven()) {
+      return session.lastInsertId();
+    }
+    return (storedAny && autoIncrement >= 0 && lastRow[autoIncrement] instanceof Number id)
+        ? id.longValue()
+        : 0;
   }
 
   void finish() {
@@ -77,18 +84,17 @@ final class InsertRun {
   void insert(int[] columns, Object[] values) {
     records++;
     Object[] row = row(columns, values);
+    lastRow = row;
     if (writer.insert(row, onConflict)) {
-      countStored(row, 1);
+      countStored(1);
     } else {
       duplicates++;
     }
   }
 
-  private void countStored(Object[] row, int affectedRows) {
+  private void countStored(int affectedRows) {
     affected += affectedRows;
-    if (autoIncrement >= 0 && row[autoIncrement] instanceof Number id) {
-      lastStoredId = id.longValue();
-    }
+    storedAny = true;
   }
 
   private Object[] row(int[] columns, Object[] values) {
@@ -132,8 +138,15 @@ final class InsertRun {
     return target.ignore() || (several && !session.strictMode());
   }
 
-  private boolean replace(Row existing) {
-    if (writer.delete(existing)) {
+  /** Whether MySQL would turn the replacement into an update that changes nothing. */
+  private boolean replacesItself(Row existing, Object[] row) {
+    return Arrays.deepEquals(existing.toArray(), row)
+        && def.indexes().stream().filter(i -> i.unique() && !i.columns().isEmpty()).count() == 1
+        && target.rows().engine().catalog().referencesTo(ObjectName.of(def)).isEmpty();
+  }
+
+  private boolean replace(Row existing, Object[] row) {
+    if (writer.delete(existing) && !replacesItself(existing, row)) {
       duplicates++;
       affected++;
     }
@@ -142,12 +155,13 @@ final class InsertRun {
 
   private boolean update(Row existing, Object[] row) {
     Object[] changed = existing.toArray();
+    lastRow = changed;
     Object[] both = Arrays.copyOf(changed, row.length * 2);
     System.arraycopy(row, 0, both, row.length, row.length);
     if (!target.onDuplicate().apply(both, changed, execution, records, target.ignore())) {
       affected += session.countsFoundRows() ? 1 : 0;
     } else if (writer.update(existing, changed)) {
-      countStored(changed, 2);
+      countStored(2);
     }
     return false;
   }

@@ -7,8 +7,10 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.ForeignKey;
+import io.polarj.engine.schema.IndexDef;
 import io.polarj.sql.catalog.ForeignKeyText;
 import io.polarj.sql.error.SqlError;
+import java.util.List;
 
 /** The child's side of one foreign key during a statement: finds and locks parent rows. */
 final class ParentCheck {
@@ -34,6 +36,12 @@ final class ParentCheck {
   boolean lockParent(Object[] row) {
     Object[] key = childColumns.of(column -> row[column]);
     return key == null || (openParent() && parentColumns.lockIfPresent(parent, transaction, key));
+  }
+
+  /** Whether InnoDB, which inserts index by index, checks this key before that unique index. */
+  boolean precedes(String uniqueIndex) {
+    List<String> order = reference.child().indexes().stream().map(IndexDef::name).toList();
+    return order.indexOf(childColumns.index().name()) < order.indexOf(uniqueIndex);
   }
 
   ConstraintViolation violation() {

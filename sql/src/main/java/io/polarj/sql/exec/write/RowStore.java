@@ -80,9 +80,13 @@ final class RowStore {
   }
 
   void insert(Object[] row, LockMode onDuplicate) {
-    boolean parentsLocked = missingParent(null, row) == null;
-    table.insert(transaction, row, onDuplicate);
-    if (!parentsLocked) {
+    ParentCheck failed = missingParent(null, row);
+    try {
+      table.insert(transaction, row, onDuplicate);
+    } catch (DuplicateKey e) {
+      throw (failed != null && failed.precedes(e.index())) ? failed.violation() : e;
+    }
+    if (failed != null) {
       requireParents(null, row);
     }
   }
@@ -112,10 +116,7 @@ final class RowStore {
     children().forEach(rows -> rows.parentChanged(row, null));
   }
 
-  /**
-   * Checks again after the write, because a duplicate key takes precedence and because a row may be
-   * its own parent.
-   */
+  /** Checks again after the write, because a row may be its own parent. */
   private void requireParents(Row before, Object[] after) {
     ParentCheck failed = missingParent(before, after);
     if (failed != null) {
