@@ -95,6 +95,10 @@ SqlNode ComparisonOperand(ExprContext exprContext) :
         e = NegatablePredicate(e)
     |
         LOOKAHEAD(1)
+        <SOUNDS> <LIKE> pattern = BitOrExpression(ExprContext.ACCEPT_SUB_QUERY)
+        { e = call(SqlStdOperatorTable.EQUALS, function("SOUNDEX", getPos(), e), function("SOUNDEX", getPos(), pattern)); }
+    |
+        LOOKAHEAD(1)
         ( <REGEXP> { regexp = MySqlOperators.REGEXP; } | <NOT_REGEXP> { regexp = MySqlOperators.NOT_REGEXP; } )
         pattern = BitOrExpression(ExprContext.ACCEPT_SUB_QUERY) { e = call(regexp, e, pattern); }
     )*

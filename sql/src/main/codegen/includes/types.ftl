@@ -50,7 +50,9 @@ void Member(List<String> members) :
 {
 }
 {
-    <MYSQL_STRING> { members.add(token.image.stripTrailing()); }
+    <MYSQL_STRING> { members.add(token.image.replaceFirst("(?<! ) ++\\z", "")); }
+|
+    <MYSQL_BYTES> { unsupported("ENUM and SET members in hexadecimal"); }
 }
 
 /** The type of CAST and CONVERT. */
@@ -59,6 +61,7 @@ SqlDataTypeSpec MySqlCastType() :
     final SqlParserPos pos;
     final WrittenType written;
     String charset = null;
+    boolean binary = false;
     ColumnType type;
 }
 {
@@ -69,10 +72,13 @@ SqlDataTypeSpec MySqlCastType() :
     |
         <UNSIGNED> [ <INTEGER> | <INT> ] { type = MySqlTypes.UNSIGNED_BIGINT; }
     |
-        written = MySqlDataType() [ CharacterSetWords() charset = Word() ]
+        written = MySqlDataType() [ CharacterSetWords() charset = Word() ] [ <BINARY> { binary = true; } ]
         {
             type = written.cast(charset);
             require(type != null);
+            if (binary) {
+                type = MySqlTypes.collated(type, type.collation().characterSet().binaryCollation());
+            }
         }
     )
     { return CastType.spec(type, pos); }

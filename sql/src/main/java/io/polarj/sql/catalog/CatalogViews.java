@@ -3,12 +3,14 @@ package io.polarj.sql.catalog;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.schema.CharacterSet;
+import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.type.Collations;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
@@ -221,14 +223,14 @@ final class CatalogViews {
     names.addAll(catalog.schemas());
     List<Object[]> rows = new ArrayList<>();
     for (String name : names) {
+      // Connector/J applies the collation of information_schema to the columns of its tables.
+      Collation collation =
+          name.equals(SystemSchemas.INFORMATION_SCHEMA)
+              ? Collations.SYSTEM
+              : catalog.collation(name);
       rows.add(
           new Object[] {
-            CATALOG,
-            name,
-            catalog.collation(name).characterSet().sqlName(),
-            catalog.collation(name).sqlName(),
-            null,
-            "NO"
+            CATALOG, name, collation.characterSet().sqlName(), collation.sqlName(), null, "NO"
           });
     }
     return rows;

@@ -4,7 +4,6 @@ import static io.polarj.sql.expr.FunctionLibrary.always;
 import static io.polarj.sql.expr.FunctionLibrary.lenient;
 import static io.polarj.sql.expr.FunctionLibrary.strict;
 
-import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
@@ -103,10 +102,9 @@ public final class Comparisons {
   }
 
   private static ColumnType extremeType(List<ColumnType> arguments) {
+    // Reports conflicting collations as error 1267.
+    Derivation.combine(arguments, "least or greatest");
     ColumnType type = FunctionLibrary.widest(arguments);
-    if (type.coercibility() == Coercibility.NONE) {
-      throw Derivation.illegalMix(arguments, "least or greatest");
-    }
     return switch (type.kind()) {
       case JSON, ENUM, SET -> MySqlTypes.string(MySqlTypes.length(type), type.collation());
       default -> type;

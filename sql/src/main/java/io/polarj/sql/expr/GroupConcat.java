@@ -95,9 +95,14 @@ final class GroupConcat implements Accumulator {
         type.kind() == TypeKind.TIMESTAMP
             ? Temporals.local((LocalDateTime) value, context.session().timeZone())
             : value;
-    return value instanceof byte[] bytes
+    Object string =
+        MySqlTypes.isString(type)
+            ? value
+            : type.kind() == TypeKind.BIT
+                ? ValueText.string(value, type)
+                : ValueText.of(local, type);
+    return string instanceof byte[] bytes
         ? bytes
-        : (binary ? TextCodec.of(type.collation()) : codec)
-            .encode(MySqlTypes.isString(type) ? Values.toText(value) : ValueText.of(local, type));
+        : (binary ? TextCodec.of(type.collation()) : codec).encode(Values.toText(string));
   }
 }

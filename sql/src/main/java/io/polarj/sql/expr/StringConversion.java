@@ -5,9 +5,11 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
 import io.polarj.sql.type.Derivation;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Converts an operand to a string in a given collation: a byte array for {@code binary}, else a
@@ -25,8 +27,29 @@ final class StringConversion {
             value instanceof byte[] ? value : codec.encode(Values.toText(value)));
   }
 
-  /** The conversion that an operation applies by itself. It fails if it would lose a character. */
+  /** The conversion to the collation that the operands share. Losing a character is error 1267. */
   static Converter implicit(ColumnType source, Collation target, String operation) {
+    return lossless(
+        source,
+        target,
+        _ -> Derivation.illegalMix(List.of(MySqlTypes.string(0, target), source), operation));
+  }
+
+  /** The conversion to the collation of another argument. Losing a character is error 3854. */
+  static Converter dependent(ColumnType source, Collation target) {
+    CharacterSet from = source.collation().characterSet();
+    return lossless(
+        source,
+        target,
+        text ->
+            SqlError.CANNOT_CONVERT_STRING.with(
+                TextCodec.of(from).describe(text),
+                from.sqlName(),
+                target.characterSet().sqlName()));
+  }
+
+  private static Converter lossless(
+      ColumnType source, Collation target, Function<String, SqlException> missingCharacter) {
     if (target == Collation.BINARY) {
       return toBytes(source);
     }
@@ -46,7 +69,7 @@ final class StringConversion {
           }
           throw value instanceof byte[]
               ? SqlError.CANNOT_CONVERT_STRING.with(codec.describe(text), "binary", to.sqlName())
-              : Derivation.illegalMix(List.of(MySqlTypes.string(0, target), source), operation);
+              : missingCharacter.apply(text);
         });
   }
 

@@ -29,6 +29,12 @@ record StringFunction(
     Result result,
     Function<StringArguments, Object> body)
     implements CallCompiler {
+  private static final Converter AS_STRING =
+      (value, context) ->
+          value instanceof byte[] bytes
+              ? new String(bytes, StandardCharsets.ISO_8859_1)
+              : Values.toText(value);
+
   /** How an argument is passed to the body. */
   enum Parameter {
     /** A string that takes part in choosing the collation. */
@@ -155,12 +161,8 @@ record StringFunction(
   private Converter converter(Parameter parameter, RexNode operand, Collation collation) {
     ColumnType type = MySqlTypes.columnType(operand.getType());
     return switch (parameter) {
-      case STRING, CONVERTED ->
-          StringConversion.implicit(type, collation, name)
-              .andThen((value, context) ->
-                  value instanceof byte[] bytes
-                      ? new String(bytes, StandardCharsets.ISO_8859_1)
-                      : Values.toText(value));
+      case STRING -> StringConversion.implicit(type, collation, name).andThen(AS_STRING);
+      case CONVERTED -> StringConversion.dependent(type, collation).andThen(AS_STRING);
       case OPTION -> Coercion.TEXT.from(operand);
       case BYTES -> StringConversion.toBytes(type);
       case INTEGER -> Coercion.INTEGER.from(operand);

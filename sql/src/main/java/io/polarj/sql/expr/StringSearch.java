@@ -130,7 +130,7 @@ final class StringSearch {
             .anyMatch(node -> MySqlTypes.isNumeric(MySqlTypes.columnType(node.getType())));
     return new StringFunction(
             "field",
-            List.of(numeric ? NUMBER : STRING),
+            numeric ? List.of(NUMBER) : List.of(STRING, CONVERTED),
             false,
             Result.INTEGER,
             a -> {

@@ -460,7 +460,11 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
           options ? SqlParserImplConstants.SELECT_OPTION : -1;
       case "ANY", "SOME" -> call && afterComparison() ? KINDS.get(word) : -1;
       case "UNKNOWN" -> after("IS") || (after("NOT") && before(2).is("IS")) ? KINDS.get(word) : -1;
-      case "ESCAPE" -> operandBefore() && isLiteral(ahead(1)) ? KINDS.get(word) : -1;
+      case "ESCAPE" ->
+          operandBefore()
+                  && (isLiteral(ahead(1)) || call || ahead(1).kind() == TokenKind.USER_VARIABLE)
+              ? KINDS.get(word)
+              : -1;
       case "END" -> {
         if (cases == 0 || !operandBefore()) {
           yield -1;

@@ -116,7 +116,8 @@ public record Derivation(Collation collation, Coercibility coercibility) {
           || other.coercibility.compareTo(Coercibility.SYSCONST) >= 0;
     }
     boolean wider =
-        charset().minBytes() == from.minBytes() && charset().maxBytes() > from.maxBytes();
+        charset() == CharacterSet.UTF8MB4
+            || (charset().minBytes() == from.minBytes() && charset().maxBytes() > from.maxBytes());
     return from != CharacterSet.BINARY && charset().isUnicode() && (!from.isUnicode() || wider);
   }
 
