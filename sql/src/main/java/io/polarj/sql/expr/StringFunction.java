@@ -127,12 +127,10 @@ record StringFunction(
 
   @Override
   public Expr compile(RexCall call, List<Expr> operands) {
-    List<ColumnType> strings =
-        strings(
-            call.getOperands().stream()
-                .map(node -> MySqlTypes.columnType(node.getType()))
-                .toList());
-    ColumnType type = MySqlTypes.columnType(call.getType());
+    List<ColumnType> types =
+        call.getOperands().stream().map(node -> MySqlTypes.columnType(node.getType())).toList();
+    List<ColumnType> strings = strings(types);
+    ColumnType type = type(types);
     Collation collation =
         MySqlTypes.isString(type)
             ? Derivation.combine(strings, name).collation()

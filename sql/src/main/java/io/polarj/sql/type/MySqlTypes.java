@@ -96,7 +96,8 @@ public final class MySqlTypes {
       case TIMESTAMP -> temporal(TypeKind.DATETIME, type.getPrecision());
       case BINARY, VARBINARY -> binary(Math.max(0, type.getPrecision()));
       case NULL -> NULL;
-      default -> string(Math.max(255, type.getPrecision()), Collation.UTF8MB4_0900_AI_CI);
+      // A value of unknown type yields to the collation of any string.
+      default -> Derivation.NUMERIC.string(Math.max(255, type.getPrecision()));
     };
   }
 

@@ -76,7 +76,7 @@ final class StringTypes {
 
   /** The COLLATE clause. */
   ColumnType collate(ColumnType operand, Collation collation) {
-    if (operand.coercibility() != Coercibility.IGNORABLE && MySqlTypes.isString(operand)) {
+    if (Derivation.of(operand).coercibility().compareTo(Coercibility.NUMERIC) < 0) {
       Collations.requireOf(operand.collation().characterSet(), collation);
     }
     return new Derivation(collation, Coercibility.EXPLICIT).string(MySqlTypes.length(operand));

@@ -158,4 +158,16 @@ class ConnectionCharsetTest {
       }
     }
   }
+
+  @Test
+  void parametersYieldToTheCollationOfAColumn() throws IOException {
+    try (RawClient client = login(Collation.DEFAULT)) {
+      client.run("CREATE TABLE label (s VARCHAR(9) COLLATE utf8mb4_unicode_ci) SELECT 'a' AS s");
+      client.run(
+          "PREPARE q FROM 'SELECT s FROM label WHERE s = ? OR s LIKE CONCAT(?) OR s IN (?, ?)'");
+      client.run("SET @text = 'A '");
+      assertThat(client.run("EXECUTE q USING @text, @none, @none, @none").values())
+          .containsExactly("a");
+    }
+  }
 }

@@ -204,9 +204,7 @@ final class TableAlteration {
     } catch (SqlException e) {
       throw SqlError.CANT_DROP_FIELD_OR_KEY.with(name);
     }
-    if (parts.size() == 1) {
-      throw SqlError.CANT_REMOVE_ALL_FIELDS.with();
-    }
+
     parts.remove(at);
     indexes.replaceAll(index ->
         new IndexSpec(
@@ -265,6 +263,9 @@ final class TableAlteration {
   }
 
   private TableDef definition() {
+    if (parts.isEmpty()) {
+      throw SqlError.CANT_REMOVE_ALL_FIELDS.with();
+    }
     List<ColumnDef> columns =
         parts.stream()
             .map(Part::column)
