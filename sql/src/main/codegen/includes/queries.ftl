@@ -108,7 +108,7 @@ SqlNode OrderByLimitOpt(SqlNode e) :
             result = new SqlOrderBy(getPos(), e, Util.first(orderBy, SqlNodeList.EMPTY), offsetFetch[0], offsetFetch[1]);
         }
     }
-    [ LOOKAHEAD(1) result = LockingClause(result) ]
+    ( LOOKAHEAD(1) LockingClause(result) )*
     { return result; }
 }
 
@@ -137,20 +137,25 @@ SqlNode RowCount() :
 }
 
 /** FOR UPDATE, FOR SHARE, LOCK IN SHARE MODE. */
-SqlNode LockingClause(SqlNode query) :
+void LockingClause(SqlNode query) :
 {
     LockMode mode = LockMode.SHARED;
     LockWait wait = LockWait.WAIT;
+    SqlIdentifier name;
+    final List<SqlIdentifier> tables = new ArrayList<SqlIdentifier>();
 }
 {
     (
         <LOCK> <IN> <SHARE> <MODE>
     |
         <FOR> ( <UPDATE> { mode = LockMode.EXCLUSIVE; } | <SHARE> )
-        [ <OF> CompoundTableIdentifier() ( LOOKAHEAD(1) <COMMA> CompoundTableIdentifier() )* ]
+        [
+            <OF> name = CompoundTableIdentifier() { tables.add(name); }
+            ( LOOKAHEAD(1) <COMMA> name = CompoundTableIdentifier() { tables.add(name); } )*
+        ]
         [ <NOWAIT> { wait = LockWait.NOWAIT; } | <SKIP_> <LOCKED> { wait = LockWait.SKIP_LOCKED; } ]
     )
-    { return MySqlOperators.locked(query, mode, wait, getPos()); }
+    { new LockClause(new ReadMode(mode, wait), tables).applyTo(query); }
 }
 
 /** Also a query in parentheses, a join, or tables with commas between them. */
@@ -312,10 +317,12 @@ SqlNode TableRef3(ExprContext exprContext, boolean lateral) :
 {
     SqlNode table;
     final List<SqlNode> operands = new ArrayList<SqlNode>();
+    SqlIdentifier name;
+    TableReference reference = null;
 }
 {
     (
-        table = CompoundTableIdentifier()
+        name = CompoundTableIdentifier() { table = reference = new TableReference(name); }
     |
         // ODBC's escape for outer joins
         <LBRACE> { require(lexed(1).is("OJ")); } <IDENTIFIER> table = JoinedTable() <RBRACE>
@@ -328,7 +335,7 @@ SqlNode TableRef3(ExprContext exprContext, boolean lateral) :
         TableAlias(operands)
         { table = SqlStdOperatorTable.AS.createCall(getPos(), operands); }
     ]
-    ( LOOKAHEAD(2) [ <COMMA> ] IndexHint() )*
+    ( LOOKAHEAD(2) [ <COMMA> ] AddIndexHint(reference) )*
     { return table; }
 }
 
@@ -343,12 +350,36 @@ void TableAlias(List<SqlNode> operands) :
     [ columns = ParenthesizedSimpleIdentifierList() { operands.addAll(columns.getList()); } ]
 }
 
-/** Read and not followed: the planner knows the costs. */
-void IndexHint() :
+void AddIndexHint(TableReference table) :
 {
+    final IndexHint.Kind kind;
+    final List<String> indexes = new ArrayList<String>();
 }
 {
-    ( <USE> | <FORCE> | <IGNORE> ) ( <INDEX> | <KEY> )
+    (
+        <USE> { kind = IndexHint.Kind.USE; }
+    |
+        <FORCE> { kind = IndexHint.Kind.FORCE; }
+    |
+        <IGNORE> { kind = IndexHint.Kind.IGNORE; }
+    )
+    ( <INDEX> | <KEY> )
     [ <FOR> ( <JOIN> | <ORDER> <BY> | <GROUP> <BY> ) ]
-    <LPAREN> [ ( <IDENTIFIER> | <PRIMARY> ) ( <COMMA> ( <IDENTIFIER> | <PRIMARY> ) )* ] <RPAREN>
+    <LPAREN> [ AddIndexName(indexes) ( <COMMA> AddIndexName(indexes) )* ] <RPAREN>
+    {
+        if (table == null) {
+            throw SqlError.PARSE.with("an index hint must follow a table name");
+        }
+        table.indexHints().add(new IndexHint(kind, indexes));
+    }
+}
+
+void AddIndexName(List<String> indexes) :
+{
+    final SqlIdentifier name;
+}
+{
+    <PRIMARY> { indexes.add("PRIMARY"); }
+|
+    name = SimpleIdentifier() { indexes.add(name.getSimple()); }
 }

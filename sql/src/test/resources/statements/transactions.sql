@@ -163,7 +163,7 @@ SELECT COUNT(*) FROM t WHERE id >= 10;
 = COUNT(*)
 = 1
 SET TRANSACTION ISOLATION LEVEL SERIALIZABLE;
-=! error 1235 42000: This version of PolarJ doesn't yet support 'isolation level SERIALIZABLE'
+= rows 0
 BEGIN;
 = rows 0
 SET TRANSACTION ISOLATION LEVEL READ COMMITTED;

@@ -1,12 +1,9 @@
 package io.polarj.sql.ast;
 
-import io.polarj.engine.api.LockMode;
-import io.polarj.engine.api.LockWait;
 import org.apache.calcite.sql.SqlBinaryOperator;
 import org.apache.calcite.sql.SqlHint;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOperator;
@@ -56,9 +53,6 @@ public final class MySqlOperators {
   /** The name, perhaps with its scope and a point before it. */
   public static final SqlOperator SYSTEM_VARIABLE = special("@@");
 
-  /** A query, {@link LockMode} and {@link LockWait}. To Calcite's grammar it is a query. */
-  public static final SqlOperator LOCKED = new SqlSpecialOperator("LOCKED", SqlKind.ORDER_BY);
-
   private static final String CALC_FOUND_ROWS = "SQL_CALC_FOUND_ROWS";
 
   private MySqlOperators() {}
@@ -73,11 +67,6 @@ public final class MySqlOperators {
 
   private static SqlOperator special(String name) {
     return new SqlSpecialOperator(name, SqlKind.OTHER);
-  }
-
-  public static SqlNode locked(SqlNode query, LockMode mode, LockWait wait, SqlParserPos pos) {
-    return LOCKED.createCall(
-        pos, query, SqlLiteral.createSymbol(mode, pos), SqlLiteral.createSymbol(wait, pos));
   }
 
   /** The hint of a SELECT that FOUND_ROWS() is to count without LIMIT. */

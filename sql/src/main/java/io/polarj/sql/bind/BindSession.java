@@ -8,12 +8,15 @@ import io.polarj.sql.type.ParameterType;
 import io.polarj.sql.validate.MySqlValidator;
 import io.polarj.sql.validate.PolarTable;
 import io.polarj.sql.validate.TableLookup;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptPlanner;
 import org.apache.calcite.plan.hep.HepPlanner;
 import org.apache.calcite.plan.hep.HepProgram;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 
 /** What all parts of one binding share. One thread. */
@@ -25,6 +28,7 @@ final class BindSession {
   final MySqlValidator validator;
 
   private final List<ParameterType> parameterTypes;
+  private final List<PolarTable> lockedTables = new ArrayList<>();
   private int parameterCount;
   private boolean cacheable = true;
 
@@ -51,8 +55,18 @@ final class BindSession {
     return Math.max(parameterCount, parameterTypes.size());
   }
 
+  /** The table as a name in FROM refers to it. */
+  PolarTable reference(PolarTable table, SqlIdentifier name) {
+    PolarTable referenced = table.referencedBy(name);
+    if (referenced.lockingClause() != null && !table.virtual()) {
+      lockedTables.add(referenced);
+    }
+    return referenced;
+  }
+
+  /** All tables, followed by their references that have a locking clause. */
   List<PolarTable> tables() {
-    return validator.tables();
+    return Stream.concat(validator.tables().stream(), lockedTables.stream()).toList();
   }
 
   void notCacheable() {

@@ -3,7 +3,6 @@ package io.polarj.sql.bind;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
-import io.polarj.sql.ast.LockClause;
 import io.polarj.sql.ast.MySqlDelete;
 import io.polarj.sql.ast.MySqlInsert;
 import io.polarj.sql.ast.MySqlOperators;
@@ -90,21 +89,14 @@ public final class Binder {
     for (Field field : result.fields()) {
       columns.add(column(field));
     }
-    LockClause lock = null;
     SqlNode body = query;
     while (!(body instanceof SqlSelect) && inner(body) != null) {
-      if (lock == null
-          && body instanceof SqlCall call
-          && call.getOperator() == MySqlOperators.LOCKED) {
-        lock = LockClause.of(call);
-      }
       body = inner(body);
     }
 
     return new BoundQuery(
         result.rel(),
         List.copyOf(columns),
-        lock,
         calcFoundRows(query),
         statement.targets(),
         bind.parameterCount(),
@@ -122,12 +114,11 @@ public final class Binder {
         && select.getHints().stream().anyMatch(MySqlOperators::isCalcFoundRows);
   }
 
-  /** The query that an ordering, a lock or WITH is around, or null. */
+  /** The query that an ordering or WITH is around, or null. */
   private static SqlNode inner(SqlNode query) {
     return switch (query) {
       case SqlOrderBy ordered -> ordered.query;
       case SqlWith with -> with.body;
-      case SqlCall call when call.getOperator() == MySqlOperators.LOCKED -> call.operand(0);
       default -> null;
     };
   }

@@ -1,7 +1,10 @@
 package io.polarj.sql.bind;
 
+import io.polarj.engine.api.LockMode;
 import io.polarj.sql.validate.PolarTable;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A statement whose names are resolved and whose expressions are typed. Immutable; can be cached.
@@ -15,4 +18,17 @@ public sealed interface BoundStatement
 
   /** False when the plan depends on values of the session, such as types of user variables. */
   boolean cacheable();
+
+  default boolean hasLockingClause() {
+    return tables().stream().anyMatch(table -> table.lockingClause() != null);
+  }
+
+  /** The ids of the tables that are read FOR UPDATE. */
+  default Set<Long> tablesForUpdate() {
+    return tables().stream()
+        .filter(table -> table.lockingClause() != null)
+        .filter(table -> table.lockingClause().lock() == LockMode.EXCLUSIVE)
+        .map(table -> table.def().id())
+        .collect(Collectors.toUnmodifiableSet());
+  }
 }

@@ -71,7 +71,7 @@ final class FromBinder {
     }
     PolarTable table = bind.validator.table(name);
     if (table != null) {
-      return scan(rowIds ? table.withRowId(bind.types) : table, alias);
+      return scan(bind.reference(rowIds ? table.withRowId(bind.types) : table, name), alias);
     }
     SqlWithItem common = bind.validator.commonTable(name);
     return derived(common.query, alias, common.columnList == null ? List.of() : common.columnList);

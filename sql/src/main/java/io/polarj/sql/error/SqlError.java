@@ -74,6 +74,8 @@ public enum SqlError {
       1175,
       "HY000",
       "You are using safe update mode and you tried to update a table without a WHERE that uses a KEY column."),
+  UNRESOLVED_TABLE_LOCK(3568, "HY000", "Unresolved table name `%s` in locking clause."),
+  DUPLICATE_TABLE_LOCK(3569, "HY000", "Table `%s` appears in multiple locking clauses."),
   KEY_DOES_NOT_EXIST(1176, "42000", "Key '%s' doesn't exist in table '%s'"),
   UNKNOWN_SYSTEM_VARIABLE(1193, "HY000", "Unknown system variable '%s'"),
   LOCK_WAIT_TIMEOUT(1205, "HY000", "Lock wait timeout exceeded; try restarting transaction"),

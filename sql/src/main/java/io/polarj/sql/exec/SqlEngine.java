@@ -256,7 +256,8 @@ public final class SqlEngine {
           return;
         }
         transaction = session.statementTransaction();
-        Table[] tables = StatementTables.open(engine, session, transaction, defs, plan::changes);
+        Table[] tables =
+            StatementTables.open(engine, session, transaction, defs, plan::locksToWrite);
         if (tables != null) {
           if (plan.writes()) {
             before = transaction.savepoint();
@@ -289,7 +290,7 @@ public final class SqlEngine {
   }
 
   private void requireWritable(SessionContext session, StatementPlan plan) {
-    boolean changes = !plan.reads();
+    boolean changes = !plan.reads() || !plan.basis().tablesForUpdate().isEmpty();
     if (changes) {
       session.requireNoReadLock();
     }

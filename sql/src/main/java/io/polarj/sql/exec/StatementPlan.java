@@ -5,6 +5,7 @@ import io.polarj.sql.exec.operator.Execution;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A statement ready to run, under one version of the catalog. Immutable and shared by sessions
@@ -12,7 +13,8 @@ import java.util.List;
  */
 interface StatementPlan {
   /** What every plan knows. {@code tables} are opened in this order for an execution. */
-  record Basis(long catalogVersion, List<TableDef> tables, boolean cacheable) {}
+  record Basis(
+      long catalogVersion, List<TableDef> tables, Set<Long> tablesForUpdate, boolean cacheable) {}
 
   Basis basis();
 
@@ -27,6 +29,11 @@ interface StatementPlan {
   /** Whether it changes rows of that table. */
   default boolean changes(TableDef def) {
     return false;
+  }
+
+  /** Whether it needs the table's metadata lock in write mode. */
+  default boolean locksToWrite(TableDef def) {
+    return changes(def) || (writes() && basis().tablesForUpdate().contains(def.id()));
   }
 
   /** Whether it reads a whole table to change rows of it, which sql_safe_updates refuses. */

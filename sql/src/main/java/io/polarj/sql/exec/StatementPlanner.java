@@ -1,8 +1,6 @@
 package io.polarj.sql.exec;
 
 import io.polarj.engine.api.Engine;
-import io.polarj.engine.api.LockMode;
-import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
@@ -33,6 +31,7 @@ import io.polarj.sql.exec.write.WriteTarget;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.plan.PlanContext;
 import io.polarj.sql.plan.QueryPlanner;
+import io.polarj.sql.plan.ScanLocking;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.PolarTable;
@@ -51,6 +50,12 @@ import org.apache.calcite.rex.RexNode;
 /** Makes plans of bound statements. Any thread. */
 final class StatementPlanner {
   private static final double ROWS_OF_VIRTUAL_TABLE = 100;
+
+  /**
+   * An UPDATE of the scanned key locks its range before it moves a row, as in MySQL. Past this many
+   * rows it streams, and the scan skips the moved rows.
+   */
+  private static final int MOVED_ROWS_READ_AHEAD = 1000;
 
   private final Engine engine;
   private final InformationSchema informationSchema;
@@ -72,7 +77,8 @@ final class StatementPlanner {
         new PlanContext(
             peek,
             parameters != null,
-            ReadMode.SNAPSHOT,
+            new ScanLocking(bound, session.readLocking()),
+            engine,
             def -> engine.openTable(transaction, def.schema(), def.name()),
             this::virtualScan);
     return switch (bound) {
@@ -91,15 +97,11 @@ final class StatementPlanner {
 
   private static StatementPlan.Basis basis(
       BoundStatement bound, PlanContext context, long catalogVersion) {
-    return new StatementPlan.Basis(catalogVersion, context.tables(), bound.cacheable());
+    return new StatementPlan.Basis(
+        catalogVersion, context.tables(), bound.tablesForUpdate(), bound.cacheable());
   }
 
   private StatementPlan query(BoundQuery query, PlanContext context, long catalogVersion) {
-    boolean locks = query.lock() != null && query.lock().mode() != LockMode.NONE;
-    PlanContext locking = context;
-    if (locks) {
-      locking.lock(new ReadMode(query.lock().mode(), query.lock().onConflict()));
-    }
     RelNode rel = query.rel();
     QueryPlan.CountedLimits counted = null;
     boolean limited = rel instanceof Sort top && top.fetch != null || !query.targets().isEmpty();
@@ -114,7 +116,7 @@ final class StatementPlanner {
       }
       counted = new QueryPlan.CountedLimits(limits);
     }
-    PlanNode node = QueryPlanner.query(locking, rel, true);
+    PlanNode node = QueryPlanner.query(context, rel, true);
     // FOUND_ROWS() includes the rows that OFFSET skips, so the plan's root skips them.
     if (counted == null && rel instanceof Sort root && root.offset != null) {
       if (node instanceof LimitNode limit) {
@@ -136,7 +138,12 @@ final class StatementPlanner {
     }
     QueryPlan plan =
         new QueryPlan(
-            basis(query, context, catalogVersion), node, query.columns(), locks, limited, counted);
+            basis(query, context, catalogVersion),
+            node,
+            query.columns(),
+            query.hasLockingClause(),
+            limited,
+            counted);
     return query.targets().isEmpty() ? plan : new IntoVariablesPlan(plan, query.targets());
   }
 
@@ -267,16 +274,16 @@ final class StatementPlanner {
     WriteTarget target = target(def, update.ignore(), context);
     RowChange change =
         change(def, 0, update.assignments(), expressions(update.defaults(), context), context);
-    context.lock(ReadMode.FOR_UPDATE);
     context.keysFirst(context.peek().session().safeUpdates());
     PlanNode source = QueryPlanner.changes(context, update.source());
     List<RexNode> values = update.assignments().stream().map(BoundAssignment::value).toList();
+    boolean readsItself = TableScans.of(update.table(), update.source(), values) > 1;
     return new UpdatePlan(
         basis(update, context, catalogVersion),
         target,
         source,
         change,
-        moves(source, change, def) || TableScans.of(update.table(), update.source(), values) > 1,
+        readsItself ? Integer.MAX_VALUE : moves(source, change, def) ? MOVED_ROWS_READ_AHEAD : 0,
         unkeyed(source, target.ordinal()));
   }
 
@@ -296,7 +303,6 @@ final class StatementPlanner {
   private StatementPlan delete(BoundDelete delete, PlanContext context, long catalogVersion) {
     requireStored(delete.table());
     WriteTarget target = target(delete.table().def(), delete.ignore(), context);
-    context.lock(ReadMode.FOR_UPDATE);
     context.keysFirst(context.peek().session().safeUpdates());
     PlanNode source = QueryPlanner.changes(context, delete.source());
     return new DeletePlan(
@@ -326,7 +332,6 @@ final class StatementPlanner {
           Arrays.stream(def.rowKeyColumns()).map(column -> target.offset() + column).toArray();
       targets.add(new JoinChangePlan.Target(target(def, change.ignore(), context), key, row));
     }
-    context.lock(ReadMode.FOR_UPDATE);
     context.keysFirst(context.peek().session().safeUpdates());
     PlanNode source = QueryPlanner.query(context, change.source(), false);
     int[] changed = targets.stream().mapToInt(target -> target.rows().ordinal()).toArray();

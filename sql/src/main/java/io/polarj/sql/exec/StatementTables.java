@@ -40,6 +40,9 @@ final class StatementTables {
   }
 
   private static boolean writes(BoundStatement bound, TableDef def) {
+    if (bound.tablesForUpdate().contains(def.id())) {
+      return true;
+    }
     return switch (bound) {
       case BoundQuery _ -> false;
       case BoundInsert insert -> insert.table().def().id() == def.id();

@@ -15,16 +15,14 @@ import java.util.List;
 
 /**
  * UPDATE of one table. {@code source} gives the rows under exclusive locks, with the stored row in
- * the last place. With {@code collect}, all rows are found, and their new values computed, before
- * the first is stored, because a change could move a row to where the scan has yet to come, or be
- * seen by a subquery.
+ * the last place. The first {@code readAhead} changes are computed before any is stored.
  */
 record UpdatePlan(
     Basis basis,
     WriteTarget target,
     PlanNode source,
     RowChange change,
-    boolean collect,
+    int readAhead,
     boolean unkeyed)
     implements StatementPlan {
   /** A row as it is stored, and its new values. */
@@ -63,17 +61,14 @@ record UpdatePlan(
         if (!change.apply(row, values, execution, ++matched, target.ignore())) {
           continue;
         }
-        Change next = new Change((Row) row[row.length - 1], values);
-        if (collect) {
+        found.add(new Change((Row) row[row.length - 1], values));
+        if (matched <= readAhead) {
           execution.keep(values);
-          found.add(next);
         } else {
-          changed += writer.update(next.current(), next.values()) ? 1 : 0;
+          changed += store(found, writer);
         }
       }
-      for (Change next : found) {
-        changed += writer.update(next.current(), next.values()) ? 1 : 0;
-      }
+      changed += store(found, writer);
     }
     sink.ok(
         execution.session().countsFoundRows() ? matched : changed,
@@ -84,6 +79,16 @@ record UpdatePlan(
             + changed
             + "  Warnings: "
             + (execution.session().warningCount() - warnings));
+  }
+
+  /** Empties the list and returns the number of rows changed. */
+  private static int store(List<Change> changes, TableWriter writer) {
+    int changed = 0;
+    for (Change next : changes) {
+      changed += writer.update(next.current(), next.values()) ? 1 : 0;
+    }
+    changes.clear();
+    return changed;
   }
 
   TableDef table() {

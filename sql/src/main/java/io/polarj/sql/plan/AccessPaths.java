@@ -1,5 +1,7 @@
 package io.polarj.sql.plan;
 
+import io.polarj.engine.api.LockMode;
+import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
@@ -7,11 +9,14 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.exec.operator.Execution;
 import io.polarj.sql.exec.operator.KeyPlan;
+import io.polarj.sql.validate.PolarTable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /**
@@ -28,6 +33,17 @@ final class AccessPaths {
   /** Bounds the product of IN lists on several key parts. A single list may be any length. */
   private static final int MAX_COMBINED_RANGES = 4096;
 
+  /**
+   * A locking scan without a key blocks the whole table, however small it is, and its cached plan
+   * outlives the statistics. It is costed with this many extra rows, each at a higher price.
+   */
+  private static final double LOCKED_TABLE_ROWS = 100;
+
+  private static final double LOCKED_TABLE_FACTOR = 8;
+
+  private final ReadMode mode;
+  private final boolean updates;
+  private final IndexChoice choice;
   private final TableDef def;
   private final int offset;
   private final List<ColumnType> types;
@@ -35,13 +51,29 @@ final class AccessPaths {
   private final PlanContext context;
   private final Compilation compilation;
 
-  AccessPaths(TableDef def, int offset, PlanContext context, Compilation compilation) {
-    this.def = def;
+  AccessPaths(TableScan scan, int offset, PlanContext context, Compilation compilation) {
+    PolarTable table = scan.getTable().unwrap(PolarTable.class);
+    this.mode = context.locking().resolve(scan);
+    this.updates = context.locking().updates(scan);
+    this.choice = IndexChoice.of(table);
+    this.def = table.def();
     this.offset = offset;
     this.types = def.columns().stream().map(ColumnDef::type).toList();
     this.context = context;
     this.compilation = compilation;
     this.statistics = context.statistics(def);
+  }
+
+  ReadMode mode() {
+    return mode;
+  }
+
+  boolean locks() {
+    return mode.lock() != LockMode.NONE;
+  }
+
+  boolean updates() {
+    return updates;
   }
 
   TableStatistics statistics() {
@@ -59,16 +91,25 @@ final class AccessPaths {
       ImmutableBitSet needed,
       List<Request.FieldOrder> order,
       double rowsRead) {
-    List<Sarg> sargs = new Sarg.Finder(offset, types, known, compilation.outer()).find(conditions);
+    Sarg.Finder finder = new Sarg.Finder(offset, types, known, compilation.outer());
+    List<Sarg> sargs = new ArrayList<>(finder.find(conditions));
+    if (locks()) {
+      sargs.addAll(finder.findSubQueries(conditions));
+    }
     AccessPath best = null;
     double bestCost = Double.POSITIVE_INFINITY;
     for (IndexDef index : def.indexes()) {
       if (!index.options().visible()) {
         continue;
       }
-      AccessPath path = path(index, sargs, conditions, needed, order);
+      boolean allowed = choice.allows(index);
+      if (!allowed && !index.primary()) {
+        continue;
+      }
+      AccessPath path = path(index, allowed ? sargs : List.of(), conditions, needed, order);
       double cost = total(path, order, rowsRead);
-      if (context.keysFirst() && !path.keyed()) {
+      if (!path.keyed()
+          && (context.keysFirst() || (choice.forced() && !(allowed && path.ordered())))) {
         cost += UNWANTED_COST;
       }
       if (cost < bestCost) {
@@ -98,6 +139,10 @@ final class AccessPaths {
     for (; next < index.columns().size(); next++) {
       IndexColumn part = index.columns().get(next);
       Sarg equal = equal(sargs, part.column());
+      // A subquery has any number of rows, so its values are never combined with another list.
+      if (equal == null && part.prefixLength() == 0 && equalities.stream().allMatch(this::one)) {
+        equal = first(sargs, part.column(), Sarg.Kind.IN_SUBQUERY);
+      }
       if (equal == null || multipliesTooFar(equalities, equal)) {
         break;
       }
@@ -142,11 +187,15 @@ final class AccessPaths {
             && index.columns().stream().allMatch(c -> c.prefixLength() == 0);
     double scanned =
         point ? 1 : keyed ? estimate(index, equalities, low, high, notNull) : statistics.rows();
-    double rows = Math.max(point ? 1 : 0.1, scanned * Conditions.selectivity(rest));
+    boolean locksTable = locks() && !keyed;
+    double priced = locksTable ? scanned + LOCKED_TABLE_ROWS : scanned;
+    double rows = Math.max(point ? 1 : 0.1, priced * Conditions.selectivity(rest));
     ImmutableBitSet read = needed.union(columns(rest));
     boolean covering = index.primary() || covers(index, read);
     double perRow = index.primary() ? 1 : covering ? INDEX_ENTRY_COST : 1 + LOOKUP_COST;
-    double cost = DIVE_COST * Math.max(1, dives(equalities)) + scanned * perRow;
+    double cost =
+        DIVE_COST * Math.max(1, dives(equalities))
+            + priced * perRow * (locksTable ? LOCKED_TABLE_FACTOR : 1);
     int direction = direction(index, equalities, order);
     return new AccessPath(
         index,
@@ -172,6 +221,9 @@ final class AccessPaths {
   }
 
   private static boolean multipliesTooFar(List<Sarg> equalities, Sarg next) {
+    if (equalities.stream().anyMatch(sarg -> sarg.kind() == Sarg.Kind.IN_SUBQUERY)) {
+      return next.values().size() > 1 || !next.exact();
+    }
     double ranges = dives(equalities);
     return ranges > 1
         && next.values().size() > 1
@@ -350,7 +402,9 @@ final class AccessPaths {
       List<KeyPlan.Value> values =
           sarg.values().isEmpty()
               ? List.of(KeyPlan.Value.NULL)
-              : sarg.values().stream().map(this::value).toList();
+              : sarg.values().stream()
+                  .map(sarg.kind() == Sarg.Kind.IN_SUBQUERY ? this::list : this::value)
+                  .toList();
       equal.add(
           new KeyPlan.Equality(
               types.get(sarg.column()),
@@ -370,6 +424,14 @@ final class AccessPaths {
   private KeyPlan.Value value(Sarg.Value value) {
     return new KeyPlan.Value(
         compilation.comparand(value.node(), value.conversion().comparison().right()),
-        value.conversion());
+        value.conversion(),
+        false);
+  }
+
+  private KeyPlan.Value list(Sarg.Value subQuery) {
+    return new KeyPlan.Value(
+        new SubQueries(context, compilation.outer()).values((RexSubQuery) subQuery.node()),
+        subQuery.conversion(),
+        true);
   }
 }

@@ -68,7 +68,7 @@ final class ExtremePlanner {
     if (!table.def().columns().get(column).type().members().isEmpty()) {
       return null; // MIN and MAX compare ENUM and SET by name, an index by position.
     }
-    AccessPaths paths = new AccessPaths(table.def(), 0, planner.context(), planner.compilation());
+    AccessPaths paths = new AccessPaths(scan, 0, planner.context(), planner.compilation());
     Needs needs = Needs.evaluated(ImmutableBitSet.of(column));
     List<RexNode> withNotNull = new ArrayList<>(conditions);
     RexNode argument =

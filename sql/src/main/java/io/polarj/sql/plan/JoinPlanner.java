@@ -267,7 +267,9 @@ final class JoinPlanner {
     AccessPaths paths = null;
     TableDef table = right.table();
     if (table != null) {
-      paths = new AccessPaths(table, right.offset(), planner.context(), planner.compilation());
+      paths =
+          new AccessPaths(
+              (TableScan) right.rel(), right.offset(), planner.context(), planner.compilation());
       int columns = table.columns().size();
       AccessPath own =
           paths.best(
@@ -300,7 +302,9 @@ final class JoinPlanner {
     double rows = Math.max(outer ? leftRows : 0.1, leftRows * matches);
     double hashCost =
         ownCost + (hashed ? ownRows * 1.5 + leftRows + rows : ownRows + leftRows * ownRows * 0.3);
-    if (lookup != null && lookup.keyed() && leftRows * lookup.cost() < hashCost) {
+    // A hash join would also lock the rows that join with nothing.
+    boolean locksLess = lookup != null && paths.locks() && lookup.cost() < ownCost;
+    if (lookup != null && lookup.keyed() && (locksLess || leftRows * lookup.cost() < hashCost)) {
       return new Step(rows, leftRows * lookup.cost(), paths, lookup);
     }
     return new Step(rows, hashCost, null, null);

@@ -1,7 +1,9 @@
 package io.polarj.sql.plan;
 
-import io.polarj.engine.api.ReadMode;
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Table;
+import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.exec.operator.Execution;
 import io.polarj.sql.exec.operator.VirtualScanNode;
@@ -24,7 +26,8 @@ public final class PlanContext {
   private final List<TableDef> tables = new ArrayList<>();
   private final List<Table> opened = new ArrayList<>();
   private final Map<Integer, TableStatistics> statistics = new HashMap<>();
-  private ReadMode mode;
+  private final ScanLocking locking;
+  private final Engine engine;
   private boolean keysFirst;
   private int slots;
 
@@ -32,12 +35,14 @@ public final class PlanContext {
   public PlanContext(
       Execution peek,
       boolean parametersKnown,
-      ReadMode mode,
+      ScanLocking locking,
+      Engine engine,
       Function<TableDef, Table> opener,
       Function<TableDef, VirtualScanNode> virtualTables) {
     this.peek = peek;
     this.parametersKnown = parametersKnown;
-    this.mode = mode;
+    this.locking = locking;
+    this.engine = engine;
     this.opener = opener;
     this.virtualTables = virtualTables;
   }
@@ -86,20 +91,13 @@ public final class PlanContext {
     keysFirst = wanted;
   }
 
-  ReadMode mode() {
-    return mode;
+  ScanLocking locking() {
+    return locking;
   }
 
-  /** The scans of the statement itself, not of its subqueries, take these locks. */
-  public void lock(ReadMode newMode) {
-    mode = newMode;
-  }
-
-  /** Sets how the scans that are planned from now on read; returns how they did. */
-  ReadMode mode(ReadMode newMode) {
-    ReadMode before = mode;
-    mode = newMode;
-    return before;
+  /** Sampling rows in the session's transaction would open its snapshot too early. */
+  Transaction beginSampling() {
+    return engine.begin(IsolationLevel.READ_UNCOMMITTED, true);
   }
 
   int newSlot() {

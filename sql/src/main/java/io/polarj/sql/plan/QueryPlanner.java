@@ -249,7 +249,7 @@ public final class QueryPlanner {
     if (table.virtual()) {
       return virtual(table.def(), scan, offset, width, request);
     }
-    AccessPaths paths = new AccessPaths(table.def(), offset, context, compilation);
+    AccessPaths paths = new AccessPaths(scan, offset, context, compilation);
     int columns = table.def().columns().size();
     List<RexNode> conditions = request.conditions();
     AccessPath path =
@@ -289,7 +289,8 @@ public final class QueryPlanner {
         path.point(),
         path.reverse(),
         path.indexOnly() && !path.index().primary() && !handle,
-        context.mode(),
+        paths.mode(),
+        paths.updates(),
         reader,
         conjunction(path.rest()),
         path.rows());

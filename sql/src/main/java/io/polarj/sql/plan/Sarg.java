@@ -32,6 +32,8 @@ record Sarg(
   enum Kind {
     EQUAL,
     NULL_SAFE_EQUAL,
+    /** The column equals a row of the subquery that is the {@code origin}. */
+    IN_SUBQUERY,
     LOW,
     HIGH,
     NOT_NULL
@@ -97,6 +99,28 @@ record Sarg(
           }
         }
       }
+    }
+
+    /** Conditions {@code column IN (subquery)} that index lookups answer exactly. */
+    List<Sarg> findSubQueries(List<RexNode> conditions) {
+      List<Sarg> found = new ArrayList<>();
+      for (RexNode condition : conditions) {
+        if (condition instanceof RexSubQuery in
+            && in.getKind() == SqlKind.IN
+            && in.getOperands().size() == 1
+            && column(in.getOperands().getFirst()) >= 0
+            && References.of(in, outer).movable()) {
+          int column = column(in.getOperands().getFirst());
+          KeyConversion conversion =
+              new KeyConversion(columns.get(column), SubQueries.comparisons(in).getFirst());
+          if (conversion.usable() && conversion.exact()) {
+            found.add(
+                new Sarg(
+                    column, Kind.IN_SUBQUERY, List.of(new Value(in, conversion)), true, in, true));
+          }
+        }
+      }
+      return found;
     }
 
     private void comparison(

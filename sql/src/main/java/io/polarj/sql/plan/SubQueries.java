@@ -1,6 +1,5 @@
 package io.polarj.sql.plan;
 
-import io.polarj.engine.api.ReadMode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.operator.PlanNode;
 import io.polarj.sql.exec.operator.ProjectNode;
@@ -46,30 +45,30 @@ final class SubQueries implements SubQueryCompiler {
         IntStream.range(0, values.size())
             .mapToObj(i -> types.get(i).left().applyTo(values.get(i)))
             .toList();
-    ReadMode before = context.mode(ReadMode.SNAPSHOT);
-    try {
-      return switch (subQuery.getKind()) {
-        case SCALAR_QUERY -> rows(subQuery.rel, 2).scalar();
-        case EXISTS -> {
-          Expr grouped = grouped(subQuery, operands);
-          yield grouped != null ? grouped : rows(subQuery.rel, 1).exists();
-        }
-        case IN -> in(subQuery, operands);
-        case NOT_IN -> {
-          Expr in = in(subQuery, operands);
-          yield (row, execution) -> {
-            Object result = in.eval(row, execution);
-            return result == null ? null : (Object) ((Long) result == 0 ? 1L : 0L);
-          };
-        }
-        case SOME, ALL ->
-            compared(
-                subQuery, operands, ((SqlQuantifyOperator) subQuery.getOperator()).comparisonKind);
-        default -> throw SqlError.NOT_SUPPORTED_YET.with(subQuery.getKind() + " (subquery)");
-      };
-    } finally {
-      context.mode(before);
-    }
+    return switch (subQuery.getKind()) {
+      case SCALAR_QUERY -> rows(subQuery.rel, 2).scalar();
+      case EXISTS -> {
+        Expr grouped = grouped(subQuery, operands);
+        yield grouped != null ? grouped : rows(subQuery.rel, 1).exists();
+      }
+      case IN -> in(subQuery, operands);
+      case NOT_IN -> {
+        Expr in = in(subQuery, operands);
+        yield (row, execution) -> {
+          Object result = in.eval(row, execution);
+          return result == null ? null : (Object) ((Long) result == 0 ? 1L : 0L);
+        };
+      }
+      case SOME, ALL ->
+          compared(
+              subQuery, operands, ((SqlQuantifyOperator) subQuery.getOperator()).comparisonKind);
+      default -> throw SqlError.NOT_SUPPORTED_YET.with(subQuery.getKind() + " (subquery)");
+    };
+  }
+
+  /** An expression whose value is the list of the subquery's values. */
+  Expr values(RexSubQuery subQuery) {
+    return comparands(subQuery.rel, comparisons(subQuery)).column();
   }
 
   private SubQueryRows rows(RelNode rel, double rowsRead) {
@@ -84,7 +83,7 @@ final class SubQueries implements SubQueryCompiler {
   }
 
   /** How each operand is compared with its column of the subquery. */
-  private static List<ComparisonType> comparisons(RexSubQuery subQuery) {
+  static List<ComparisonType> comparisons(RexSubQuery subQuery) {
     return IntStream.range(0, subQuery.getOperands().size())
         .mapToObj(i ->
             ComparisonType.of(

@@ -5,6 +5,7 @@ import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Table;
+import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import java.util.HashMap;
@@ -63,9 +64,9 @@ final class TableStatistics {
   }
 
   private Object[] sample(IndexDef index, int columns, boolean reverse) {
+    Transaction sampling = context.beginSampling();
     try (RowCursor cursor =
-        table.scan(
-            context.peek().transaction(), index, KeyRange.ALL, reverse, false, ReadMode.SNAPSHOT)) {
+        table.scan(sampling, index, KeyRange.ALL, reverse, false, ReadMode.SNAPSHOT)) {
       Row row = cursor.next();
       if (row == null) {
         return null;
@@ -76,6 +77,8 @@ final class TableStatistics {
         key[i] = part.prefixLength() > 0 ? null : row.get(part.column());
       }
       return key;
+    } finally {
+      sampling.commit();
     }
   }
 }

@@ -1,7 +1,10 @@
 package io.polarj.sql.validate;
 
+import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.ast.IndexHint;
+import io.polarj.sql.ast.TableReference;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +15,7 @@ import org.apache.calcite.rel.logical.LogicalTableScan;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.sql.SqlAccessType;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.validate.SqlModality;
 import org.apache.calcite.sql.validate.SqlMonotonicity;
 import org.apache.calcite.sql2rel.InitializerContext;
@@ -21,6 +25,7 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
   private final TableDef def;
   private final boolean virtual;
   private final List<String> names;
+  private final TableReference reference;
 
   /** {@code names}: database and table as they were looked up. */
   PolarTable(TableDef def, boolean virtual, RelDataTypeFactory types, List<String> names) {
@@ -28,6 +33,29 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
     this.names = names;
     this.def = def;
     this.virtual = virtual;
+    this.reference = null;
+  }
+
+  private PolarTable(PolarTable table, TableReference reference) {
+    super(null, table.def.name(), table.getRowType());
+    this.names = table.names;
+    this.def = table.def;
+    this.virtual = table.virtual;
+    this.reference = reference;
+  }
+
+  /** This table with the locking clause and index hints of a name in FROM. */
+  public PolarTable referencedBy(SqlIdentifier name) {
+    return name instanceof TableReference written ? new PolarTable(this, written) : this;
+  }
+
+  /** The mode of the locking clause, or null if there is none. */
+  public ReadMode lockingClause() {
+    return reference == null ? null : reference.lock();
+  }
+
+  public List<IndexHint> indexHints() {
+    return reference == null ? List.of() : reference.indexHints();
   }
 
   private static RelDataType rowType(TableDef def, RelDataTypeFactory types) {

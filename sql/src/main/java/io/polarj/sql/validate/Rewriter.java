@@ -1,6 +1,5 @@
 package io.polarj.sql.validate;
 
-import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.StatementLimits;
 import java.util.ArrayList;
@@ -26,7 +25,7 @@ import org.apache.calcite.sql.util.SqlShuttle;
 
 /**
  * Copies a parsed tree into what the validator knows, and may change: orderings and limits are
- * clauses of SELECT, VALUES is a UNION ALL, locks are gone. The parsed tree stays as it is.
+ * clauses of SELECT, VALUES is a UNION ALL. The parsed tree stays as it is.
  */
 final class Rewriter extends SqlShuttle {
   /** Bounds the doubling of work by nested operators that evaluate an operand twice. */
@@ -108,9 +107,6 @@ final class Rewriter extends SqlShuttle {
   }
 
   private SqlNode copy(SqlCall call) {
-    if (call.getOperator() == MySqlOperators.LOCKED) {
-      return call.operand(0).accept(this);
-    }
     if (call instanceof SqlHint) {
       return call;
     }

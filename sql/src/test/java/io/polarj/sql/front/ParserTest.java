@@ -3,12 +3,14 @@ package io.polarj.sql.front;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.engine.api.LockWait;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.CastType;
 import io.polarj.sql.bind.BoundQuery;
 import io.polarj.sql.bind.BoundStatement;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.validate.PolarTable;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlCall;
@@ -85,7 +87,9 @@ class ParserTest {
         (BoundQuery)
             BindTest.bind("SELECT SQL_CALC_FOUND_ROWS k FROM sbtest1 LIMIT 1 FOR UPDATE NOWAIT");
     assertThat(query.calcFoundRows()).isTrue();
-    assertThat(query.lock().onConflict().name()).isEqualTo("NOWAIT");
+    var scan = RelOptUtil.findAllTables(query.rel()).getFirst();
+    assertThat(scan.unwrap(PolarTable.class).lockingClause().onConflict())
+        .isEqualTo(LockWait.NOWAIT);
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.expr.Expr;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -13,9 +14,9 @@ import java.util.List;
  * and outer rows of a subquery.
  */
 public final class KeyPlan {
-  /** An operand that is converted for its comparison with a column. */
-  public record Value(Expr expr, KeyConversion conversion) {
-    public static final Value NULL = new Value((row, context) -> null, null);
+  /** An operand that is converted for its comparison with a column, or a {@code list} of them. */
+  public record Value(Expr expr, KeyConversion conversion, boolean list) {
+    public static final Value NULL = new Value((row, context) -> null, null, false);
   }
 
   /**
@@ -44,7 +45,8 @@ public final class KeyPlan {
     this.low = low;
     this.high = high;
     this.notNull = notNull;
-    this.single = equalities.stream().allMatch(e -> e.values().size() == 1);
+    this.single =
+        equalities.stream().allMatch(e -> e.values().size() == 1 && !e.values().getFirst().list());
   }
 
   public List<Equality> equalities() {
@@ -64,7 +66,7 @@ public final class KeyPlan {
   Object[] point(Object[] outer, Execution execution) {
     Object[] key = new Object[equalities.size()];
     for (int i = 0; i < key.length; i++) {
-      Object converted = converted(equalities.get(i), 0, outer, execution);
+      Object converted = onlyValue(equalities.get(i), outer, execution);
       if (converted == null || converted == KeyConversion.NOTHING) {
         return null;
       }
@@ -78,7 +80,7 @@ public final class KeyPlan {
     if (single) {
       Object[] prefix = new Object[equalities.size()];
       for (int i = 0; i < prefix.length; i++) {
-        Object value = converted(equalities.get(i), 0, outer, execution);
+        Object value = onlyValue(equalities.get(i), outer, execution);
         if (value == KeyConversion.NOTHING) {
           return List.of();
         }
@@ -116,10 +118,13 @@ public final class KeyPlan {
     return ranges;
   }
 
+  private static Object onlyValue(Equality equality, Object[] outer, Execution execution) {
+    Value source = equality.values().getFirst();
+    return converted(equality, source, source.expr().eval(outer, execution), execution);
+  }
+
   private static Object converted(
-      Equality equality, int value, Object[] outer, Execution execution) {
-    Value source = equality.values().get(value);
-    Object given = source.expr().eval(outer, execution);
+      Equality equality, Value source, Object given, Execution execution) {
     if (given == null) {
       return equality.nullSafe() ? null : KeyConversion.NOTHING;
     }
@@ -130,13 +135,16 @@ public final class KeyPlan {
   private static List<Object> distinctValues(
       Equality equality, Object[] outer, Execution execution) {
     List<Object> values = new ArrayList<>();
-    for (int i = 0; i < equality.values().size(); i++) {
-      Object value = converted(equality, i, outer, execution);
-      if (value == KeyConversion.ANYTHING) {
-        return null;
-      }
-      if (value != KeyConversion.NOTHING) {
-        values.add(value);
+    for (Value source : equality.values()) {
+      Object result = source.expr().eval(outer, execution);
+      for (Object given : source.list() ? (List<?>) result : Collections.singleton(result)) {
+        Object value = converted(equality, source, given, execution);
+        if (value == KeyConversion.ANYTHING) {
+          return null;
+        }
+        if (value != KeyConversion.NOTHING) {
+          values.add(value);
+        }
       }
     }
     ValueOrder order = ValueOrder.of(equality.column());

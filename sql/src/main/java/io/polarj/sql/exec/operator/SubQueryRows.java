@@ -90,6 +90,12 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read) {
             });
   }
 
+  /** The values of the only column, as a list. */
+  public Expr column() {
+    return (row, context) ->
+        value(row, context, rows -> list(rows, context).stream().map(found -> found[0]).toList());
+  }
+
   /** Whether there is a row. */
   public Expr exists() {
     return (row, context) -> value(row, context, rows -> rows.next() != null ? 1L : 0L);

@@ -5,6 +5,7 @@ import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
+import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
@@ -17,7 +18,8 @@ import java.util.List;
  * and the condition that remains for each row. {@code table} is the ordinal of {@link
  * Execution#table}; {@code keys} null reads the whole index; {@code point}: the keys are one whole
  * key of a unique index; {@code residual} (over the row with this table's columns filled in) may be
- * null.
+ * null. With {@code updates}, an UPDATE changes the rows while they are read: the scan is
+ * semi-consistent and returns no row twice.
  */
 public record TableAccess(
     int table,
@@ -28,6 +30,7 @@ public record TableAccess(
     boolean reverse,
     boolean indexOnly,
     ReadMode mode,
+    boolean updates,
     RowReader reader,
     Expr residual,
     double estimatedRows) {
@@ -53,8 +56,20 @@ public record TableAccess(
       return null;
     }
     int locks = locks(execution);
-    Row row = execution.table(table).get(execution.transaction(), index, key, mode);
+    Row row = lookUp(execution, key);
     return row == null ? null : read(row, outer, execution, locks);
+  }
+
+  private Row lookUp(Execution execution, Object[] key) {
+    Table source = execution.table(table);
+    if (!indexOnly || mode.lock() != LockMode.SHARED) {
+      return source.get(execution.transaction(), index, key, mode);
+    }
+    // A covering shared read must not lock the clustered record.
+    try (RowCursor entries =
+        source.scan(execution.transaction(), index, KeyRange.prefix(key), false, true, mode)) {
+      return entries.next();
+    }
   }
 
   private int locks(Execution execution) {
@@ -63,6 +78,17 @@ public record TableAccess(
 
   /** {@code locks}: how many there were before the row was locked. */
   private Object[] read(Row row, Object[] outer, Execution execution, int locks) {
+    // Locks that subqueries of the condition take are not this row's.
+    int locksWithRow = locks(execution);
+    Object[] values = matching(row, outer, execution);
+    if (values == null && locks != locksWithRow) {
+      execution.transaction().releaseUnmatchedRowLocks(locks, locksWithRow);
+    }
+    return values;
+  }
+
+  /** The decoded row, or null if it fails the residual condition. */
+  private Object[] matching(Row row, Object[] outer, Execution execution) {
     Object[] values;
     if (outer.length == reader.width()) {
       values = outer.clone();
@@ -70,13 +96,7 @@ public record TableAccess(
     } else {
       values = reader.read(row);
     }
-    if (residual == null || residual.holds(values, execution)) {
-      return values;
-    }
-    if (mode.lock() != LockMode.NONE) {
-      execution.transaction().passOver(locks);
-    }
-    return null;
+    return residual == null || residual.holds(values, execution) ? values : null;
   }
 
   /** The text EXPLAIN prints. */
@@ -130,6 +150,7 @@ public record TableAccess(
     private final Object[] outer;
     private final Iterator<KeyRange> ranges;
     private final Table source;
+    private final Savepoint opened;
     private RowCursor cursor;
 
     Scan(Execution execution, Object[] outer, List<KeyRange> ranges) {
@@ -137,6 +158,7 @@ public record TableAccess(
       this.outer = outer;
       this.ranges = ranges.iterator();
       this.source = execution.table(table);
+      this.opened = updates ? execution.transaction().savepoint() : null;
     }
 
     @Override
@@ -148,6 +170,10 @@ public record TableAccess(
           }
           cursor =
               source.scan(execution.transaction(), index, ranges.next(), reverse, indexOnly, mode);
+          if (updates) {
+            cursor.skipRowsWrittenSince(opened);
+            cursor.readSemiConsistently(committed -> matching(committed, outer, execution) != null);
+          }
         }
         int locks = locks(execution);
         Row row = cursor.next();

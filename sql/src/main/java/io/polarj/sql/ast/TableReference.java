@@ -1,0 +1,42 @@
+package io.polarj.sql.ast;
+
+import io.polarj.engine.api.ReadMode;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.parser.SqlParserPos;
+
+/**
+ * A table name in FROM, with its index hints and the locking clause that applies to it. The
+ * validator treats it as an ordinary identifier. Only the parser modifies it.
+ */
+public final class TableReference extends SqlIdentifier {
+  private final List<IndexHint> indexHints = new ArrayList<>(0);
+  private ReadMode lock;
+
+  public TableReference(SqlIdentifier name) {
+    super(name.names, name.getParserPosition());
+  }
+
+  public List<IndexHint> indexHints() {
+    return indexHints;
+  }
+
+  /** The mode of the locking clause, or null if there is none. */
+  public ReadMode lock() {
+    return lock;
+  }
+
+  void lock(ReadMode mode) {
+    lock = mode;
+  }
+
+  @Override
+  public SqlNode clone(SqlParserPos position) {
+    TableReference copy = new TableReference(new SqlIdentifier(names, position));
+    copy.indexHints.addAll(indexHints);
+    copy.lock = lock;
+    return copy;
+  }
+}

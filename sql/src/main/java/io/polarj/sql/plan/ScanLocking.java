@@ -1,0 +1,77 @@
+package io.polarj.sql.plan;
+
+import io.polarj.engine.api.ReadMode;
+import io.polarj.sql.bind.BoundDelete;
+import io.polarj.sql.bind.BoundInsert;
+import io.polarj.sql.bind.BoundJoinChange;
+import io.polarj.sql.bind.BoundQuery;
+import io.polarj.sql.bind.BoundStatement;
+import io.polarj.sql.bind.BoundUpdate;
+import io.polarj.sql.session.ReadLocking;
+import io.polarj.sql.validate.PolarTable;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.TableScan;
+
+/**
+ * Decides, as MySQL does, how each table scan of a statement locks. The tables that the statement
+ * changes are locked exclusively. Other tables follow their locking clause, or else the session's
+ * {@link ReadLocking}. Immutable.
+ */
+public final class ScanLocking {
+  private final Set<RelNode> targets = new HashSet<>();
+  private final ReadMode withoutClause;
+  private final boolean updates;
+
+  public ScanLocking(BoundStatement statement, ReadLocking locking) {
+    boolean strict = locking != ReadLocking.SOME_DML;
+    boolean shared =
+        switch (statement) {
+          case BoundQuery _ -> locking == ReadLocking.ALL;
+          case BoundInsert insert -> strict || insert.source() == null;
+          case BoundUpdate update -> {
+            addTarget(update.source(), 0);
+            yield strict;
+          }
+          case BoundDelete delete -> {
+            addTarget(delete.source(), 0);
+            yield true;
+          }
+          case BoundJoinChange change -> {
+            change.targets().forEach(target -> addTarget(change.source(), target.offset()));
+            yield true;
+          }
+        };
+    withoutClause = shared ? ReadMode.FOR_SHARE : ReadMode.SNAPSHOT;
+    updates = statement instanceof BoundUpdate;
+  }
+
+  /** Finds the scan whose columns begin at that field of the source's joined row. */
+  private void addTarget(RelNode source, int field) {
+    if (source instanceof TableScan) {
+      targets.add(source);
+      return;
+    }
+    int leftWidth = source.getInput(0).getRowType().getFieldCount();
+    if (source instanceof Join join && field >= leftWidth) {
+      addTarget(join.getRight(), field - leftWidth);
+    } else {
+      addTarget(source.getInput(0), field);
+    }
+  }
+
+  ReadMode resolve(TableScan scan) {
+    ReadMode clause = scan.getTable().unwrap(PolarTable.class).lockingClause();
+    return targets.contains(scan)
+        ? ReadMode.FOR_UPDATE
+        : Objects.requireNonNullElse(clause, withoutClause);
+  }
+
+  /** Whether the scan finds the rows of a single-table UPDATE. */
+  boolean updates(TableScan scan) {
+    return updates && targets.contains(scan);
+  }
+}
