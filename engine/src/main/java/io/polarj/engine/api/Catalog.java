@@ -44,4 +44,9 @@ public interface Catalog {
         .distinct()
         .toList();
   }
+
+  /** The views, routines, triggers and accounts. */
+  default CatalogObjects objects() {
+    return CatalogObjects.NONE;
+  }
 }

@@ -75,7 +75,15 @@ public interface Engine extends AutoCloseable {
     throw new EngineException.NotSupported("ALTER DATABASE");
   }
 
-  /** Drops the schema with its tables. */
+  /**
+   * Changes any number of catalog objects atomically. The function gets the current objects while
+   * other dictionary changes are excluded, so it must not block. If it throws, nothing changes.
+   */
+  default void changeObjects(UnaryOperator<CatalogObjects> change, int waitSeconds) {
+    throw new EngineException.NotSupported("views, routines, triggers and accounts");
+  }
+
+  /** Drops the schema with its tables and catalog objects. */
   void dropSchema(String schema, int waitSeconds);
 
   /**

@@ -85,4 +85,9 @@ public interface ReadOnlyEngine extends Engine {
       List<TableChange> changes, TableChange.Verifier verifier, int waitSeconds) {
     throw refused();
   }
+
+  @Override
+  default void changeObjects(UnaryOperator<CatalogObjects> change, int waitSeconds) {
+    throw refused();
+  }
 }

@@ -1,6 +1,7 @@
 package io.polarj.engine.dictionary;
 
 import io.polarj.engine.api.Catalog;
+import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Reference;
 import io.polarj.engine.schema.Collation;
@@ -69,5 +70,10 @@ public final class CatalogCache implements Catalog {
   @Override
   public List<Reference> referencesTo(ObjectName parent) {
     return referencesByParent.getOrDefault(parent, List.of());
+  }
+
+  @Override
+  public CatalogObjects objects() {
+    return view.objects();
   }
 }

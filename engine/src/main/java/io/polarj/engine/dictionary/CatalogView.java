@@ -1,5 +1,6 @@
 package io.polarj.engine.dictionary;
 
+import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.schema.Collation;
 import java.util.Map;
 
@@ -8,7 +9,8 @@ public record CatalogView(
     long version,
     Map<String, Map<String, StoredTable>> schemas,
     Map<Long, StoredTable> byId,
-    Map<String, Collation> collations) {
+    Map<String, Collation> collations,
+    CatalogObjects objects) {
   public StoredTable table(String schema, String name) {
     Map<String, StoredTable> tables = schemas.get(schema);
     return tables == null ? null : tables.get(name);

@@ -1,5 +1,7 @@
 package io.polarj.engine.dictionary;
 
+import io.polarj.engine.api.CatalogObjects;
+import io.polarj.engine.api.ObjectKey;
 import io.polarj.engine.btree.BTree;
 import io.polarj.engine.btree.Modifier;
 import io.polarj.engine.btree.TreeCursor;
@@ -33,6 +35,7 @@ import java.util.TreeSet;
  * 'R'            {u32 length, table}...: definitions that supersede older 'T' rows
  * 'A' u64 id     u64 AUTO_INCREMENT bound of a table
  * 'D' u64 id     u64 LSN: the table was dropped there, its file is to be removed; or NOT_YET
+ * 'O', 'P'       views, routines, triggers and accounts, see ObjectRows
  * </pre>
  */
 public final class Dictionary {
@@ -44,10 +47,12 @@ public final class Dictionary {
 
   private static final int FORMAT = 2;
   private final BTree tree;
+  private final ObjectRows objects;
   private long version;
 
   public Dictionary(BTree tree, long version) {
     this.tree = tree;
+    this.objects = new ObjectRows(tree);
     this.version = version;
   }
 
@@ -142,7 +147,9 @@ public final class Dictionary {
           .put(table.def().name(), table);
     }
     schemas.keySet().removeAll(going);
-    return new CatalogView(version, schemas, byId, collations);
+    Map<ObjectKey, String> definitions = objects.load();
+    definitions.keySet().removeIf(key -> going.contains(key.schema()));
+    return new CatalogView(version, schemas, byId, collations, new CatalogObjects(definitions));
   }
 
   /** The schemas and their collations. */
@@ -242,6 +249,18 @@ public final class Dictionary {
     return putSchema(name, collation);
   }
 
+  /** Replaces the catalog objects atomically and returns the LSN of the commit. */
+  public long putObjects(CatalogObjects changed) {
+    objects.finishBatch();
+    upgradeFormat();
+    long lsn =
+        tree.modify(
+            ObjectRows.BATCH,
+            new Change(0, ObjectRows.batch(objects.load(), changed.definitions())));
+    objects.finishBatch();
+    return lsn;
+  }
+
   public long putSchema(String name, Collation collation) {
     upgradeFormat();
     return tree.modify(
@@ -273,6 +292,7 @@ public final class Dictionary {
       }
     }
     ids.forEach(this::removeTable);
+    objects.removeSchema(name);
     tree.modify(key('S', name), new Change(0, null));
     tree.modify(key('X', name), new Change(0, null));
   }

@@ -135,7 +135,7 @@ final class TableCodec {
     }
   }
 
-  private static void string(DataOutputStream out, String value) throws IOException {
+  static void string(DataOutputStream out, String value) throws IOException {
     if (value == null) {
       out.writeInt(NULL);
       return;
@@ -282,7 +282,7 @@ final class TableCodec {
     return values;
   }
 
-  private static String string(DataInputStream in) throws IOException {
+  static String string(DataInputStream in) throws IOException {
     int length = in.readInt();
     if (length == NULL) {
       return null;

@@ -1,6 +1,8 @@
 package io.polarj.engine.instance;
 
 import io.polarj.engine.api.CatalogEdit;
+import io.polarj.engine.api.CatalogObjects;
+import io.polarj.engine.api.ObjectKey;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.TableChange.Verifier;
@@ -43,6 +45,9 @@ import java.util.stream.Stream;
  * copied or indexed. Thread-safe.
  */
 final class DataDefinition {
+  /** Keeps the key of a catalog object within the limit of the dictionary tree. */
+  private static final int MAX_OBJECT_NAME_LENGTH = 300;
+
   private final Kernel kernel;
   private final Transactions transactions;
   private final Dictionary dictionary;
@@ -128,6 +133,36 @@ final class DataDefinition {
         ObjectName.ofSchema(schema));
   }
 
+  void changeObjects(UnaryOperator<CatalogObjects> edit, long waitMillis) {
+    kernel.awaitRoom();
+    change(
+        waitMillis,
+        () -> {
+          CatalogObjects changed = edit.apply(catalog.objects());
+          changed.definitions().keySet().forEach(this::requireValid);
+          return dictionary.putObjects(changed);
+        });
+  }
+
+  private void requireValid(ObjectKey key) {
+    if (key.kind() != ObjectKey.Kind.ACCOUNT && !catalog.schemaExists(key.schema())) {
+      throw new EngineException.NoSuchSchema(key.schema());
+    }
+    if (key.kind() == ObjectKey.Kind.VIEW && catalog.table(key.schema(), key.name()) != null) {
+      throw new EngineException.AlreadyExists(key.schema() + "." + key.name());
+    }
+    if (key.name().length() > MAX_OBJECT_NAME_LENGTH) {
+      throw new EngineException.NotSupported(
+          "names of more than " + MAX_OBJECT_NAME_LENGTH + " characters");
+    }
+  }
+
+  private void requireNoView(ObjectName name) {
+    if (catalog.objects().hasView(name.schema(), name.table())) {
+      throw new EngineException.AlreadyExists(name.toString());
+    }
+  }
+
   void dropSchema(String schema, long waitMillis) {
     statements.run(
         waitMillis,
@@ -159,6 +194,7 @@ final class DataDefinition {
           if (catalog.table(given.schema(), given.name()) != null) {
             throw new EngineException.AlreadyExists(given.schema() + "." + given.name());
           }
+          requireNoView(ObjectName.of(given));
           StoredTable table = build(TableDefinitions.withoutCounter(given));
           long first = TableDefinitions.firstAutoIncrement(given);
           if (first != 1) {
@@ -337,6 +373,7 @@ final class DataDefinition {
             .flatMap(change -> Stream.of(change.table(), ObjectName.of(change.definition())))
             .toList();
     statement.lock(names, MetadataMode.SHARED_NO_WRITE);
+    names.forEach(this::requireNoView);
     Map<ObjectName, PreparedChange> prepared = new LinkedHashMap<>();
     try {
       for (TableChange change : changes) {

@@ -1,6 +1,7 @@
 package io.polarj.engine.instance;
 
 import io.polarj.engine.api.Catalog;
+import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.EngineStatus;
@@ -371,6 +372,11 @@ public final class PrimaryEngine implements Engine {
   @Override
   public void createSchema(String schema, Collation collation, int waitSeconds) {
     definition.createSchema(schema, collation, waitSeconds * 1000L);
+  }
+
+  @Override
+  public void changeObjects(UnaryOperator<CatalogObjects> change, int waitSeconds) {
+    definition.changeObjects(change, waitSeconds * 1000L);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.polarj.engine.instance;
 
 import io.polarj.engine.api.Catalog;
+import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.MetadataLockInfo;
@@ -94,7 +95,8 @@ public final class ReplicaEngine implements ReadOnlyEngine {
                 PrimaryEngine.FIRST_PAGE,
                 Dictionary.INDEX_ID),
             0);
-    catalog = new CatalogCache(new CatalogView(0, Map.of(), Map.of(), Map.of()));
+    catalog =
+        new CatalogCache(new CatalogView(0, Map.of(), Map.of(), Map.of(), CatalogObjects.NONE));
     tables =
         new TableRegistry(
             transactions,
@@ -206,7 +208,12 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     Set<Long> before = Set.copyOf(catalog.view().byId().keySet());
     CatalogView loaded = dictionary.load();
     CatalogView view =
-        new CatalogView(kernel.appliedLsn(), loaded.schemas(), loaded.byId(), loaded.collations());
+        new CatalogView(
+            kernel.appliedLsn(),
+            loaded.schemas(),
+            loaded.byId(),
+            loaded.collations(),
+            loaded.objects());
     catalog.publish(view);
     catalogLsn = Long.MAX_VALUE;
     for (long id : before) {

@@ -1,6 +1,7 @@
 package io.polarj.replication.replica;
 
 import io.polarj.engine.api.Catalog;
+import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.LogPosition;
@@ -73,6 +74,11 @@ final class LeasedEngine implements ReadOnlyEngine {
     @Override
     public List<String> schemas() {
       return read(Catalog::schemas);
+    }
+
+    @Override
+    public CatalogObjects objects() {
+      return read(Catalog::objects);
     }
 
     @Override

@@ -1,0 +1,25 @@
+package io.polarj.engine.api;
+
+import java.util.Comparator;
+
+/** Identifies a catalog object that is not a table. Accounts have an empty schema. */
+public record ObjectKey(Kind kind, String schema, String name) implements Comparable<ObjectKey> {
+  /** Stored by name. Views share their namespace with tables; every other kind has its own. */
+  public enum Kind {
+    VIEW,
+    PROCEDURE,
+    FUNCTION,
+    TRIGGER,
+    ACCOUNT
+  }
+
+  private static final Comparator<ObjectKey> ORDER =
+      Comparator.comparing(ObjectKey::kind)
+          .thenComparing(ObjectKey::schema)
+          .thenComparing(ObjectKey::name);
+
+  @Override
+  public int compareTo(ObjectKey other) {
+    return ORDER.compare(this, other);
+  }
+}

@@ -1,0 +1,137 @@
+package io.polarj.engine.dictionary;
+
+import io.polarj.engine.api.CatalogObjects;
+import io.polarj.engine.api.ObjectKey;
+import io.polarj.engine.btree.BTree;
+import io.polarj.engine.btree.TreeCursor;
+import io.polarj.engine.codec.KeyBounds;
+import io.polarj.engine.error.EngineException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The dictionary rows of {@link CatalogObjects}. A change commits with one batch row, which
+ * supersedes the objects' own rows until it has been copied into them. Strings are encoded as in
+ * {@link TableCodec}.
+ *
+ * <pre>
+ * 'O' kind, schema, name    the definition, UTF-8
+ * 'P'                       {kind, schema, name, definition or null}...: a committed batch
+ * </pre>
+ */
+final class ObjectRows {
+  static final byte[] BATCH = {'P'};
+  private static final byte OBJECT = 'O';
+
+  private final BTree tree;
+
+  ObjectRows(BTree tree) {
+    this.tree = tree;
+  }
+
+  Map<ObjectKey, String> load() {
+    Map<ObjectKey, String> batch = pendingBatch();
+    Map<ObjectKey, String> objects = new TreeMap<>();
+    TreeCursor rows = tree.scan(KeyBounds.prefix(new byte[] {OBJECT}), false);
+    while (rows.next()) {
+      objects.put(key(decode(rows.key(), 1)), new String(rows.value(), StandardCharsets.UTF_8));
+    }
+    objects.putAll(batch);
+    objects.values().removeIf(Objects::isNull);
+    return objects;
+  }
+
+  /** The value of the batch row that turns one set of objects into the other. */
+  static byte[] batch(Map<ObjectKey, String> before, Map<ObjectKey, String> after) {
+    Set<ObjectKey> keys = new TreeSet<>(before.keySet());
+    keys.addAll(after.keySet());
+    ByteArrayOutputStream batch = new ByteArrayOutputStream();
+    for (ObjectKey key : keys) {
+      if (!Objects.equals(before.get(key), after.get(key))) {
+        encode(batch, key.kind().name(), key.schema(), key.name(), after.get(key));
+      }
+    }
+    return batch.toByteArray();
+  }
+
+  /** Copies a committed batch into the objects' rows. It can be repeated after a crash. */
+  void finishBatch() {
+    pendingBatch().forEach(this::store);
+    tree.remove(BATCH);
+  }
+
+  void removeSchema(String schema) {
+    finishBatch();
+    load().keySet().stream()
+        .filter(key -> key.schema().equals(schema))
+        .forEach(key -> store(key, null));
+  }
+
+  private void store(ObjectKey key, String definition) {
+    ByteArrayOutputStream row = new ByteArrayOutputStream();
+    row.write(OBJECT);
+    encode(row, key.kind().name(), key.schema(), key.name());
+    if (definition == null) {
+      tree.remove(row.toByteArray());
+    } else {
+      tree.put(row.toByteArray(), definition.getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  private Map<ObjectKey, String> pendingBatch() {
+    byte[] row = tree.get(BATCH);
+    List<String> fields = row == null ? List.of() : decode(row, 0);
+    if (fields.size() % 4 != 0) {
+      throw new EngineException.Corruption("dictionary: truncated batch of catalog objects");
+    }
+    Map<ObjectKey, String> batch = new TreeMap<>();
+    for (int i = 0; i < fields.size(); i += 4) {
+      batch.put(key(fields.subList(i, i + 3)), fields.get(i + 3));
+    }
+    return batch;
+  }
+
+  private static ObjectKey key(List<String> fields) {
+    for (ObjectKey.Kind kind : ObjectKey.Kind.values()) {
+      if (fields.size() == 3 && kind.name().equals(fields.get(0))) {
+        return new ObjectKey(kind, fields.get(1), fields.get(2));
+      }
+    }
+    throw new EngineException.Corruption("dictionary: unknown catalog object " + fields);
+  }
+
+  private static void encode(ByteArrayOutputStream bytes, String... fields) {
+    try (DataOutputStream out = new DataOutputStream(bytes)) {
+      for (String field : fields) {
+        TableCodec.string(out, field);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static List<String> decode(byte[] bytes, int offset) {
+    List<String> fields = new ArrayList<>();
+    try (DataInputStream in =
+        new DataInputStream(new ByteArrayInputStream(bytes, offset, bytes.length - offset))) {
+      while (in.available() > 0) {
+        fields.add(TableCodec.string(in));
+      }
+    } catch (IOException e) {
+      throw new EngineException.Corruption("dictionary: unreadable catalog object: " + e);
+    }
+    return fields;
+  }
+}

@@ -1,0 +1,76 @@
+package io.polarj.sql.object;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.polarj.engine.api.CatalogObjects;
+import io.polarj.engine.api.ObjectKey;
+import io.polarj.engine.error.EngineException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * Typed access to one kind of catalog object. A definition is an immutable record that is stored as
+ * JSON, so the names of its components and enum constants are on-disk format. Thread-safe.
+ */
+public final class ObjectType<T extends Record> {
+  private static final JsonMapper JSON =
+      JsonMapper.builder().disable(MapperFeature.AUTO_DETECT_IS_GETTERS).build();
+
+  private final ObjectKey.Kind kind;
+  private final Class<T> type;
+
+  /**
+   * Keyed by the identity of the stored text, so an entry lives as long as its catalog snapshot.
+   */
+  private final Cache<String, T> decoded = Caffeine.newBuilder().weakKeys().build();
+
+  public ObjectType(ObjectKey.Kind kind, Class<T> type) {
+    this.kind = kind;
+    this.type = type;
+  }
+
+  /** Returns the definition, or null. Names are compared exactly. */
+  public T find(CatalogObjects objects, String schema, String name) {
+    String text = objects.definitions().get(new ObjectKey(kind, schema, name));
+    return text == null ? null : decoded.get(text, this::decode);
+  }
+
+  /** The definitions in a schema, ordered by name. */
+  public List<T> list(CatalogObjects objects, String schema) {
+    return objects
+        .definitions()
+        .subMap(new ObjectKey(kind, schema, ""), new ObjectKey(kind, schema + '\0', ""))
+        .values()
+        .stream()
+        .map(text -> decoded.get(text, this::decode))
+        .toList();
+  }
+
+  /** Adds or replaces a definition, for use in {@code Engine.changeObjects}. */
+  public CatalogObjects put(CatalogObjects objects, String schema, String name, T definition) {
+    try {
+      // The byte form escapes lone surrogates, which stand for raw bytes in SQL text.
+      return objects.with(
+          new ObjectKey(kind, schema, name),
+          new String(JSON.writeValueAsBytes(definition), StandardCharsets.UTF_8));
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException("cannot encode a " + kind, e);
+    }
+  }
+
+  public CatalogObjects remove(CatalogObjects objects, String schema, String name) {
+    return objects.with(new ObjectKey(kind, schema, name), null);
+  }
+
+  private T decode(String text) {
+    try {
+      return JSON.readValue(text, type);
+    } catch (JsonProcessingException e) {
+      throw new EngineException.Corruption(
+          "unreadable " + kind + " definition: " + e.getOriginalMessage());
+    }
+  }
+}
