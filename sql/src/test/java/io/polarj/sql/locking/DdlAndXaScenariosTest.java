@@ -1,0 +1,33 @@
+package io.polarj.sql.locking;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.sql.protocol.ServerFixture;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each file gets its own server, because these scenarios drop tables and detach transactions. */
+class DdlAndXaScenariosTest {
+  @ParameterizedTest
+  @ValueSource(strings = {"metadata.txt", "xa.txt"})
+  void outcomesEqualMySqls(String file, @TempDir Path directory) throws IOException, SQLException {
+    try (InputStream in = Scenario.class.getResourceAsStream("/locking/" + file);
+        ServerFixture server = ServerFixture.start(directory);
+        ScenarioRunner runner =
+            new ScenarioRunner(
+                "jdbc:mysql://127.0.0.1:" + server.port() + "/test?user=root",
+                Duration.ofMillis(2))) {
+      for (Scenario scenario :
+          Scenario.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8))) {
+        assertThat(scenario.run(runner)).as(scenario.name()).isEqualTo(scenario.expected());
+      }
+    }
+  }
+}
