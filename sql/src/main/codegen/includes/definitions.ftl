@@ -340,7 +340,7 @@ ColumnBuilder Column(List<AlterAction> elements) :
 }
 {
     name = Name() type = MySqlDataType() { column = new ColumnBuilder(name, type); }
-    ( <UNSIGNED> { column.unsigned(); } | <ZEROFILL> { column.unsigned(); } | <SIGNED> )*
+    ( <UNSIGNED> { column.unsigned(); } | <ZEROFILL> { column.zerofill(); } | <SIGNED> )*
     ( CharacterSet(column) )*
     ( ColumnAttribute(column, elements) )*
     { return column; }

@@ -70,7 +70,8 @@ SELECT CONV('ff', 16, 10), CONV(10, 10, 2), CONV(-1, 10, 16), BIN(5), OCT(8), HE
 = CONV('ff', 16, 10) | CONV(10, 10, 2) | CONV(-1, 10, 16) | BIN(5) | OCT(8) | HEX(255) | HEX('abc') | UNHEX('616263') | CRC32('MySQL') | FORMAT(1234567.891, 2) | FORMAT(12.5, 0) | BIT_COUNT(7)
 = 255 | 1010 | FFFFFFFFFFFFFFFF | 101 | 10 | FF | 616263 | 0x616263 | 3259397556 | 1,234,567.89 | 13 | 3
 SELECT IF(1, 'a', 'b'), IF(NULL, 1, 2), IFNULL(NULL, 5), IFNULL(1, 5), NULLIF(1, 1), NULLIF(1, 2), COALESCE(NULL, NULL, 3), CASE 1 WHEN 1 THEN 'one' ELSE 'other' END, CASE WHEN 0 THEN 1 END, INTERVAL(23, 1, 15, 17, 30, 44, 200);
-=! error 1064 42000: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '' at line 1
+= IF(1, 'a', 'b') | IF(NULL, 1, 2) | IFNULL(NULL, 5) | IFNULL(1, 5) | NULLIF(1, 1) | NULLIF(1, 2) | COALESCE(NULL, NULL, 3) | CASE 1 WHEN 1 THEN 'one' ELSE 'other' END | CASE WHEN 0 THEN 1 END | INTERVAL(23, 1, 15, 17, 30, 44, 200)
+= a | 2 | 5 | 1 | NULL | 1 | 3 | one | NULL | 3
 SELECT 0x41, 0x41 + 0, X'4142', b'1000001', b'101' + 0, 0b11 + 0;
 = 0x41 | 0x41 + 0 | X'4142' | b'1000001' | b'101' + 0 | 0b11 + 0
 = 0x41 | 65 | 0x4142 | 0x41 | 5 | 3

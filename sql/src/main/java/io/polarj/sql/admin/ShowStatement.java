@@ -16,6 +16,7 @@ import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.ReportedVariables;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Warnings;
+import io.polarj.sql.temporal.TimestampDefaults;
 import io.polarj.sql.variable.VariableScope;
 import java.util.ArrayList;
 import java.util.List;
@@ -254,7 +255,8 @@ final class ShowStatement {
     if (full) {
       table.text("Privileges", "Comment");
     }
-    for (Object[] row : TableDescription.columns(definition, full)) {
+    for (Object[] row :
+        TableDescription.columns(TimestampDefaults.inZone(definition, session.timeZone()), full)) {
       table.row(row);
     }
     return table;

@@ -30,6 +30,7 @@ public final class ColumnBuilder {
 
   private final String name;
   private final List<IndexSpec> indexes = new ArrayList<>();
+  private final boolean sized;
   private ColumnType type;
   private String charset;
   private String collation;
@@ -42,6 +43,7 @@ public final class ColumnBuilder {
 
   public ColumnBuilder(String name, WrittenType written) {
     this.name = name;
+    this.sized = written.size() > 0;
     this.type = written.column(name);
     this.charset = written.impliedCharset();
     if (written.name().equals("SERIAL")) {
@@ -52,9 +54,26 @@ public final class ColumnBuilder {
   }
 
   public void unsigned() {
-    type =
-        new ColumnType(
-            type.kind(), true, type.length(), type.scale(), type.collation(), type.members());
+    if (!type.zerofill()) {
+      type = unsignedType(type.length());
+    }
+  }
+
+  /** ZEROFILL implies UNSIGNED, so the default display width has no place for a sign. */
+  public void zerofill() {
+    if (MySqlTypes.isNumeric(type) && type.kind() != TypeKind.YEAR) {
+      type =
+          unsignedType(
+                  sized || !MySqlTypes.isInteger(type)
+                      ? type.length()
+                      : MySqlTypes.digits(unsignedType(0)))
+              .withZerofill();
+    }
+  }
+
+  private ColumnType unsignedType(int length) {
+    return new ColumnType(
+        type.kind(), true, length, type.scale(), type.collation(), type.members());
   }
 
   public void charset(String given) {

@@ -15,7 +15,6 @@ import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.type.RelDataType;
-import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlAggFunction;
@@ -126,7 +125,7 @@ final class AggregateScope implements ExpressionBinder.Hook {
     ColumnType shown = MySqlTypes.columnType(type);
     if (shown.kind() == TypeKind.DECIMAL
         && (name.equals("AVG")
-            || (name.equals("SUM") && arguments.getFirst() instanceof RexCall))) {
+            || (name.equals("SUM") && !(arguments.getFirst() instanceof RexInputRef)))) {
       // Sums and further arithmetic see the digits that a quotient does not show.
       RelDataType exact = MySqlTypes.of(MySqlTypes.UNROUNDED, true);
       List<RexNode> unrounded = List.of(bind.rex.cast(arguments.getFirst(), MySqlTypes.UNROUNDED));

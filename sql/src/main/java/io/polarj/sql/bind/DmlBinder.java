@@ -10,6 +10,7 @@ import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.ast.MySqlUpdate;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.parse.MySqlParser;
+import io.polarj.sql.temporal.TimestampDefaults;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.ColumnName;
 import io.polarj.sql.validate.PolarTable;
@@ -210,7 +211,8 @@ final class DmlBinder {
     if (column.defaultSql() == null) {
       return column.nullable() ? bind.rex.constant(null) : null;
     }
-    SqlNode written = MySqlParser.parseExpression(column.defaultSql());
+    SqlNode written =
+        MySqlParser.parseExpression(TimestampDefaults.withOffset(column).defaultSql());
     SqlNode value =
         plain(written) ? written : bind.validator.expressions(List.of(written), null).get(0);
     RowScope scope = new RowScope(bind, null, null, null, null);

@@ -62,7 +62,7 @@ final class MySqlRexBuilder extends RexBuilder {
     }
     return type.kind() == TypeKind.DECIMAL
         ? call(type, MySqlFunction.AS_DECIMAL, value)
-        : cast(value, type);
+        : cast(value, type.kind() == TypeKind.FLOAT ? MySqlTypes.DOUBLE : type);
   }
 
   RexNode cast(RexNode value, ColumnType type) {

@@ -10,8 +10,10 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.temporal.TimestampDefaults;
 import io.polarj.sql.type.Collations;
 import io.polarj.sql.type.MySqlTypes;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +92,7 @@ final class CatalogViews {
         .text("COLUMN_KEY", "EXTRA", "PRIVILEGES", "COLUMN_COMMENT")
         .longText("GENERATION_EXPRESSION")
         .number("SRS_ID")
-        .rows(s -> columnRows());
+        .rows(s -> columnRows(s.timeZone()));
   }
 
   private VirtualTable statisticsTable() {
@@ -275,11 +277,12 @@ final class CatalogViews {
     return rows;
   }
 
-  private List<Object[]> columnRows() {
+  private List<Object[]> columnRows(ZoneId zone) {
     List<Object[]> rows = new ArrayList<>();
     eachTable((table, virtual) -> {
+      TableDef shown = TimestampDefaults.inZone(table, zone);
       for (int i = 0; i < table.columns().size(); i++) {
-        rows.add(columnRow(table, i));
+        rows.add(columnRow(shown, i));
       }
     });
     return rows;

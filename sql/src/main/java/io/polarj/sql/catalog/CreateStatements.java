@@ -13,10 +13,12 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.temporal.TimestampDefaults;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.Variables;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -28,11 +30,13 @@ public final class CreateStatements {
   private static final Pattern HEX_OF_ASCII = Pattern.compile("0x(?:[0-7][0-9A-F])++");
 
   private final Catalog catalog;
+  private final ZoneId zone;
   private final String quote;
   private final boolean alwaysQuote;
 
   public CreateStatements(Catalog catalog, SessionContext session) {
     this.catalog = catalog;
+    this.zone = session.timeZone();
     this.quote = session.sqlMode(SqlMode.ANSI_QUOTES) ? "\"" : "`";
     this.alwaysQuote = session.variable(Variables.SQL_QUOTE_SHOW_CREATE);
   }
@@ -59,7 +63,7 @@ public final class CreateStatements {
     Collation collation = TableOptions.collation(table, catalog);
     List<String> lines = new ArrayList<>();
     for (ColumnDef column : table.columns()) {
-      lines.add("  " + columnLine(column, collation));
+      lines.add("  " + columnLine(TimestampDefaults.inZone(column, zone), collation));
     }
     for (IndexDef index : TableDescription.orderedIndexes(table)) {
       lines.add("  " + indexLine(table, index));

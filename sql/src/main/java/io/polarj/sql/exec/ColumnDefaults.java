@@ -17,6 +17,7 @@ import io.polarj.sql.expr.StoreConversion;
 import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.temporal.TimestampDefaults;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -60,7 +61,7 @@ final class ColumnDefaults implements Defaults {
     }
     return sql.startsWith("(") || value == null
         ? column
-        : column.withDefault(literal(value, column.type()));
+        : TimestampDefaults.withOffset(column.withDefault(literal(value, column.type())));
   }
 
   /** Numbers are shown as strings too. */

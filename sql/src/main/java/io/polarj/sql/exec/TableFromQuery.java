@@ -97,6 +97,7 @@ final class TableFromQuery {
       return MySqlTypes.INT;
     }
     return switch (type.kind()) {
+      case DECIMAL -> MySqlTypes.decimal(type.length(), type.scale());
       case VARCHAR, CHAR -> type.length() <= MAX_VARCHAR ? type : sized(type, TypeKind.LONGTEXT);
       case VARBINARY, BINARY ->
           type.length() <= MAX_VARBINARY ? type : sized(type, TypeKind.LONGBLOB);

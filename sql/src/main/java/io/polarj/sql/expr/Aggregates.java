@@ -70,7 +70,7 @@ public final class Aggregates {
 
   /** The same where order matters: a JSON document is what it holds, not its text. */
   static Object compared(Object value, ColumnType type) {
-    return type.kind() == TypeKind.JSON ? JsonFunctions.stored(value) : operand(value, type);
+    return type.kind() == TypeKind.JSON ? JsonValues.of(value, type) : operand(value, type);
   }
 
   private static final class Count implements Accumulator {
@@ -278,6 +278,9 @@ public final class Aggregates {
         return null;
       }
       double variance = squares / (sample ? count - 1 : count);
+      if (!Double.isFinite(variance)) {
+        throw SqlError.DATA_OUT_OF_RANGE.with("DOUBLE", root ? "std" : "variance");
+      }
       return root ? Math.sqrt(variance) : variance;
     }
   }

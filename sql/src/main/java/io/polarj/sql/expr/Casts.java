@@ -9,6 +9,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.time.LocalDateTime;
+import java.util.List;
 import org.apache.calcite.rex.RexNode;
 
 /** CAST, with warnings for what is lost. Values are not NULL. */
@@ -36,8 +37,8 @@ final class Casts {
       case JSON ->
           (value, context) ->
               JsonText.print(
-                  value instanceof String
-                      ? JsonFunctions.stored(value)
+                  value instanceof String && source.members().isEmpty()
+                      ? new JsonArguments("cast_as_json", List.of(source), value).document(0)
                       : JsonValues.of(value, source));
       default -> StringConversion.explicit(source, type.collation());
     };

@@ -57,6 +57,12 @@ enum Coercion {
       Converter number = (value, context) -> Values.unsigned(Values.bigEndian((byte[]) value));
       return number.andThen(from(MySqlTypes.UNSIGNED_BIGINT));
     }
+    ColumnType date = isNumeric() ? Comparisons.dateInString(node) : null;
+    if (date != null) {
+      return ComparisonType.dateTime(false)
+          .andThen((value, context) -> Casts.temporal(value, date, context))
+          .andThen(from(date));
+    }
     return from(MySqlTypes.columnType(node.getType()));
   }
 

@@ -10,6 +10,7 @@ import io.polarj.sql.type.NumericTypes;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
@@ -105,7 +106,11 @@ public record ComparisonType(
           case EXACT -> Coercion.NUMBER.from(node);
           case DOUBLE -> Coercion.DOUBLE.from(node);
           case STRING -> StringConversion.implicit(type(node), collation, "=");
-          case DATETIME -> dateTime(!lenient && RexCompiler.constantForStatement(node));
+          case DATETIME ->
+              dateTime(
+                  !lenient
+                      && RexCompiler.constantForStatement(node)
+                      && !(node instanceof RexCall call && call.getOperator().isDynamicFunction()));
           case TIME -> Converter.IDENTITY;
           case JSON -> Coercion.JSON.from(node);
         });

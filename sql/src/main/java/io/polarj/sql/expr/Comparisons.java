@@ -11,6 +11,7 @@ import io.polarj.sql.type.Derivation;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
@@ -111,38 +112,47 @@ public final class Comparisons {
     };
   }
 
-  /** The arguments are compared as dates if one is a date, and otherwise in the result's type. */
+  /** The arguments are compared in the result's type. Beside a date, strings are read as dates. */
   private static CallCompiler extreme(int sign) {
     return (call, operands) -> {
       ColumnType result = MySqlTypes.columnType(call.getType());
-      List<ColumnType> types =
-          call.getOperands().stream().map(node -> MySqlTypes.columnType(node.getType())).toList();
-      ColumnType date =
-          types.stream().filter(MySqlTypes::hasDate).reduce(MySqlTypes::union).orElse(null);
-      boolean dateAsString = date != null && MySqlTypes.isString(result);
+      ColumnType date = dateInString(call);
+      Converter normalize = date == null ? Converter.IDENTITY : dateText(date);
       Expr[] arguments = new Expr[operands.size()];
       Arrays.setAll(
           arguments,
           i ->
-              (dateAsString
-                      ? ComparisonType.dateTime(false)
-                      : Casts.converter(call.getOperands().get(i), result))
+              Casts.converter(call.getOperands().get(i), result)
+                  .andThen(normalize)
                   .applyTo(operands.get(i)));
-      Expr best = (row, context) -> extreme(arguments, sign, result.collation(), row, context);
-      if (!dateAsString) {
-        return best;
-      }
+      return (row, context) -> extreme(arguments, sign, result.collation(), row, context);
+    };
+  }
+
+  /** The type of the date that a LEAST or GREATEST returns as a string; null for other nodes. */
+  static ColumnType dateInString(RexNode node) {
+    if (!(node instanceof RexCall call)
+        || !Set.of("LEAST", "GREATEST").contains(call.getOperator().getName())
+        || !MySqlTypes.isText(MySqlTypes.columnType(call.getType()).kind())) {
+      return null;
+    }
+    return call.getOperands().stream()
+        .map(operand -> MySqlTypes.columnType(operand.getType()))
+        .filter(MySqlTypes::hasDate)
+        .reduce(MySqlTypes::union)
+        .orElse(null);
+  }
+
+  /** Gives a valid date the standard format, in which dates sort as strings do. */
+  private static Converter dateText(ColumnType type) {
+    return (value, context) -> {
       ColumnType shown =
-          date.kind() == TypeKind.DATE
-              ? date
+          type.kind() == TypeKind.DATE
+              ? type
               : MySqlTypes.temporal(
-                  TypeKind.DATETIME,
-                  types.stream()
-                      .mapToInt(type -> MySqlTypes.isTemporal(type) ? type.scale() : 0)
-                      .max()
-                      .orElse(0));
-      Converter toShown = (value, context) -> Casts.temporal(value, shown, context);
-      return toShown.andThen(Coercion.STRING.from(shown)).applyTo(best);
+                  TypeKind.DATETIME, Math.max(type.scale(), TemporalTypes.digits(type, value)));
+      Object date = Casts.temporal(value, shown, context);
+      return date == null ? value : ValueText.of(date, shown);
     };
   }
 

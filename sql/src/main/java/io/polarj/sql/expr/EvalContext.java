@@ -4,7 +4,6 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /** What expressions see besides their row. One per running statement; one thread at a time. */
@@ -13,7 +12,7 @@ public class EvalContext {
   private final Object[] parameters;
   private final SessionContext session;
   private Object[][] outerRows = new Object[0][];
-  private Map<Object, Object> states;
+  private IdentityHashMap<Object, Object> states;
   private boolean strict;
   private StatementMemory memory;
 

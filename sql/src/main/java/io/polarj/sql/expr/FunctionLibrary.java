@@ -5,17 +5,12 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.type.Derivation;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** All scalar functions by upper-case name. */
 final class FunctionLibrary {
   private static final Map<String, FunctionDef> ALL = new HashMap<>();
-
-  /** Those that tell JSON from text. */
-  private static final Set<String> DOCUMENTS;
 
   static {
     StringFunctions.register();
@@ -23,20 +18,12 @@ final class FunctionLibrary {
     NumericFunctions.register();
     TemporalFunctions.register();
     SessionFunctions.register();
-    Set<String> before = Set.copyOf(ALL.keySet());
     JsonFunctions.register();
-    Set<String> added = new HashSet<>(ALL.keySet());
-    added.removeAll(before);
-    DOCUMENTS = Set.copyOf(added);
     NetworkFunctions.register();
     EncryptionFunctions.register();
   }
 
   private FunctionLibrary() {}
-
-  static boolean takesDocuments(FunctionDef def) {
-    return DOCUMENTS.contains(def.name());
-  }
 
   static FunctionDef find(String name) {
     return ALL.get(name);

@@ -3,6 +3,7 @@ package io.polarj.sql.expr;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.json.JsonText;
 import io.polarj.sql.type.MySqlTypes;
 import java.math.BigDecimal;
 import java.util.Base64;
@@ -19,7 +20,7 @@ final class JsonValues {
       return NODES.booleanNode(Truth.isTrue(value));
     }
     return switch (type.kind()) {
-      case JSON -> JsonFunctions.stored(value);
+      case JSON -> JsonText.parsePrinted((String) value);
       case DECIMAL -> NODES.numberNode(Values.toDecimal(value));
       case TIME, DATETIME, TIMESTAMP -> NODES.textNode(Temporals.format(value, 6));
       case BIT -> opaque((byte[]) ValueText.string(value, type), type);
@@ -51,14 +52,12 @@ final class JsonValues {
 
   /** The SQL value of a JSON scalar. Any other document stays text. */
   static Object scalar(Object document) {
-    JsonNode node = JsonFunctions.stored(document);
+    JsonNode node = JsonText.parsePrinted((String) document);
     return switch (node.getNodeType()) {
       case STRING -> node.textValue();
       case BOOLEAN -> Truth.of(node.booleanValue());
       case NUMBER ->
-          node.isIntegralNumber()
-              ? Values.integer(node.bigIntegerValue())
-              : (Object) node.doubleValue();
+          node.isIntegralNumber() ? Values.integer(node.bigIntegerValue()) : node.numberValue();
       default -> document;
     };
   }

@@ -18,8 +18,6 @@ import org.apache.calcite.rex.RexCall;
  * doubles. A decimal keeps digits beyond its type's scale until it is shown, stored or cast.
  */
 final class Numbers {
-  /** The capacity of MySQL's intermediate decimals. */
-  private static final int MAX_DIGITS = 81;
 
   private enum Operator {
     ADD("+"),
@@ -97,10 +95,11 @@ final class Numbers {
       return integer(result.toBigInteger(), type, () -> operator.describe(a, b));
     }
     int wholeDigits = Math.max(0, result.precision() - result.scale());
-    if (wholeDigits > MAX_DIGITS) {
+    if (wholeDigits > NumericTypes.MAX_DIGITS) {
       throw SqlError.DATA_OUT_OF_RANGE.with("DECIMAL", operator.describe(a, b));
     }
-    return result.setScale(Math.min(result.scale(), MAX_DIGITS - wholeDigits), RoundingMode.DOWN);
+    return result.setScale(
+        Math.min(result.scale(), NumericTypes.MAX_DIGITS - wholeDigits), RoundingMode.DOWN);
   }
 
   /** Operands of 32 bits cannot overflow a long. */

@@ -1,6 +1,5 @@
 package io.polarj.sql.expr;
 
-import com.fasterxml.jackson.databind.node.BooleanNode;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
@@ -306,22 +305,6 @@ public final class RexCompiler {
     };
   }
 
-  /** An argument of JSON, or true and false, as the node that it is. */
-  private static Expr document(RexNode node, Expr expr) {
-    ColumnType type = MySqlTypes.columnType(node.getType());
-    boolean truth =
-        type == MySqlTypes.TRUTH || node.getType().getSqlTypeName() == SqlTypeName.BOOLEAN;
-    if (type.kind() != TypeKind.JSON && !truth) {
-      return expr;
-    }
-    return (row, context) -> {
-      Object value = expr.eval(row, context);
-      return value == null
-          ? null
-          : truth ? BooleanNode.valueOf(Truth.isTrue(value)) : JsonFunctions.stored(value);
-    };
-  }
-
   private static Expr cast(RexNode operand, Expr given, RelDataType relType) {
     if (relType.getSqlTypeName() == SqlTypeName.BOOLEAN) {
       return (row, context) -> {
@@ -369,11 +352,6 @@ public final class RexCompiler {
     boolean strict = function.def().strict();
     Expr[] arguments = operands.toArray(new Expr[0]);
 
-    if (FunctionLibrary.takesDocuments(function.def())) {
-      for (int i = 0; i < arguments.length; i++) {
-        arguments[i] = document(call.getOperands().get(i), arguments[i]);
-      }
-    }
     return (row, context) -> {
       Object[] values = new Object[arguments.length];
       for (int i = 0; i < values.length; i++) {

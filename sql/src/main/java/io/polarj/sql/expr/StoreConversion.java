@@ -1,5 +1,6 @@
 package io.polarj.sql.expr;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
@@ -278,7 +279,11 @@ public final class StoreConversion {
   }
 
   private Object text(Object value) {
-    String text = validText(value);
+    String text =
+        validText(
+            value instanceof Double number
+                ? ValueText.floating(number, MySqlTypes.length(type))
+                : value);
     if (type.kind() == TypeKind.CHAR || type.kind() == TypeKind.VARCHAR) {
       return limited(text);
     }
@@ -345,6 +350,9 @@ public final class StoreConversion {
 
   /** In the form that MySQL keeps. */
   private Object json(Object value) {
+    if (value instanceof JsonNode document) {
+      return JsonText.print(document);
+    }
     if (value instanceof byte[]) {
       throw SqlError.INVALID_JSON_CHARSET.with();
     }

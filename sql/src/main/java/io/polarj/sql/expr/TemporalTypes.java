@@ -30,7 +30,9 @@ public final class TemporalTypes {
   static int digits(ColumnType type, Object constant) {
     if (constant instanceof String text) {
       TemporalParser.ParsedTime time = TemporalParser.time(text);
-      return time == null ? MAX_DIGITS : time.fractionDigits();
+      return time != null
+          ? time.fractionDigits()
+          : TemporalParser.date(text) != null ? 0 : MAX_DIGITS;
     }
     return constant instanceof ParameterType parameter && MySqlTypes.isString(type)
         ? parameter.scale()

@@ -19,7 +19,7 @@ record TypedValue(Object value, ColumnType type, boolean hexLiteral) {
   /** Whether the class of a value is not enough to convert it. */
   static boolean isNeeded(ColumnType type) {
     return switch (type.kind()) {
-      case ENUM, SET, JSON, BIT, YEAR, FLOAT, DOUBLE, TIME, DATETIME, TIMESTAMP -> true;
+      case ENUM, SET, JSON, YEAR, FLOAT, DOUBLE, TIME, DATETIME, TIMESTAMP -> true;
       default -> type.zerofill() || isOutsideUtf8(type);
     };
   }
@@ -40,6 +40,9 @@ record TypedValue(Object value, ColumnType type, boolean hexLiteral) {
       return MySqlTypes.isNumeric(column)
           ? Values.integer(new BigInteger(1, (byte[]) value))
           : value;
+    }
+    if (type.kind() == TypeKind.JSON && column.kind() == TypeKind.JSON) {
+      return JsonValues.of(value, type);
     }
     if (type.kind() == TypeKind.JSON) {
       return MySqlTypes.isString(column) ? value : JsonValues.scalar(value);

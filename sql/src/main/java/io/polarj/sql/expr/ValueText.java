@@ -9,6 +9,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.LocalDateTime;
+import java.util.List;
 
 /** Formats values as MySQL prints them, in results and in string context alike. */
 public final class ValueText {
@@ -85,9 +86,24 @@ public final class ValueText {
     int exponent = digits.precision() - digits.scale() - 1;
     boolean plain =
         exponent >= -MAX_PLAIN_EXPONENT && (exponent < MAX_PLAIN_EXPONENT || digits.scale() > 0);
-    return plain
-        ? digits.toPlainString()
-        : digits.scaleByPowerOfTen(-exponent).toPlainString() + "e" + exponent;
+    return plain ? digits.toPlainString() : scientific(digits);
+  }
+
+  /** A DOUBLE rounded to at most {@code width} characters, if any notation is that short. */
+  static String floating(double value, int width) {
+    String full = floating(value);
+    for (int count = Math.min(width, 17); full.length() > width && count > 0; count--) {
+      BigDecimal digits =
+          BigDecimal.valueOf(value)
+              .round(new MathContext(count, RoundingMode.HALF_EVEN))
+              .stripTrailingZeros();
+      for (String text : List.of(digits.toPlainString(), scientific(digits))) {
+        if (text.length() <= width) {
+          return text;
+        }
+      }
+    }
+    return full;
   }
 
   /** A FLOAT with six significant digits. */
@@ -96,5 +112,10 @@ public final class ValueText {
         value == 0 || !Float.isFinite(value)
             ? (double) value
             : new BigDecimal(value).round(FLOAT_DIGITS).doubleValue());
+  }
+
+  private static String scientific(BigDecimal digits) {
+    int exponent = digits.precision() - digits.scale() - 1;
+    return digits.scaleByPowerOfTen(-exponent).toPlainString() + "e" + exponent;
   }
 }

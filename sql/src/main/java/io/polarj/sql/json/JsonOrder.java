@@ -35,11 +35,7 @@ public final class JsonOrder implements Comparator<JsonNode> {
 
   /** Of a value that is stored or computed as JSON, and so is valid. */
   public static Key key(String text) {
-    try {
-      return new Key(JsonText.parse(text));
-    } catch (JsonText.Invalid e) {
-      throw new IllegalArgumentException("no JSON: " + text, e);
-    }
+    return new Key(JsonText.parsePrinted(text));
   }
 
   @Override

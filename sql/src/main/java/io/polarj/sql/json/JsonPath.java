@@ -6,7 +6,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.polarj.sql.error.SqlError;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A path such as {@code $.a[2]."b c"}, {@code $.*}, {@code $[last]} or {@code $**.name}. What is no
@@ -20,13 +24,40 @@ public final class JsonPath {
     REPLACE
   }
 
+  /** A value in a document, and the path without wildcards that leads to it. */
+  private record Match(String path, JsonNode node) {
+    private static final Pattern IDENTIFIER = Pattern.compile("[\\p{L}_$][\\p{L}\\d_$]*");
+
+    private Match member(String name) {
+      return new Match(
+          path
+              + "."
+              + (IDENTIFIER.matcher(name).matches()
+                  ? name
+                  : JsonText.print(JsonNodeFactory.instance.textNode(name))),
+          node.get(name));
+    }
+
+    private Match cell(int index) {
+      return new Match(path + "[" + index + "]", node.get(index));
+    }
+
+    private List<Match> withDescendants() {
+      List<Match> all = new ArrayList<>(List.of(this));
+      step(node.isArray() ? ALL : new Member(null), this)
+          .forEach(child -> all.addAll(child.withDescendants()));
+      return all;
+    }
+  }
+
   private sealed interface Leg {}
 
   /** {@code name} null: all members. */
   private record Member(String name) implements Leg {}
 
   /** From one place to another; {@code fromEnd}: counted from the last. */
-  private record Cells(int from, boolean fromEnd, int to, boolean toEnd) implements Leg {
+  private record Cells(int from, boolean fromEnd, int to, boolean toEnd, boolean one)
+      implements Leg {
     int first(int size) {
       return fromEnd ? size - 1 - from : from;
     }
@@ -34,15 +65,11 @@ public final class JsonPath {
     int last(int size) {
       return toEnd ? size - 1 - to : to;
     }
-
-    boolean one() {
-      return from == to && fromEnd == toEnd;
-    }
   }
 
   private record Descendants() implements Leg {}
 
-  private static final Cells ALL = new Cells(0, false, 0, true);
+  private static final Cells ALL = new Cells(-1, false, 0, true, false);
 
   private final String text;
   private final List<Leg> legs = new ArrayList<>();
@@ -97,28 +124,37 @@ public final class JsonPath {
   }
 
   private Leg member() {
+    while (Character.isWhitespace(next())) {
+      at++;
+    }
     if (next() == '*') {
       at++;
       return new Member(null);
     }
     if (next() == '"') {
-      int end = text.indexOf('"', at + 1);
-      if (end < 0) {
-        throw invalid();
-      }
-      String name = text.substring(at + 1, end);
-      at = end + 1;
-      return new Member(name);
+      return new Member(quotedName());
     }
     int start = at;
     while (at < text.length()
         && (Character.isLetterOrDigit(text.charAt(at)) || "_$".indexOf(text.charAt(at)) >= 0)) {
       at++;
     }
-    if (at == start) {
+    if (at == start || Character.isDigit(text.charAt(start))) {
       throw invalid();
     }
     return new Member(text.substring(start, at));
+  }
+
+  private String quotedName() {
+    int start = at++;
+    while (next() != '"') {
+      at += next() == '\\' ? 2 : 1;
+    }
+    try {
+      return JsonText.parse(text.substring(start, ++at)).textValue();
+    } catch (JsonText.Invalid e) {
+      throw invalid();
+    }
   }
 
   private Leg cells() {
@@ -136,8 +172,11 @@ public final class JsonPath {
     int to = ends.length == 2 ? cell(ends[1]) : from;
     boolean fromEnd = ends[0].startsWith("last");
     boolean toEnd = ends.length == 2 ? ends[1].startsWith("last") : fromEnd;
+    if (fromEnd == toEnd && (fromEnd ? from < to : from > to)) {
+      throw invalid();
+    }
     at = end + 1;
-    return new Cells(from, fromEnd, to, toEnd);
+    return new Cells(from, fromEnd, to, toEnd, ends.length == 1);
   }
 
   private int cell(String written) {
@@ -164,40 +203,43 @@ public final class JsonPath {
   }
 
   public List<JsonNode> find(JsonNode document) {
-    List<JsonNode> found = List.of(document);
+    return locate(document).stream().map(Match::node).toList();
+  }
+
+  /** The matches in document order, each only once. */
+  private List<Match> locate(JsonNode document) {
+    List<Match> found = List.of(new Match("$", document));
     for (Leg leg : legs) {
-      List<JsonNode> next = new ArrayList<>();
-      for (JsonNode node : found) {
-        step(leg, node, next);
-      }
-      found = next;
+      Map<String, Match> next = new LinkedHashMap<>();
+      found.forEach(
+          match -> step(leg, match).forEach(child -> next.putIfAbsent(child.path, child)));
+      found = List.copyOf(next.values());
     }
     return found;
   }
 
-  private static void step(Leg leg, JsonNode node, List<JsonNode> into) {
-    switch (leg) {
-      case Member member -> {
-        if (node.isObject() && member.name() == null) {
-          JsonText.keys(node).forEach(key -> into.add(node.get(key)));
-        } else if (node.isObject() && node.has(member.name())) {
-          into.add(node.get(member.name()));
-        }
-      }
-      case Cells cells -> {
-        int size = node.isArray() ? node.size() : 1;
-        for (int i = Math.max(0, cells.first(size)); i <= cells.last(size) && i < size; i++) {
-          into.add(node.isArray() ? node.get(i) : node);
-        }
-      }
-      case Descendants all -> {
-        into.add(node);
-        node.forEach(child -> step(all, child, into));
-      }
-    }
+  private static List<Match> step(Leg leg, Match from) {
+    JsonNode node = from.node;
+    return switch (leg) {
+      case Member member when member.name() == null ->
+          JsonText.keys(node).stream().map(from::member).toList();
+      case Member member ->
+          node.has(member.name()) ? List.of(from.member(member.name())) : List.of();
+      case Cells cells when node.isArray() ->
+          IntStream.range(
+                  Math.max(0, cells.first(node.size())),
+                  Math.min(node.size(), cells.last(node.size()) + 1))
+              .mapToObj(from::cell)
+              .toList();
+      case Cells cells ->
+          !cells.equals(ALL) && cells.first(1) <= 0 && cells.last(1) >= 0
+              ? List.of(from)
+              : List.of();
+      case Descendants _ -> from.withDescendants();
+    };
   }
 
-  private void requireOnePlace() {
+  public void requireOnePlace() {
     if (wild()) {
       throw SqlError.JSON_PATH_NO_WILDCARD.with();
     }
@@ -209,7 +251,7 @@ public final class JsonPath {
     if (legs.isEmpty()) {
       return how == Change.INSERT ? document : value;
     }
-    List<JsonNode> parents = parents(document);
+    List<JsonNode> parents = parent().find(document);
     if (parents.isEmpty()) {
       return document;
     }
@@ -226,16 +268,31 @@ public final class JsonPath {
           array.set(index, value);
         }
       } else if (how != Change.REPLACE) {
-        array.add(value);
+        array.insert(Math.clamp(index, 0, array.size()), value);
+      }
+    } else if (legs.getLast() instanceof Cells cells) {
+      int index = cells.first(1);
+      if (index == 0) {
+        return parent().change(document, value, how);
+      }
+      if (how != Change.REPLACE) {
+        return parent()
+            .change(
+                document,
+                JsonNodeFactory.instance
+                    .arrayNode()
+                    .add(parent)
+                    .insert(Math.clamp(index, 0, 1), value),
+                Change.REPLACE);
       }
     }
     return document;
   }
 
-  private List<JsonNode> parents(JsonNode document) {
+  private JsonPath parent() {
     JsonPath parent = new JsonPath(text);
     parent.legs.addAll(legs.subList(0, legs.size() - 1));
-    return parent.find(document);
+    return parent;
   }
 
   /** Removes the place; {@code $} can not be removed. */
@@ -244,7 +301,7 @@ public final class JsonPath {
     if (legs.isEmpty()) {
       throw SqlError.JSON_VACUOUS_PATH.with();
     }
-    for (JsonNode parent : parents(document)) {
+    for (JsonNode parent : parent().find(document)) {
       if (legs.getLast() instanceof Member member && parent instanceof ObjectNode object) {
         object.remove(member.name());
       } else if (legs.getLast() instanceof Cells cells && parent instanceof ArrayNode array) {
@@ -256,6 +313,7 @@ public final class JsonPath {
 
   /** Adds the value to the array at the place; what is none becomes one. */
   public JsonNode append(JsonNode document, JsonNode value) {
+    requireOnePlace();
     List<JsonNode> found = find(document);
     if (found.isEmpty()) {
       return document;
@@ -266,5 +324,19 @@ public final class JsonPath {
     }
     ArrayNode array = JsonNodeFactory.instance.arrayNode().add(found.get(0)).add(value);
     return change(document, array, Change.REPLACE);
+  }
+
+  /** Inserts the value before the array cell that the path names. */
+  public JsonNode insertBefore(JsonNode document, JsonNode value) {
+    requireOnePlace();
+    if (legs.isEmpty() || !(legs.getLast() instanceof Cells cell)) {
+      throw SqlError.JSON_PATH_NOT_ARRAY_CELL.with();
+    }
+    for (JsonNode parent : parent().find(document)) {
+      if (parent instanceof ArrayNode array) {
+        array.insert(Math.clamp(cell.first(array.size()), 0, array.size()), value);
+      }
+    }
+    return document;
   }
 }

@@ -1,22 +1,38 @@
 package io.polarj.sql.json;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.polarj.sql.error.SqlError;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.StringJoiner;
 
 /**
  * JSON from and to text. Printed, an object's keys are sorted by length and then by bytes, and
  * there is a blank after each comma and colon. Stateless.
  */
 public final class JsonText {
-  private static final ObjectMapper MAPPER =
-      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+  private static final int MAX_DEPTH = 100;
+  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+  private static final JsonFactory PARSERS =
+      JsonFactory.builder()
+          .streamReadConstraints(
+              StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
+          .build();
 
   private JsonText() {}
 
@@ -35,20 +51,121 @@ public final class JsonText {
     }
   }
 
+  /** Parses a user's text. A number with a fraction or exponent is a DOUBLE. */
   public static JsonNode parse(String text) throws Invalid {
-    try {
-      JsonNode node = MAPPER.readTree(text);
-      if (node.isMissingNode()) {
+    return parse(text, false);
+  }
+
+  private static JsonNode parse(String text, boolean printed) throws Invalid {
+    try (JsonParser parser = PARSERS.createParser(text)) {
+      if (parser.nextToken() == null) {
         throw new Invalid("The document is empty.", 0, null);
+      }
+      JsonNode node = read(parser, printed, 0);
+      if (parser.nextToken() != null) {
+        throw new Invalid(
+            "The document root must not be followed by other values.",
+            parser.currentTokenLocation().getCharOffset(),
+            null);
       }
       return node;
     } catch (JsonProcessingException e) {
-      long position = e.getLocation() == null ? 0 : Math.max(0, e.getLocation().getCharOffset());
-      throw new Invalid("Invalid value.", position, e);
+      throw new Invalid(
+          "Invalid value.",
+          e.getLocation() == null ? 0 : Math.max(0, e.getLocation().getCharOffset()),
+          e);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
+  /** Parses the output of {@link #print}, in which a DECIMAL keeps all its digits. */
+  public static JsonNode parsePrinted(String text) {
+    try {
+      // The implicit default of a NOT NULL column is empty.
+      return text.isEmpty() ? NODES.nullNode() : parse(text, true);
+    } catch (Invalid e) {
+      throw new IllegalArgumentException("not a JSON value: " + text, e);
+    }
+  }
+
+  private static JsonNode read(JsonParser parser, boolean printed, int depth) throws IOException {
+    if (!printed && depth >= MAX_DEPTH && parser.currentToken().isStructStart()) {
+      throw SqlError.JSON_DOCUMENT_TOO_DEEP.with(MAX_DEPTH);
+    }
+    return switch (parser.currentToken()) {
+      case START_OBJECT -> {
+        ObjectNode object = NODES.objectNode();
+        while (parser.nextValue() != JsonToken.END_OBJECT) {
+          object.set(parser.currentName(), read(parser, printed, depth + 1));
+        }
+        yield object;
+      }
+      case START_ARRAY -> {
+        ArrayNode array = NODES.arrayNode();
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+          array.add(read(parser, printed, depth + 1));
+        }
+        yield array;
+      }
+      case VALUE_STRING -> NODES.textNode(parser.getText());
+      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> readNumber(parser, printed);
+      case VALUE_TRUE, VALUE_FALSE -> NODES.booleanNode(parser.getBooleanValue());
+      default -> NODES.nullNode();
+    };
+  }
+
+  private static JsonNode readNumber(JsonParser parser, boolean printed) throws IOException {
+    String digits = parser.getText();
+    if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT) {
+      BigInteger whole = parser.getBigIntegerValue();
+      if (printed || whole.bitLength() <= (whole.signum() < 0 ? Long.SIZE - 1 : Long.SIZE)) {
+        return NODES.numberNode(whole);
+      }
+    }
+    JsonNode real = NODES.numberNode(Double.parseDouble(digits));
+    if (Double.isInfinite(real.doubleValue())) {
+      throw new JsonParseException(parser, "number out of range");
+    }
+    return printed && !number(real).equals(digits)
+        ? NODES.numberNode(new BigDecimal(digits))
+        : real;
+  }
+
+  /** The number of levels in a document. A scalar or an empty container has one. */
+  public static long depth(JsonNode node) {
+    long deepest = 0;
+    for (JsonNode child : node) {
+      deepest = Math.max(deepest, depth(child));
+    }
+    return deepest + 1;
+  }
+
+  /** JSON_PRETTY: one item per line, indented by two spaces per level. */
+  public static String pretty(JsonNode node) {
+    return pretty(node, "\n");
+  }
+
+  private static String pretty(JsonNode node, String newline) {
+    if (node.isEmpty()) {
+      return print(node);
+    }
+    String inner = newline + "  ";
+    StringJoiner items = new StringJoiner("," + inner, inner, newline);
+    if (node.isArray()) {
+      node.forEach(item -> items.add(pretty(item, inner)));
+      return "[" + items + "]";
+    }
+    keys(node)
+        .forEach(
+            key -> items.add(print(NODES.textNode(key)) + ": " + pretty(node.get(key), inner)));
+    return "{" + items + "}";
+  }
+
   public static String print(JsonNode node) {
+    if (depth(node) > MAX_DEPTH + 1) {
+      throw SqlError.JSON_DOCUMENT_TOO_DEEP.with(MAX_DEPTH);
+    }
     StringBuilder text = new StringBuilder();
     print(node, text);
     return text.toString();

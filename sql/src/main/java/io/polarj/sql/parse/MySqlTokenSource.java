@@ -386,6 +386,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
           "TIMESTAMPADD",
           "GROUP_CONCAT" ->
           KINDS.get(word);
+      case "INTERVAL" -> hasSeveralArguments() ? SqlParserImplConstants.IDENTIFIER : -1;
       case "SUBSTRING", "SUBSTR", "MID" -> SqlParserImplConstants.SUBSTRING_FUNCTION;
       case "CHAR" -> SqlParserImplConstants.CHAR_FUNCTION;
       case "DEFAULT" -> SqlParserImplConstants.DEFAULT_FUNCTION;
@@ -399,7 +400,24 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
     };
   }
 
+  /** Tells the function INTERVAL(n, limit, ...) from the operand INTERVAL (n) DAY. */
+  private boolean hasSeveralArguments() {
+    int open = 1;
+    for (int i = 2; open > 0 && ahead(i).kind() != TokenKind.END; i++) {
+      if (open == 1 && ahead(i).isOperator(",")) {
+        return true;
+      }
+      open += ahead(i).isOperator("(") ? 1 : ahead(i).isOperator(")") ? -1 : 0;
+    }
+    return false;
+  }
+
   private int withoutCall(String word) {
+    if (before(2).is("GET_FORMAT")
+        && before(1).isOperator("(")
+        && Set.of("DATE", "TIME", "DATETIME", "TIMESTAMP").contains(word)) {
+      return SqlParserImplConstants.MYSQL_STRING;
+    }
     return switch (word) {
       case "CURRENT_DATE",
           "CURRENT_TIME",

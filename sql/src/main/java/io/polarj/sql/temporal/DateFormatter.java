@@ -42,7 +42,7 @@ public final class DateFormatter {
         };
     return formats == null
         ? null
-        : formats.get(type.equals("DATE") ? 0 : type.equals("TIME") ? 1 : 2);
+        : formats.get(type.equalsIgnoreCase("DATE") ? 0 : type.equalsIgnoreCase("TIME") ? 1 : 2);
   }
 
   private String expand(String format) {

@@ -26,7 +26,8 @@ public final class TemporalParser {
       return date == null
           ? null
           : new ParsedTime(
-              Duration.ofNanos(date.fields().time().toNanoOfDay()),
+              Duration.ofNanos(date.fields().time().toNanoOfDay())
+                  .plusDays(date.fields().dateNumber() <= 31 ? date.fields().day() : 0),
               date,
               date.fractionDigits(),
               date.truncated());

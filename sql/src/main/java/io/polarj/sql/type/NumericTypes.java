@@ -3,6 +3,8 @@ package io.polarj.sql.type;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
 import org.apache.calcite.sql.SqlKind;
 
@@ -10,6 +12,9 @@ import org.apache.calcite.sql.SqlKind;
 public final class NumericTypes {
   /** The scale of a floating-point type without a declared number of decimals. */
   public static final int FLOATING_SCALE = 31;
+
+  /** The capacity of MySQL's intermediate decimals. */
+  public static final int MAX_DIGITS = 81;
 
   private static final int DOUBLE_DIGITS = 17;
   private static final int WORD_DIGITS = 9;
@@ -39,7 +44,7 @@ public final class NumericTypes {
   public static ColumnType operand(ColumnType type) {
     return switch (type.kind()) {
       case TINYINT, SMALLINT, MEDIUMINT, INT, BIGINT -> type;
-      case DECIMAL -> MySqlTypes.decimal(type.length(), type.scale());
+      case DECIMAL -> decimal(type.length(), type.scale());
       case YEAR, BIT -> MySqlTypes.UNSIGNED_BIGINT;
       case DATE, TIME, DATETIME, TIMESTAMP ->
           type.scale() == 0
@@ -71,7 +76,7 @@ public final class NumericTypes {
       return MySqlTypes.decimal(MySqlTypes.digits(a) + MySqlTypes.digits(b), a.scale() + b.scale());
     }
     int carry = operator == SqlKind.MOD ? 0 : 1;
-    return MySqlTypes.decimal(Math.max(wholeDigits(a), wholeDigits(b)) + carry + scale, scale);
+    return decimal(Math.max(wholeDigits(a), wholeDigits(b)) + carry + scale, scale);
   }
 
   /** The type of {@code a / b} under a {@code div_precision_increment}. */
@@ -105,5 +110,21 @@ public final class NumericTypes {
         ? new ColumnType(
             type.kind(), true, type.length(), type.scale(), type.collation(), List.of())
         : type;
+  }
+
+  /** A computed DECIMAL. It keeps the scale of a literal that has more decimals than any column. */
+  public static ColumnType decimal(int precision, int scale) {
+    return scale <= MySqlTypes.MOST_SCALE
+        ? MySqlTypes.decimal(precision, scale)
+        : new ColumnType(TypeKind.DECIMAL, false, precision, scale, Collation.BINARY, List.of());
+  }
+
+  /** A literal beyond the capacity loses decimals first, and then becomes the largest DECIMAL. */
+  public static BigDecimal literal(BigDecimal number) {
+    int room = MAX_DIGITS - wholeWords(Math.max(0, number.precision() - number.scale()));
+    if (room < 0) {
+      return new BigDecimal((number.signum() < 0 ? "-" : "") + "9".repeat(65));
+    }
+    return number.setScale(Math.min(number.scale(), room), RoundingMode.DOWN);
   }
 }

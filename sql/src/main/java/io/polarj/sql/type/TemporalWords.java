@@ -2,21 +2,35 @@ package io.polarj.sql.type;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.temporal.TemporalParser;
 import java.util.Locale;
 
 /** What the words before literals of date and time, and those after INTERVAL, mean. */
 public final class TemporalWords {
   private TemporalWords() {}
 
-  /** The type of {@code DATE 'text'} and so on. */
+  /** The type of {@code DATE 'text'} and the like. Throws error 1525 if the text is invalid. */
   public static ColumnType literal(String word, String text) {
-    int point = text.lastIndexOf('.');
-    int digits = point < 0 ? 0 : text.length() - point - 1;
-    return switch (word.toUpperCase(Locale.ROOT)) {
-      case "DATE" -> MySqlTypes.DATE;
-      case "TIME" -> MySqlTypes.temporal(TypeKind.TIME, digits);
-      default -> MySqlTypes.temporal(TypeKind.DATETIME, digits);
-    };
+    if (word.equalsIgnoreCase("TIME")) {
+      TemporalParser.ParsedTime time = TemporalParser.time(text);
+      if (time == null
+          || time.truncated()
+          || time.date() != null
+          || time.value().abs().toHours() > 838) {
+        throw SqlError.WRONG_TEMPORAL_VALUE.with("TIME", text);
+      }
+      return MySqlTypes.temporal(TypeKind.TIME, time.fractionDigits());
+    }
+    TypeKind kind = word.equalsIgnoreCase("DATE") ? TypeKind.DATE : TypeKind.DATETIME;
+    TemporalParser.ParsedDate date = TemporalParser.date(text);
+    if (date == null
+        || date.truncated()
+        || date.fields().isPastEndOfMonth()
+        || date.hasTime() != (kind == TypeKind.DATETIME)) {
+      throw SqlError.WRONG_TEMPORAL_VALUE.with(kind, text);
+    }
+    return MySqlTypes.temporal(kind, date.fractionDigits());
   }
 
   /** A unit of time such as DAY or HOUR_MINUTE, or null when the word is none. */

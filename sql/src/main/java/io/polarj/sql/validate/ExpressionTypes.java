@@ -296,7 +296,7 @@ final class ExpressionTypes {
     return switch (name) {
       case "SUM" ->
           exact
-              ? MySqlTypes.decimal(MySqlTypes.digits(number) + 22, MySqlTypes.scale(number))
+              ? NumericTypes.decimal(MySqlTypes.digits(number) + 22, MySqlTypes.scale(number))
               : number;
       case "AVG" -> quotient(number, MySqlTypes.BIGINT);
 

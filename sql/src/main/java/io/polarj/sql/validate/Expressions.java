@@ -1,6 +1,7 @@
 package io.polarj.sql.validate;
 
 import io.polarj.sql.ast.MySqlOperators;
+import io.polarj.sql.type.NumericTypes;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -107,7 +108,8 @@ public final class Expressions {
     };
   }
 
-  private static Object number(BigDecimal number) {
+  private static Object number(BigDecimal written) {
+    BigDecimal number = NumericTypes.literal(written);
     return number.scale() == 0 && number.toBigInteger().bitLength() < Long.SIZE
         ? (Object) number.longValue()
         : number;

@@ -203,6 +203,18 @@ public final class MySqlValidator extends SqlValidatorImpl {
     return index < parameterTypes.size() ? parameterTypes.get(index) : null;
   }
 
+  /** Gives VALUES(column) or DEFAULT(column) the type of that column of the statement's target. */
+  void typeAsTargetColumn(SqlCall call) {
+    String name = ((SqlIdentifier) call.operand(0)).names.getLast();
+    tables().stream()
+        .map(PolarTable::def)
+        .filter(table -> table.column(name) >= 0)
+        .findFirst()
+        .ifPresent(table ->
+            setValidatedNodeType(
+                call, MySqlTypes.of(table.columns().get(table.column(name)).type(), true)));
+  }
+
   public RelDataType parameterType(int index) {
     ParameterType type = parameter(index);
     return type == null || type.isNull()

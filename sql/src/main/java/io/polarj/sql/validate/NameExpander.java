@@ -34,6 +34,7 @@ final class NameExpander extends SqlShuttle {
   public SqlNode visit(SqlCall call) {
     if (call.getOperator().equals(MySqlOperators.INSERTED_VALUE)
         || call.getOperator().equals(MySqlOperators.DEFAULT_OF)) {
+      validator.typeAsTargetColumn(call);
       return call;
     }
     if (call.getKind() == SqlKind.SCALAR_QUERY) {
