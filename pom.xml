@@ -40,6 +40,7 @@
     <caffeine.version>3.3.1</caffeine.version>
     <fmpp.version>0.9.16</fmpp.version>
     <hikaricp.version>7.1.0</hikaricp.version>
+    <hibernate.version>7.1.4.Final</hibernate.version>
     <mariadb-client.version>3.5.11</mariadb-client.version>
     <postgresql-client.version>42.7.13</postgresql-client.version>
     <mysql-client.version>9.7.0</mysql-client.version>
@@ -114,6 +115,7 @@
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikaricp.version}</version></dependency>
       <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>${mariadb-client.version}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql-client.version}</version></dependency>
+      <dependency><groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><version>${hibernate.version}</version></dependency>
       <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><version>${mysql-client.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Loads, runs and checks a scaled-down database with foreign keys. */
 class TpccWorkloadTest {
   private static final Scale SCALE = new Scale(3, 200, 12);
-  private static final TpccDataset DATASET = new TpccDataset(SCALE, false);
+  private static final TpccDataset DATASET = new TpccDataset(SCALE, true);
   private static final PrintStream QUIET = new PrintStream(OutputStream.nullOutputStream());
   private static final int TERMINALS = 4;
 
@@ -48,7 +48,7 @@ class TpccWorkloadTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"READ_COMMITTED", "REPEATABLE_READ"})
+  @EnumSource(names = {"READ_COMMITTED", "REPEATABLE_READ", "SERIALIZABLE"})
   void concurrentTerminalsKeepTheDataConsistent(Isolation isolation) throws Exception {
     TpccMeter meter = new TpccMeter();
     int before = orders();
