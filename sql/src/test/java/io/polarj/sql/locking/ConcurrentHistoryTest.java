@@ -84,7 +84,7 @@ class ConcurrentHistoryTest {
   @ParameterizedTest
   @EnumSource(names = {"RU", "RC", "RR"})
   void weakerLevelsLeaveNoOrphanAndNoDuplicate(Scenario.Level level) throws Exception {
-    runSessions(level.ordinal(), level);
+    runSessions(0, level);
   }
 
   @Test
