@@ -20,7 +20,7 @@ final class ServerViews {
                       "DEFAULT",
                       "PolarJ's transactional B+tree tables",
                       "YES",
-                      "NO",
+                      "YES",
                       "YES"
                     })),
         VirtualTable.named("CHARACTER_SETS")
