@@ -3,7 +3,6 @@ package io.polarj.sql.admin;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.LockReport;
 import io.polarj.engine.api.TransactionStatus;
-import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionContext;
 import java.time.Duration;
@@ -18,13 +17,10 @@ final class InnodbStatus {
   private InnodbStatus() {}
 
   /** Runs the statement, whose words up to ENGINE have been read. */
-  static void show(Words words, Session session, ResultSink sink) {
-    words.expect("INNODB");
-    words.expect("STATUS");
-    words.expectEnd();
+  static ShowTable table(Session session) {
     ShowTable table = new ShowTable().text("Type", "Name", "Status");
     table.row("InnoDB", "", of(session, session.services().engine().status()));
-    table.send(sink, row -> true);
+    return table;
   }
 
   private static String of(SessionContext session, EngineStatus engine) {

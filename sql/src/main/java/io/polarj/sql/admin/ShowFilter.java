@@ -1,99 +1,48 @@
 package io.polarj.sql.admin;
 
-import io.polarj.sql.catalog.TypeText;
+import io.polarj.sql.ast.Show;
+import io.polarj.sql.exec.PreparedPlan;
 import io.polarj.sql.exec.SqlEngine;
-import io.polarj.sql.result.ResultColumn;
-import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.result.RowCollector;
 import io.polarj.sql.session.Session;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
-import java.util.StringJoiner;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/**
- * LIKE 'pattern' on the first column, or WHERE with any condition over the columns, which a query
- * over the rows evaluates. One use.
- */
+/** The LIKE and WHERE clauses of SHOW. */
 final class ShowFilter {
-  private final Words words;
-  private final ShowTable table;
+  private ShowFilter() {}
 
-  ShowFilter(Words words, ShowTable table) {
-    this.words = words;
-    this.table = table;
-  }
-
-  Predicate<Object[]> parse(SqlEngine engine, Session session) {
-    Predicate<Object[]> filter = row -> true;
-    if (words.accept("LIKE")) {
-      String given = words.nameOrString();
-      Pattern pattern = like(given);
-      table.filteredBy(given);
-      filter = row -> row[0] != null && pattern.matcher(row[0].toString()).matches();
-    } else if (words.accept("WHERE")) {
-      Set<Object[]> kept = matching(words.expressionText(), engine, session);
-      filter = kept::contains;
+  static Predicate<Object[]> of(Show show, ShowTable table, SqlEngine engine, Session session) {
+    if (show.like() != null) {
+      Pattern pattern = like(show.like());
+      table.filteredBy(show.like());
+      return row -> row[0] != null && pattern.matcher(row[0].toString()).matches();
     }
-    words.expectEnd();
-    return filter;
-  }
-
-  /** The rows for which the condition holds. */
-  private Set<Object[]> matching(String condition, SqlEngine engine, Session session) {
-    Set<Object[]> kept = new HashSet<>();
-    if (table.rows().isEmpty()) {
-      return kept;
+    if (show.where() == null) {
+      return row -> true;
     }
-    StringJoiner rows = new StringJoiner(" UNION ALL ");
-    for (int i = 0; i < table.rows().size(); i++) {
-      StringJoiner row = new StringJoiner(", ", "SELECT ", "");
-      row.add(i + " AS `#`");
-      for (int k = 0; k < table.columns().size(); k++) {
-        row.add(
-            literal(table.rows().get(i)[k])
-                + " AS `"
-                + table.columns().get(k).name().replace("`", "``")
-                + "`");
-      }
-      rows.add(row.toString());
-    }
-    engine.execute(
-        session,
-        "SELECT `#` FROM (" + rows + ") `rows` WHERE " + condition,
-        new Numbers(number -> kept.add(table.rows().get(number))));
-    return kept;
-  }
-
-  private static String literal(Object value) {
-    return switch (value) {
-      case null -> "NULL";
-      case Long number -> number.toString();
-      default -> TypeText.quote(value.toString());
+    // The values are parameters, so that stored text is never parsed as SQL.
+    String columns =
+        table.columns().stream()
+            .map(column -> "? AS `" + column.name().replace("`", "``") + "`")
+            .collect(Collectors.joining(", "));
+    PreparedPlan condition =
+        engine.prepare(
+            session,
+            "SELECT 1 FROM (SELECT "
+                + columns
+                + ") `row` WHERE ("
+                + show.where().text()
+                + ") LIMIT 1");
+    return row -> {
+      RowCollector match = new RowCollector();
+      engine.execute(session, condition, row, match);
+      return !match.rows().isEmpty();
     };
   }
 
-  private record Numbers(java.util.function.IntConsumer each) implements ResultSink {
-    @Override
-    public void columns(List<ResultColumn> columns) {}
-
-    @Override
-    public void row(Object[] values) {
-      each.accept(((Number) values[0]).intValue());
-    }
-
-    @Override
-    public void end() {}
-
-    @Override
-    public void ok(long affectedRows, long lastInsertId, String info) {
-      throw new IllegalStateException("a query has rows");
-    }
-  }
-
-  /** A LIKE pattern as a regular expression, case-insensitive as MySQL's metadata collation is. */
-  static Pattern like(String pattern) {
+  private static Pattern like(String pattern) {
     StringBuilder regex = new StringBuilder();
     for (int i = 0; i < pattern.length(); i++) {
       char c = pattern.charAt(i);

@@ -5,6 +5,7 @@ import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.ast.Show;
 import io.polarj.sql.catalog.CharsetListing;
 import io.polarj.sql.catalog.CreateStatements;
 import io.polarj.sql.catalog.TableDescription;
@@ -15,101 +16,97 @@ import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.ReportedVariables;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Warnings;
 import io.polarj.sql.temporal.TimestampDefaults;
 import io.polarj.sql.variable.VariableScope;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** SHOW and DESCRIBE. */
-final class ShowStatement {
-  private final Words words;
+public final class ShowStatement {
+  private final Show show;
   private final Session session;
   private final SqlEngine engine;
   private final Catalog catalog;
 
-  ShowStatement(Words words, Session session, SqlEngine engine) {
-    this.words = words;
+  public ShowStatement(Show show, Session session, SqlEngine engine) {
+    this.show = show;
     this.session = session;
     this.engine = engine;
     this.catalog = engine.engine().catalog();
   }
 
-  void run(ResultSink sink) {
-    boolean full = words.accept("FULL");
-    words.accept("EXTENDED");
-    boolean global = words.accept("GLOBAL");
-    if (!global && !words.accept("SESSION")) {
-      words.accept("LOCAL");
-    }
-    String what = words.next().text().toUpperCase(Locale.ROOT);
-    switch (what) {
-      case "DATABASES", "SCHEMAS" -> databases(sink);
-      case "TABLES" -> tables(full, sink);
-      case "TABLE" -> tableStatus(sink);
-      case "OPEN" -> openTables(sink);
-      case "CREATE" -> create(sink);
-      case "COLUMNS", "FIELDS" -> columns(full, sink);
-      case "INDEX", "INDEXES", "KEYS" -> indexes(sink);
-      case "VARIABLES" -> variables(global, sink);
-      case "STATUS" -> status(sink);
-      case "WARNINGS", "ERRORS" -> warnings(what.equals("ERRORS"), sink);
-      case "COUNT" -> countOfWarnings(sink);
-      case "PROCESSLIST" -> processes(full, sink);
-      case "ENGINE" -> InnodbStatus.show(words, session, sink);
-      case "ENGINES" -> engines(sink);
-      case "STORAGE" -> {
-        words.expect("ENGINES");
-        engines(sink);
-      }
-      case "COLLATION" -> collations(sink);
-      case "CHARACTER" -> {
-        words.expect("SET");
-        characterSets(sink);
-      }
-      case "CHARSET" -> characterSets(sink);
-      case "GRANTS" -> grants(sink);
-      case "REPLICA", "SLAVE" -> replica(what.equals("SLAVE"), sink);
-      default -> rest(what, sink);
-    }
+  public void run(ResultSink sink) {
+    ShowTable table = table();
+    table.rows().removeIf(ShowFilter.of(show, table, engine, session).negate());
+    table.send(sink);
+    session.foundRows(table.rows().size());
   }
 
-  /** DESCRIBE table [column]. */
-  void describe(ResultSink sink) {
-    words.accept("TABLE");
-    TableName name = TableName.parse(words, session);
-    ShowTable table = columnTable(name, false);
-    if (!words.atEnd()) {
-      var pattern = ShowFilter.like(words.nameOrString());
-      words.expectEnd();
-      table.send(sink, row -> pattern.matcher(row[0].toString()).matches());
-    } else {
-      words.expectEnd();
-      table.send(sink, row -> true);
-    }
+  private ShowTable table() {
+    return switch (show.kind()) {
+      case DATABASES -> databases();
+      case TABLES -> tables(show.full());
+      case TABLE_STATUS -> tableStatus();
+      case OPEN_TABLES -> new ShowTable().text("Database", "Table").number("In_use", "Name_locked");
+      case CREATE_DATABASE -> createDatabase(false);
+      case CREATE_DATABASE_IF_NOT_EXISTS -> createDatabase(true);
+      case CREATE_TABLE -> createTable();
+      case COLUMNS -> columns(show.full());
+      case INDEXES -> indexes();
+      case TRIGGERS -> triggers();
+      case EVENTS -> events();
+      case PROCEDURE_STATUS, FUNCTION_STATUS -> routines();
+      case GLOBAL_VARIABLES -> variables(true);
+      case VARIABLES -> variables(false);
+      case STATUS -> status();
+      case PROCESSLIST -> processes(show.full());
+      case ENGINE_INNODB_STATUS -> InnodbStatus.table(session);
+      case ENGINES -> engines();
+      case COLLATION -> collations();
+      case CHARACTER_SET -> characterSets();
+      case GRANTS -> grants();
+      case REPLICA_STATUS -> ShowReplicaStatus.table(engine.server().source(), false);
+      case SLAVE_STATUS -> ShowReplicaStatus.table(engine.server().source(), true);
+      case MASTER_STATUS -> new ShowTable().text("File").number("Position").text("Binlog_Do_DB");
+      case BINARY_LOGS -> throw SqlError.NO_BINARY_LOGGING.with();
+      case PLUGINS -> new ShowTable().text("Name", "Status", "Type", "Library", "License");
+      case PRIVILEGES -> new ShowTable().text("Privilege", "Context", "Comment");
+      case PROFILES -> new ShowTable().number("Query_ID").text("Duration", "Query");
+    };
   }
 
-  private void finish(ShowTable table, ResultSink sink) {
-    table.send(sink, new ShowFilter(words, table).parse(engine, session));
+  private ShowTable createDatabase(boolean ifNotExists) {
+    String schema = schemaClause();
+    return new ShowTable()
+        .text("Database")
+        .longText("Create Database")
+        .row(schema, new CreateStatements(catalog, session).createDatabase(schema, ifNotExists));
   }
 
-  private void databases(ResultSink sink) {
+  private ShowTable createTable() {
+    TableDef table = NamedTables.require(show.object(), session);
+    return new ShowTable()
+        .text("Table")
+        .longText("Create Table")
+        .row(
+            table.name(),
+            new CreateStatements(catalog, session).createTable(table, nextAutoIncrement(table)));
+  }
+
+  private ShowTable databases() {
     TreeSet<String> names = new TreeSet<>(catalog.schemas());
     // mysql and sys are accepted as names, but there is nothing in them that a dump could take
     names.addAll(List.of("information_schema", "performance_schema"));
     ShowTable table = new ShowTable().text("Database").namesPattern();
     names.forEach(table::row);
-    finish(table, sink);
+    return table;
   }
 
   private String schemaClause() {
-    String schema =
-        words.accept("FROM") || words.accept("IN") ? words.name() : session.currentSchema();
+    String schema = show.schema() != null ? show.schema() : session.currentSchema();
     if (schema == null) {
       throw SqlError.NO_DB.with();
     }
@@ -128,7 +125,7 @@ final class ShowStatement {
     return tables;
   }
 
-  private void tables(boolean full, ResultSink sink) {
+  private ShowTable tables(boolean full) {
     String schema = schemaClause();
     ShowTable table = new ShowTable().text("Tables_in_" + schema).namesPattern();
     if (full) {
@@ -141,7 +138,7 @@ final class ShowStatement {
         table.row(definition.name());
       }
     }
-    finish(table, sink);
+    return table;
   }
 
   /** 1 without such a column; a replica tells what was reserved when it opened the table. */
@@ -155,8 +152,7 @@ final class ShowStatement {
         .peekAutoIncrement();
   }
 
-  private void tableStatus(ResultSink sink) {
-    words.expect("STATUS");
+  private ShowTable tableStatus() {
     String schema = schemaClause();
     ShowTable table =
         new ShowTable()
@@ -195,58 +191,11 @@ final class ShowStatement {
           TableOptions.createOptions(definition),
           definition.options().getOrDefault("COMMENT", ""));
     }
-    finish(table, sink);
+    return table;
   }
 
-  private void openTables(ResultSink sink) {
-    words.expect("TABLES");
-    if (words.peek().is("FROM") || words.peek().is("IN")) {
-      schemaClause();
-    }
-    finish(new ShowTable().text("Database", "Table").number("In_use", "Name_locked"), sink);
-  }
-
-  private void create(ResultSink sink) {
-    CreateStatements statements = new CreateStatements(catalog, session);
-    if (Stream.of("VIEW", "TRIGGER", "PROCEDURE", "FUNCTION", "EVENT", "USER")
-        .anyMatch(words.peek()::is)) {
-      throw SqlError.NOT_SUPPORTED_YET.with("SHOW CREATE " + words.peek().upper());
-    }
-    if (words.accept("DATABASE") || words.accept("SCHEMA")) {
-      boolean ifMissing = words.acceptAll("IF", "NOT", "EXISTS");
-      String schema = words.name();
-      words.expectEnd();
-      if (!session.services().schemaExists(schema)) {
-        throw SqlError.BAD_DB.with(schema);
-      }
-      new ShowTable()
-          .text("Database")
-          .longText("Create Database")
-          .row(schema, statements.createDatabase(schema, ifMissing))
-          .send(sink, row -> true);
-      return;
-    }
-    words.expect("TABLE");
-    TableName name = TableName.parse(words, session);
-    words.expectEnd();
-    TableDef definition = name.require(session);
-    new ShowTable()
-        .text("Table")
-        .longText("Create Table")
-        .row(definition.name(), statements.createTable(definition, nextAutoIncrement(definition)))
-        .send(sink, row -> true);
-  }
-
-  private void columns(boolean full, ResultSink sink) {
-    if (!words.accept("FROM")) {
-      words.expect("IN");
-    }
-    TableName name = TableName.parse(words, session).inSchemaOf(words);
-    finish(columnTable(name, full), sink);
-  }
-
-  private ShowTable columnTable(TableName name, boolean full) {
-    TableDef definition = name.require(session);
+  private ShowTable columns(boolean full) {
+    TableDef definition = NamedTables.require(show.object(), session);
     ShowTable table = new ShowTable().text("Field").longText("Type");
     if (full) {
       table.text("Collation");
@@ -262,12 +211,9 @@ final class ShowStatement {
     return table;
   }
 
-  private void indexes(ResultSink sink) {
-    if (!words.accept("FROM")) {
-      words.expect("IN");
-    }
-    TableName name = TableName.parse(words, session).inSchemaOf(words);
-    TableDef definition = name.require(session);
+  private ShowTable indexes() {
+
+    TableDef definition = NamedTables.require(show.object(), session);
     ShowTable table =
         new ShowTable()
             .text("Table")
@@ -281,17 +227,17 @@ final class ShowStatement {
     for (Object[] row : TableDescription.indexes(definition)) {
       table.row(row);
     }
-    finish(table, sink);
+    return table;
   }
 
-  private void variables(boolean global, ResultSink sink) {
+  private ShowTable variables(boolean global) {
     ShowTable table = new ShowTable().text("Variable_name", "Value");
     ReportedVariables.show(session, global ? VariableScope.GLOBAL : VariableScope.SESSION)
         .forEach(table::row);
-    finish(table, sink);
+    return table;
   }
 
-  private void status(ResultSink sink) {
+  private ShowTable status() {
     EngineStatus status = engine.engine().status();
     Map<String, String> values = new TreeMap<>();
     status.counters().forEach((name, value) -> values.put(name, value.toString()));
@@ -312,53 +258,10 @@ final class ShowStatement {
     values.put("Ssl_cipher", "");
     ShowTable table = new ShowTable().text("Variable_name", "Value");
     values.forEach(table::row);
-    finish(table, sink);
+    return table;
   }
 
-  private void warnings(boolean errorsOnly, ResultSink sink) {
-    long skip = 0;
-    long limit = Long.MAX_VALUE;
-    if (words.accept("LIMIT")) {
-      limit = words.number();
-      if (words.acceptSymbol(",")) {
-        skip = limit;
-        limit = words.number();
-      }
-    }
-    words.expectEnd();
-    ShowTable table = new ShowTable().text("Level").number("Code").text("Message");
-    List<Warnings.Entry> entries = session.warnings().entries();
-    for (Warnings.Entry entry : entries) {
-      if (errorsOnly && !entry.level().equals("Error")) {
-        continue;
-      }
-      if (skip > 0) {
-        skip--;
-      } else if (limit-- > 0) {
-        table.row(entry.level(), (long) entry.code(), entry.message());
-      }
-    }
-    table.send(sink, row -> true);
-  }
-
-  private void countOfWarnings(ResultSink sink) {
-    words.expectSymbol("(");
-    words.expectSymbol("*");
-    words.expectSymbol(")");
-    boolean errors = words.accept("ERRORS");
-    if (!errors) {
-      words.expect("WARNINGS");
-    }
-    words.expectEnd();
-    String name = errors ? "error_count" : "warning_count";
-    new ShowTable()
-        .number("@@session." + name)
-        .row(session.systemVariable(name))
-        .send(sink, row -> true);
-  }
-
-  private void processes(boolean full, ResultSink sink) {
-    words.expectEnd();
+  private ShowTable processes(boolean full) {
     ShowTable table =
         new ShowTable()
             .number("Id")
@@ -381,12 +284,11 @@ final class ShowStatement {
           process.state(),
           info);
     }
-    table.send(sink, row -> true);
+    return table;
   }
 
-  private void engines(ResultSink sink) {
-    words.expectEnd();
-    new ShowTable()
+  private ShowTable engines() {
+    return new ShowTable()
         .text("Engine", "Support", "Comment", "Transactions", "XA", "Savepoints")
         .row(
             "InnoDB",
@@ -394,11 +296,10 @@ final class ShowStatement {
             "PolarJ's B+tree engine on shared storage, under the name that clients expect",
             "YES",
             "NO",
-            "YES")
-        .send(sink, row -> true);
+            "YES");
   }
 
-  private void collations(ResultSink sink) {
+  private ShowTable collations() {
     ShowTable table =
         new ShowTable()
             .text("Collation", "Charset")
@@ -407,72 +308,41 @@ final class ShowStatement {
             .number("Sortlen")
             .text("Pad_attribute");
     CharsetListing.collations().forEach(table::row);
-    finish(table, sink);
+    return table;
   }
 
-  private void characterSets(ResultSink sink) {
+  private ShowTable characterSets() {
     ShowTable table =
         new ShowTable().text("Charset", "Description", "Default collation").number("Maxlen");
     CharsetListing.characterSets().forEach(row -> table.row(row[0], row[2], row[1], row[3]));
-    finish(table, sink);
+    return table;
   }
 
-  private void grants(ResultSink sink) {
-    new ShowTable()
+  private ShowTable grants() {
+    return new ShowTable()
         .text("Grants for " + session.user())
-        .row("GRANT ALL PRIVILEGES ON *.* TO " + session.user())
-        .send(sink, row -> true);
+        .row("GRANT ALL PRIVILEGES ON *.* TO " + session.user());
   }
 
-  /**
-   * Replication here has no binary log; how far a replica is stands in SHOW STATUS LIKE 'Polarj%'.
-   */
-  private void replica(boolean legacyNames, ResultSink sink) {
-    words.expect("STATUS");
-    words.expectEnd();
-    ShowReplicaStatus.table(engine.server().source(), legacyNames).send(sink, row -> true);
+  private ShowTable triggers() {
+    return new ShowTable()
+        .text("Trigger", "Event", "Table", "Statement", "Timing", "Created", "sql_mode")
+        .text("Definer", "character_set_client", "collation_connection")
+        .text("Database Collation");
   }
 
-  /** Things that there are none of. */
-  private void rest(String what, ResultSink sink) {
-    ShowTable table =
-        switch (what) {
-          case "TRIGGERS" -> {
-            if (words.peek().is("FROM") || words.peek().is("IN")) {
-              schemaClause();
-            }
-            yield new ShowTable()
-                .text("Trigger", "Event", "Table", "Statement", "Timing", "Created", "sql_mode")
-                .text("Definer", "character_set_client", "collation_connection")
-                .text("Database Collation");
-          }
-          case "EVENTS" -> {
-            if (words.peek().is("FROM") || words.peek().is("IN")) {
-              schemaClause();
-            }
-            yield new ShowTable()
-                .text("Db", "Name", "Definer", "Time zone", "Type", "Execute at")
-                .text("Interval value", "Interval field", "Starts", "Ends", "Status")
-                .number("Originator")
-                .text("character_set_client", "collation_connection", "Database Collation");
-          }
-          case "PROCEDURE", "FUNCTION" -> {
-            words.expect("STATUS");
-            yield new ShowTable()
-                .text("Db", "Name", "Type", "Definer", "Modified", "Created", "Security_type")
-                .text("Comment", "character_set_client", "collation_connection")
-                .text("Database Collation");
-          }
-          case "MASTER" -> {
-            words.expect("STATUS");
-            yield new ShowTable().text("File").number("Position").text("Binlog_Do_DB");
-          }
-          case "BINARY" -> throw SqlError.NO_BINARY_LOGGING.with();
-          case "PLUGINS" -> new ShowTable().text("Name", "Status", "Type", "Library", "License");
-          case "PRIVILEGES" -> new ShowTable().text("Privilege", "Context", "Comment");
-          case "PROFILES" -> new ShowTable().number("Query_ID").text("Duration", "Query");
-          default -> throw words.syntaxError();
-        };
-    finish(table, sink);
+  private ShowTable events() {
+    return new ShowTable()
+        .text("Db", "Name", "Definer", "Time zone", "Type", "Execute at")
+        .text("Interval value", "Interval field", "Starts", "Ends", "Status")
+        .number("Originator")
+        .text("character_set_client", "collation_connection", "Database Collation");
+  }
+
+  private ShowTable routines() {
+    return new ShowTable()
+        .text("Db", "Name", "Type", "Definer", "Modified", "Created", "Security_type")
+        .text("Comment", "character_set_client", "collation_connection")
+        .text("Database Collation");
   }
 }

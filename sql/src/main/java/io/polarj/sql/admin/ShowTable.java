@@ -7,7 +7,6 @@ import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** The rows that a SHOW statement answers with: named columns of text or whole numbers. */
 final class ShowTable {
@@ -71,13 +70,9 @@ final class ShowTable {
     return columns;
   }
 
-  void send(ResultSink sink, Predicate<Object[]> filter) {
+  void send(ResultSink sink) {
     sink.columns(columns);
-    for (Object[] row : rows) {
-      if (filter.test(row)) {
-        sink.row(row);
-      }
-    }
+    rows.forEach(sink::row);
     sink.end();
   }
 }

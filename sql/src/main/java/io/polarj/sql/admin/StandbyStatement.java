@@ -2,10 +2,10 @@ package io.polarj.sql.admin;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -18,16 +18,8 @@ final class StandbyStatement {
 
   private StandbyStatement() {}
 
-  static void run(Words words, ServerInfo server, ResultSink sink) {
-    String verb = words.name();
-    List<String> arguments = new ArrayList<>();
-    while (!words.atEnd()) {
-      if (!arguments.isEmpty()) {
-        words.expectSymbol(",");
-      }
-      arguments.add(words.nameOrString());
-    }
-    byte[] reply = server.standbyEndpoint().execute(verb, arguments);
+  static void run(SessionCommand.Standby request, ServerInfo server, ResultSink sink) {
+    byte[] reply = server.standbyEndpoint().execute(request.verb(), request.arguments());
     sink.columns(COLUMNS);
     sink.row(new Object[] {reply});
     sink.end();

@@ -10,6 +10,9 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.ast.SessionCommand;
+import io.polarj.sql.ast.TableName;
+import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
 import java.util.Locale;
@@ -21,40 +24,32 @@ import java.util.Locale;
  */
 final class TableMaintenance {
   private static final int WAIT_SECONDS = 60;
-  private final Words words;
+
   private final Session session;
   private final Engine engine;
 
-  TableMaintenance(Words words, Session session, Engine engine) {
-    this.words = words;
+  TableMaintenance(Session session, Engine engine) {
+
     this.session = session;
     this.engine = engine;
   }
 
-  void run(String operation, ResultSink sink) {
-    words.accept("NO_WRITE_TO_BINLOG");
-    words.accept("LOCAL");
-    if (!words.accept("TABLES")) {
-      words.expect("TABLE");
-    }
+  void run(SessionCommand.Maintain command, ResultSink sink) {
+    String operation = command.operation().name();
     String named = operation.toLowerCase(Locale.ROOT);
     ShowTable result = new ShowTable().text("Table", "Op", "Msg_type", "Msg_text");
-    do {
-      TableName name = TableName.parse(words, session);
-      String full = name.schema() + "." + name.table();
-      TableDef table = engine.catalog().table(name.schema(), name.table());
+    for (TableName written : command.tables()) {
+      TableName name = written.qualified(session.currentSchema());
+      String full = name.schema() + "." + name.name();
+      TableDef table = engine.catalog().table(name.schema(), name.name());
       if (table == null) {
         result.row(full, named, "Error", "Table '" + full + "' doesn't exist");
         result.row(full, named, "status", "Operation failed");
       } else {
         run(operation, table, full, named, result);
       }
-    } while (words.acceptSymbol(","));
-    while (operation.equals("CHECK") && !words.atEnd()) {
-      words.name(); // QUICK, MEDIUM and so on: there is one way to check
     }
-    words.expectEnd();
-    result.send(sink, row -> true);
+    result.send(sink);
   }
 
   private void run(String operation, TableDef table, String full, String named, ShowTable result) {
@@ -71,6 +66,9 @@ final class TableMaintenance {
                 + "' has key version 1. Rebuild it with ALTER TABLE ... FORCE.");
       }
     } else if (operation.equals("OPTIMIZE")) {
+      if (session.refusesWrites()) {
+        throw EngineErrors.readOnly(null, "");
+      }
       session.requireNoReadLock();
       session.implicitCommit();
       engine.rebuildTable(table.schema(), table.name(), table, row -> row, WAIT_SECONDS);

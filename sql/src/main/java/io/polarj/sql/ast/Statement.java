@@ -11,8 +11,11 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.sql.SqlNode;
 
-/** A parsed statement that is not session administration (SET, SHOW, BEGIN... never get here). */
+/** The syntax tree of a statement. */
 public sealed interface Statement {
+  /** A statement other than a query, DML, EXPLAIN or table DDL. It runs without a plan. */
+  sealed interface Command extends Statement permits SessionCommand, NamedCommand, Show {}
+
   /** A statement that changes definitions. */
   sealed interface Ddl extends Statement {}
 

@@ -121,6 +121,36 @@ public enum SqlError {
       3029,
       "HY000",
       "Expression #%d of ORDER BY contains aggregate function and applies to the result of a non-aggregated query"),
+  COMMIT_NOT_ALLOWED_IN_SF_OR_TRG(
+      1422, "HY000", "Explicit or implicit commit is not allowed in stored function or trigger."),
+  UNKNOWN_STORAGE_ENGINE(1286, "42000", "Unknown storage engine '%s'"),
+  USING_OTHER_ENGINE(1266, "HY000", "Using storage engine InnoDB for table '%s'"),
+  KILL_DENIED(1095, "HY000", "You are not owner of thread %d"),
+  NONEXISTING_GRANT(1141, "42000", "There is no such grant defined for user '%s' on host '%s'"),
+  TABLEACCESS_DENIED(1142, "42000", "%s command denied to user %s for table '%s'"),
+  COLUMNACCESS_DENIED(1143, "42000", "%s command denied to user %s for column '%s' in table '%s'"),
+  ILLEGAL_GRANT(1144, "42000", "Illegal GRANT/REVOKE command; %s cannot be used at this level"),
+  NONEXISTING_TABLE_GRANT(
+      1147, "42000", "There is no such grant defined for user '%s' on host '%s' on table '%s'"),
+  SPECIFIC_ACCESS_DENIED(
+      1227,
+      "42000",
+      "Access denied; you need (at least one of) the %s privilege(s) for this operation"),
+  PROCACCESS_DENIED(1370, "42000", "%s command denied to user %s for routine '%s'"),
+  CANNOT_USER(1396, "HY000", "Operation %s failed for %s"),
+  CANT_CREATE_USER_WITH_GRANT(1410, "42000", "You are not allowed to create a user with GRANT"),
+  NO_SUCH_DEFINER(1449, "HY000", "The user specified as a definer (%s) does not exist"),
+  WRONG_STRING_LENGTH(
+      1470, "HY000", "String '%s' is too long for %s (should be no longer than %d)"),
+  PLUGIN_IS_NOT_LOADED(1524, "HY000", "Plugin '%s' is not loaded"),
+  PASSWORD_FORMAT(1827, "HY000", "The password hash doesn't have the expected format."),
+  ACCOUNT_LOCKED(3118, "HY000", "Access denied for user %s. Account is locked."),
+  UNKNOWN_AUTHID(3523, "HY000", "Unknown authorization ID %s"),
+  ROLE_NOT_GRANTED(3530, "HY000", "%s is not granted to %s"),
+  ROLE_GRANTED_TO_ITSELF(
+      4027,
+      "HY000",
+      "User account %s is directly or indirectly granted to the role %s. The GRANT would create a loop"),
   VARIABLE_IS_READONLY(
       1621, "HY000", "SESSION variable '%s' is read-only. Use SET GLOBAL to assign the value"),
   TOO_BIG_SELECT(

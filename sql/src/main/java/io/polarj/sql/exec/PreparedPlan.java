@@ -1,5 +1,6 @@
 package io.polarj.sql.exec;
 
+import io.polarj.sql.ast.Statement;
 import io.polarj.sql.result.ResultColumn;
 import java.util.List;
 
@@ -17,4 +18,9 @@ public interface PreparedPlan {
 
   /** The result's columns; empty for a statement that answers with OK. */
   List<ResultColumn> columns();
+
+  Statement statement();
+
+  /** The database in which the statement was prepared and runs, or null. */
+  String schema();
 }

@@ -33,7 +33,8 @@ final class PreparedStatementPlan implements PreparedPlan {
     this.columns = List.copyOf(columns);
   }
 
-  String schema() {
+  @Override
+  public String schema() {
     return schema;
   }
 
@@ -42,7 +43,8 @@ final class PreparedStatementPlan implements PreparedPlan {
     return sql;
   }
 
-  Statement statement() {
+  @Override
+  public Statement statement() {
     return statement;
   }
 

@@ -34,10 +34,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Runs statements: everything but session statements (SET, SHOW, USE, KILL, transaction control),
- * which the session handles before it comes here. A statement that fails has changed nothing: a
- * writing one is rolled back to the savepoint before it. With autocommit the session ends the
- * transaction after the call. Any thread; each session one at a time.
+ * Plans and runs queries, DML, EXPLAIN and table DDL for the executor. A statement that fails has
+ * changed nothing: a writing one is rolled back to the savepoint before it. With autocommit the
+ * session ends the transaction after the call. Any thread; each session one at a time.
  */
 public final class SqlEngine {
   private static final int CACHED_PLANS = 8192;
@@ -99,7 +98,7 @@ public final class SqlEngine {
             yield List.of();
           }
           case Statement.Explain explain -> Explanation.COLUMNS;
-          case Statement.Ddl ddl -> List.of();
+          case Statement.Ddl _, Statement.Command _ -> List.of();
         };
     return new PreparedStatementPlan(
         session.currentSchema(), sql, parsed.statement(), parsed.parameterCount(), columns);
@@ -156,13 +155,28 @@ public final class SqlEngine {
         });
   }
 
+  /** Runs a parsed statement. Its plan is cached under {@code sql}. */
+  public void execute(
+      SessionContext session,
+      String sql,
+      Statement statement,
+      Object[] parameters,
+      ResultSink sink) {
+    execute(
+        session,
+        new PreparedStatementPlan(
+            session.currentSchema(), sql, statement, parameters.length, List.of()),
+        parameters,
+        sink);
+  }
+
   /** Runs one statement of text. */
   public void execute(SessionContext session, String sql, ResultSink sink) {
     ParserOptions options = ParserOptions.of(session);
     DigestedStatement digest = Digest.of(sql, options.lexer());
     if (!digest.kind().planned()) {
       MySqlParser.Parsed parsed = MySqlParser.parse(sql, options);
-      requireNoParameters(parsed);
+      parsed.requireNoParameters();
       unplanned(session, parsed.statement(), NO_PARAMETERS, sink);
       return;
     }
@@ -171,7 +185,7 @@ public final class SqlEngine {
         () -> {
           MySqlParser.Parsed parsed = MySqlParser.parse(digest, sql, options);
           if (parsed.parameterCount() != parameters.length) {
-            requireNoParameters(parsed);
+            parsed.requireNoParameters();
           }
           return parsed.statement();
         };
@@ -181,12 +195,6 @@ public final class SqlEngine {
         sink,
         fresh ->
             plan(session, digest.text(), statement, parameters, engine.catalog().version(), fresh));
-  }
-
-  private static void requireNoParameters(MySqlParser.Parsed parsed) {
-    if (parsed.parameterCount() > 0) {
-      throw SqlError.PARSE.with("a ? stands only in a prepared statement");
-    }
   }
 
   private void unplanned(

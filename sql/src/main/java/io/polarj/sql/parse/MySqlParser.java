@@ -1,6 +1,8 @@
 package io.polarj.sql.parse;
 
+import io.polarj.sql.ast.Expression;
 import io.polarj.sql.ast.Statement;
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.DigestedStatement;
 import org.apache.calcite.sql.SqlNode;
@@ -13,14 +15,24 @@ public final class MySqlParser {
   private MySqlParser() {}
 
   /** A statement and how many {@code ?} it has. */
-  public record Parsed(Statement statement, int parameterCount) {}
+  public record Parsed(Statement statement, int parameterCount) {
+    public void requireNoParameters() {
+      if (parameterCount > 0) {
+        throw SqlError.PARSE.with("? is allowed only in a prepared statement");
+      }
+    }
+  }
 
-  /** One statement: a query, DML, DDL or EXPLAIN. */
+  /** Parses any single statement. */
   public static Statement parse(String sql) {
     return parse(sql, ParserOptions.DEFAULT).statement();
   }
 
   public static Parsed parse(String sql, ParserOptions options) {
+    Statement.Command command = CommandParser.parse(sql, options);
+    if (command != null) {
+      return new Parsed(command, 0);
+    }
     GeneratedParser parser = new GeneratedParser(sql, options);
     return new Parsed(parser.statement(), parser.parameters());
   }
@@ -35,7 +47,14 @@ public final class MySqlParser {
     }
   }
 
-  /** A scalar expression alone, as on the right side of SET. */
+  /** Parses an expression together with the query that evaluates it. */
+  public static Expression parseValue(String text, ParserOptions options) {
+    String sql = "SELECT (" + text + ") AS v LIMIT 1"; // LIMIT overrides sql_select_limit
+    return new Expression(
+        text, sql, (Statement.Query) new GeneratedParser(sql, options).statement());
+  }
+
+  /** Parses a scalar expression, such as a column's default. */
   public static SqlNode parseExpression(String sql, ParserOptions options) {
     return new GeneratedParser(sql, options).expression();
   }

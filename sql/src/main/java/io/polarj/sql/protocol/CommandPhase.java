@@ -5,6 +5,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.executor.StatementExecutor;
 import io.polarj.sql.lex.StatementSplitter;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultColumn;
@@ -42,7 +43,7 @@ final class CommandPhase {
   private final Session session;
   private final Handshake handshake;
   private final ReplyWriter reply;
-  private final StatementRunner runner;
+  private final StatementExecutor executor;
   private final PreparedStatements prepared;
   private final boolean foundRows;
   private final boolean interactive;
@@ -55,8 +56,8 @@ final class CommandPhase {
     this.session = session;
     this.handshake = handshake;
     this.reply = new ReplyWriter(channel.writer(), caps);
-    this.runner = new StatementRunner(server.engine(), session);
-    this.prepared = new PreparedStatements(reply, session, runner);
+    this.executor = new StatementExecutor(server.engine(), session);
+    this.prepared = new PreparedStatements(reply, session, executor);
     this.foundRows = (caps & Capabilities.FOUND_ROWS) != 0;
     this.interactive = (caps & Capabilities.INTERACTIVE) != 0;
     this.multiStatements = (caps & Capabilities.MULTI_STATEMENTS) != 0;
@@ -188,7 +189,7 @@ final class CommandPhase {
       }
       TextCodec before = clientCodec();
       ResultWriter writer = new ResultWriter(reply, session, new TextRowWriter());
-      runner.run(statement, writer);
+      executor.execute(statement, writer);
       writer.finish(more ? ReplyWriter.MORE_RESULTS : 0);
       if (more && clientCodec() != before) {
         // SET NAMES also applies to the remaining statements of the packet.

@@ -2,19 +2,20 @@ package io.polarj.sql.protocol;
 
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.exec.PreparedPlan;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 
 /** A statement that the client prepared, with what the protocol keeps of it between calls. */
 final class PreparedHandle {
   private final int id;
-  private final Prepared statement;
+  private final PreparedPlan statement;
   private final ByteArrayOutputStream[] longData;
   private int[] parameterTypes;
   private CursorRows cursor;
   private SqlException longDataError;
 
-  PreparedHandle(int id, Prepared statement) {
+  PreparedHandle(int id, PreparedPlan statement) {
     this.id = id;
     this.statement = statement;
     this.longData = new ByteArrayOutputStream[statement.parameterCount()];
@@ -24,7 +25,7 @@ final class PreparedHandle {
     return id;
   }
 
-  Prepared statement() {
+  PreparedPlan statement() {
     return statement;
   }
 

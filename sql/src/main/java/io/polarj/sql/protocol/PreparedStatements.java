@@ -4,6 +4,8 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.exec.PreparedPlan;
+import io.polarj.sql.executor.StatementExecutor;
 import io.polarj.sql.lex.StatementSplitter;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultColumn;
@@ -20,14 +22,14 @@ final class PreparedStatements {
 
   private final ReplyWriter reply;
   private final Session session;
-  private final StatementRunner runner;
+  private final StatementExecutor executor;
   private final Map<Integer, PreparedHandle> handles = new HashMap<>();
   private int lastId;
 
-  PreparedStatements(ReplyWriter reply, Session session, StatementRunner runner) {
+  PreparedStatements(ReplyWriter reply, Session session, StatementExecutor executor) {
     this.reply = reply;
     this.session = session;
-    this.runner = runner;
+    this.executor = executor;
   }
 
   void prepare(String sql) {
@@ -36,7 +38,7 @@ final class PreparedStatements {
           "Can't create more than " + MAX_STATEMENTS + " prepared statements in a connection");
     }
     List<String> statements = StatementSplitter.split(sql, ParserOptions.of(session).lexer());
-    Prepared statement = runner.prepare(statements.size() == 1 ? statements.get(0) : sql);
+    PreparedPlan statement = executor.prepare(statements.size() == 1 ? statements.get(0) : sql);
     if (statement.columns().size() > 0xffff) {
       throw SqlError.TOO_MANY_RESULT_COLUMNS.with();
     }
@@ -82,13 +84,13 @@ final class PreparedStatements {
       return;
     }
     ResultWriter writer = new ResultWriter(reply, session, new BinaryRowWriter());
-    runner.run(handle.statement(), parameters, writer);
+    executor.execute(handle.statement(), parameters, writer);
     writer.finish(0);
   }
 
   private void executeWithCursor(PreparedHandle handle, Object[] parameters) {
     CursorRows rows = new CursorRows();
-    runner.run(handle.statement(), parameters, rows);
+    executor.execute(handle.statement(), parameters, rows);
     if (rows.columns() == null) {
       session.rowCount(rows.affected());
       reply.ok(session, rows.affected(), rows.lastInsertId(), 0, rows.info());
@@ -164,7 +166,7 @@ final class PreparedStatements {
 
   void clear() {
     handles.clear();
-    runner.deallocateAll();
+    executor.deallocateAll();
   }
 
   private PreparedHandle require(int id, String command) {

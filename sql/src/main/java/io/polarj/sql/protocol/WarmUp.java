@@ -4,6 +4,7 @@ import io.polarj.engine.api.Engine;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.executor.StatementExecutor;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
@@ -43,9 +44,9 @@ public final class WarmUp {
                 scratch, new GlobalVariables(), new SessionRegistry(), SystemClock.INSTANCE, 0),
             false);
     try {
-      StatementRunner runner =
-          new StatementRunner(new SqlEngine(scratch, ServerInfo.NONE), session);
-      STATEMENTS.forEach(sql -> runner.run(sql, new Discard()));
+      StatementExecutor runner =
+          new StatementExecutor(new SqlEngine(scratch, ServerInfo.NONE), session);
+      STATEMENTS.forEach(sql -> runner.execute(sql, new Discard()));
     } finally {
       session.close();
     }

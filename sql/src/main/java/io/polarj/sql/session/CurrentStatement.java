@@ -4,6 +4,8 @@ import io.polarj.platform.clock.Clock;
 import io.polarj.sql.error.SqlError;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Objects;
 
 /**
@@ -12,6 +14,7 @@ import java.util.Objects;
  */
 final class CurrentStatement {
   private final Clock clock;
+  private final Deque<String> enclosing = new ArrayDeque<>();
   private volatile String text;
   private volatile String waitState;
   private volatile Thread runner;
@@ -27,13 +30,21 @@ final class CurrentStatement {
     this.sinceMillis = clock.wallMillis();
   }
 
-  /** {@code fixedSeconds} is the value of NOW(), or zero to use the clock. */
-  void begin(String sql, BigDecimal fixedSeconds) {
+  /** Begins a statement. A nested one keeps the deadline and the KILL flag of the outermost one. */
+  void begin(String sql) {
+    if (text != null) {
+      enclosing.push(text);
+    } else {
+      runner = Thread.currentThread();
+      statementKilled = false;
+      hasDeadline = false;
+    }
     text = sql;
-    runner = Thread.currentThread();
+  }
+
+  /** Fixes NOW() at {@code fixedSeconds}, or at the clock's time if that is zero. */
+  void fixTime(BigDecimal fixedSeconds) {
     sinceMillis = clock.wallMillis();
-    statementKilled = false;
-    hasDeadline = false;
     time =
         fixedSeconds.signum() == 0
             ? Instant.ofEpochMilli(sinceMillis)
@@ -41,9 +52,11 @@ final class CurrentStatement {
   }
 
   void end() {
-    text = null;
-    runner = null;
-    sinceMillis = clock.wallMillis();
+    text = enclosing.poll();
+    if (text == null) {
+      runner = null;
+      sinceMillis = clock.wallMillis();
+    }
   }
 
   void waitState(String state) {
@@ -59,8 +72,11 @@ final class CurrentStatement {
     return runner;
   }
 
-  /** Zero means no limit. */
+  /** Zero means no limit. Only the outermost statement sets one. */
   void limitTime(long millis) {
+    if (!enclosing.isEmpty()) {
+      return;
+    }
     hasDeadline = millis > 0;
     deadlineNanos = hasDeadline ? System.nanoTime() + millis * 1_000_000 : 0;
   }
@@ -70,7 +86,6 @@ final class CurrentStatement {
       throw SqlError.QUERY_TIMEOUT.with();
     }
     if (statementKilled || connectionKilled) {
-      statementKilled = false;
       throw SqlError.QUERY_INTERRUPTED.with();
     }
   }

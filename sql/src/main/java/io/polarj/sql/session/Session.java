@@ -106,13 +106,21 @@ public final class Session implements SessionContext, Client {
 
   /** Begins a statement: fixes NOW() and clears the warnings unless {@code keepWarnings} is set. */
   public void beginStatement(String text, boolean keepWarnings) {
-    statement.begin(text, variable(Variables.TIMESTAMP));
+    statement.begin(text);
+    if (transaction.inSubstatement()) {
+      return;
+    }
+    statement.fixTime(variable(Variables.TIMESTAMP));
     warnings.beginStatement(keepWarnings);
     lastInsertIdGiven = false;
   }
 
   /** Ends a statement. In autocommit mode this commits, so it can throw. */
   public void endStatement(boolean failed) {
+    if (transaction.inSubstatement()) {
+      statement.end();
+      return;
+    }
     try {
       transaction.statementEnded(failed);
     } finally {

@@ -30,6 +30,7 @@ public final class SessionTransaction {
   private volatile boolean used;
   private boolean locksAllReads;
   private boolean explicit;
+  private int substatements;
   private XaState xaState = XaState.NONE;
 
   /**
@@ -66,7 +67,7 @@ public final class SessionTransaction {
 
   /** Like {@link #require}, for a statement that is about to open tables. */
   Transaction beginStatement() {
-    if (current != null) {
+    if (current != null && !inSubstatement()) {
       current.beginStatement();
     }
     if (current == null || !current.hasSnapshot()) {
@@ -107,6 +108,7 @@ public final class SessionTransaction {
 
   /** START TRANSACTION. {@code readOnly} is null if the statement gives no access mode. */
   public void start(Boolean readOnly, boolean withSnapshot) {
+    requireNoSubstatement();
     xaState.require(XaState.NONE);
     if (current != null) {
       commit();
@@ -163,11 +165,35 @@ public final class SessionTransaction {
 
   /** Runs the expressions of SET or DO, whose subqueries take shared locks at every level. */
   public void withLockingReads(Runnable work) {
+    boolean before = locksAllReads;
     locksAllReads = true;
     try {
       work.run();
     } finally {
-      locksAllReads = false;
+      locksAllReads = before;
+    }
+  }
+
+  /**
+   * Runs the body of a function or trigger. Its statements are part of the enclosing statement:
+   * they share its snapshot, NOW() and warnings, and they cannot end the transaction.
+   */
+  public void asSubstatement(Runnable body) {
+    substatements++;
+    try {
+      body.run();
+    } finally {
+      substatements--;
+    }
+  }
+
+  public boolean inSubstatement() {
+    return substatements > 0;
+  }
+
+  private void requireNoSubstatement() {
+    if (inSubstatement()) {
+      throw SqlError.COMMIT_NOT_ALLOWED_IN_SF_OR_TRG.with();
     }
   }
 
@@ -182,6 +208,7 @@ public final class SessionTransaction {
   }
 
   void commit() {
+    requireNoSubstatement();
     xaState.require(XaState.NONE);
     Transaction transaction = forget();
     if (transaction != null && transaction.active()) {
@@ -193,6 +220,7 @@ public final class SessionTransaction {
   }
 
   void rollback() {
+    requireNoSubstatement();
     xaState.require(XaState.NONE);
     Transaction transaction = forget();
     if (transaction != null && transaction.active()) {

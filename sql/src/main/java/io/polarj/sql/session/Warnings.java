@@ -31,7 +31,7 @@ public final class Warnings {
     }
   }
 
-  void clear() {
+  public void clear() {
     entries.clear();
     count = 0;
     errors = 0;

@@ -1,4 +1,4 @@
-package io.polarj.sql.protocol;
+package io.polarj.sql.executor;
 
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;

@@ -1,29 +1,32 @@
-package io.polarj.sql.admin;
+package io.polarj.sql.parse;
 
+import io.polarj.sql.ast.Expression;
+import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.Lexer;
-import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.lex.UnterminatedException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
- * The tokens of a session statement, with a position. Unlike the grammar of SQL proper, any word
- * may stand for a name here, and the text of an expression can be cut out to be evaluated as it
- * stands.
+ * A position in the tokens of a statement, for recursive-descent parsers. Any word may be a name.
  */
-final class Words {
+final class TokenCursor {
   private final String sql;
+  private final ParserOptions options;
   private final List<Token> tokens;
   private int position;
 
-  Words(String sql, LexerOptions options) {
+  TokenCursor(String sql, ParserOptions options) {
+    this.options = options;
     this.sql = sql;
     try {
-      this.tokens = Lexer.tokens(sql, options);
+      this.tokens = Lexer.tokens(sql, options.lexer());
     } catch (UnterminatedException e) {
       throw SqlError.syntax(sql, e.offset());
     }
@@ -132,7 +135,7 @@ final class Words {
     int end = start;
     while (!atEnd()) {
       Token token = peek();
-      if (depth == 0 && token.isOperator(",")) {
+      if (depth == 0 && (token.isOperator(",") || token.isOperator(")"))) {
         break;
       }
       if (token.isOperator("(")) {
@@ -147,6 +150,29 @@ final class Words {
       throw syntaxError();
     }
     return sql.substring(start, end);
+  }
+
+  /** Parses an expression that ends before a top-level comma or an unmatched parenthesis. */
+  Expression expression() {
+    return MySqlParser.parseValue(expressionText(), options);
+  }
+
+  TableName tableName() {
+    String first = name();
+    return acceptSymbol(".") ? new TableName(first, name()) : new TableName(null, first);
+  }
+
+  /** One or more elements, separated by commas. */
+  <T> List<T> list(Supplier<T> element) {
+    List<T> elements = new ArrayList<>();
+    do {
+      elements.add(element.get());
+    } while (acceptSymbol(","));
+    return List.copyOf(elements);
+  }
+
+  boolean hasParameters() {
+    return tokens.stream().anyMatch(token -> token.kind() == TokenKind.PARAMETER);
   }
 
   SqlException syntaxError() {

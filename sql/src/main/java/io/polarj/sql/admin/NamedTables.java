@@ -1,0 +1,20 @@
+package io.polarj.sql.admin;
+
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.ast.TableName;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.session.Session;
+
+/** Looks up the tables that administrative statements name. */
+final class NamedTables {
+  private NamedTables() {}
+
+  static TableDef require(TableName written, Session session) {
+    TableName name = written.qualified(session.currentSchema());
+    TableDef table = session.services().table(name.schema(), name.name());
+    if (table == null) {
+      throw SqlError.NO_SUCH_TABLE.with(name.schema(), name.name());
+    }
+    return table;
+  }
+}

@@ -1,0 +1,66 @@
+package io.polarj.sql.ast;
+
+import io.polarj.engine.api.Xid;
+import java.util.List;
+
+/**
+ * A statement that controls the session, its transaction or its locks. A null Boolean is an omitted
+ * clause.
+ */
+public sealed interface SessionCommand extends Statement.Command {
+  record Begin(Boolean readOnly, boolean withSnapshot) implements SessionCommand {}
+
+  /** COMMIT or ROLLBACK. */
+  record Complete(boolean commit, Boolean chain, Boolean release) implements SessionCommand {}
+
+  record SetSavepoint(String name) implements SessionCommand {}
+
+  record RollbackToSavepoint(String name) implements SessionCommand {}
+
+  record ReleaseSavepoint(String name) implements SessionCommand {}
+
+  record Xa(XaVerb verb, Xid xid) implements SessionCommand {}
+
+  record XaRecover(boolean hex) implements SessionCommand {}
+
+  record SetVariables(List<Assignment> assignments) implements SessionCommand {}
+
+  record Use(String schema) implements SessionCommand {}
+
+  record Kill(Expression id, boolean connection) implements SessionCommand {}
+
+  record Do(List<Expression> expressions) implements SessionCommand {}
+
+  record LockTables(List<TableLock> locks) implements SessionCommand {}
+
+  record UnlockTables() implements SessionCommand {}
+
+  record Flush(List<TableName> tables, boolean withReadLock) implements SessionCommand {}
+
+  record Maintain(Maintenance operation, List<TableName> tables) implements SessionCommand {}
+
+  /** SHOW WARNINGS or SHOW ERRORS, which leave the diagnostics area unchanged. */
+  record Diagnostics(boolean errorsOnly, boolean countOnly, long offset, long limit)
+      implements SessionCommand {}
+
+  /** A request of the standby protocol. */
+  record Standby(String verb, List<String> arguments) implements SessionCommand {}
+
+  record TableLock(TableName table, boolean write) {}
+
+  enum XaVerb {
+    START,
+    RESUME,
+    END,
+    PREPARE,
+    COMMIT,
+    COMMIT_ONE_PHASE,
+    ROLLBACK
+  }
+
+  enum Maintenance {
+    ANALYZE,
+    CHECK,
+    OPTIMIZE
+  }
+}

@@ -1,0 +1,76 @@
+package io.polarj.sql.ast;
+
+import com.google.common.collect.ImmutableList;
+import java.util.List;
+
+/**
+ * SHOW or DESCRIBE. The schema, the object's name, the LIKE pattern and the WHERE condition are
+ * null if absent.
+ */
+public record Show(
+    Kind kind, boolean full, String schema, String name, String like, Expression where)
+    implements Statement.Command {
+  /** The syntax that follows a kind's keywords. */
+  public enum Operand {
+    NONE,
+    FILTER,
+    FROM_SCHEMA,
+    FROM_TABLE,
+    SCHEMA,
+    OBJECT
+  }
+
+  /** What is shown. The parser tries the spellings in this order. */
+  public enum Kind {
+    DATABASES(Operand.FILTER, "DATABASES", "SCHEMAS"),
+    TABLES(Operand.FROM_SCHEMA, "TABLES"),
+    TABLE_STATUS(Operand.FROM_SCHEMA, "TABLE STATUS"),
+    OPEN_TABLES(Operand.FROM_SCHEMA, "OPEN TABLES"),
+    CREATE_DATABASE_IF_NOT_EXISTS(
+        Operand.SCHEMA, "CREATE DATABASE IF NOT EXISTS", "CREATE SCHEMA IF NOT EXISTS"),
+    CREATE_DATABASE(Operand.SCHEMA, "CREATE DATABASE", "CREATE SCHEMA"),
+    CREATE_TABLE(Operand.OBJECT, "CREATE TABLE"),
+    COLUMNS(Operand.FROM_TABLE, "COLUMNS", "FIELDS"),
+    INDEXES(Operand.FROM_TABLE, "INDEX", "INDEXES", "KEYS"),
+    TRIGGERS(Operand.FROM_SCHEMA, "TRIGGERS"),
+    EVENTS(Operand.FROM_SCHEMA, "EVENTS"),
+    PROCEDURE_STATUS(Operand.FILTER, "PROCEDURE STATUS"),
+    FUNCTION_STATUS(Operand.FILTER, "FUNCTION STATUS"),
+    GLOBAL_VARIABLES(Operand.FILTER, "GLOBAL VARIABLES"),
+    VARIABLES(Operand.FILTER, "VARIABLES", "SESSION VARIABLES", "LOCAL VARIABLES"),
+    STATUS(Operand.FILTER, "STATUS", "GLOBAL STATUS", "SESSION STATUS", "LOCAL STATUS"),
+    PROCESSLIST(Operand.NONE, "PROCESSLIST"),
+    ENGINE_INNODB_STATUS(Operand.NONE, "ENGINE INNODB STATUS"),
+    ENGINES(Operand.NONE, "ENGINES", "STORAGE ENGINES"),
+    COLLATION(Operand.FILTER, "COLLATION"),
+    CHARACTER_SET(Operand.FILTER, "CHARACTER SET", "CHARSET"),
+    GRANTS(Operand.NONE, "GRANTS"),
+    REPLICA_STATUS(Operand.NONE, "REPLICA STATUS"),
+    SLAVE_STATUS(Operand.NONE, "SLAVE STATUS"),
+    MASTER_STATUS(Operand.NONE, "MASTER STATUS", "BINARY LOG STATUS"),
+    BINARY_LOGS(Operand.NONE, "BINARY LOGS"),
+    PLUGINS(Operand.NONE, "PLUGINS"),
+    PRIVILEGES(Operand.NONE, "PRIVILEGES"),
+    PROFILES(Operand.NONE, "PROFILES");
+
+    private final Operand operand;
+    private final ImmutableList<String> spellings;
+
+    Kind(Operand operand, String... spellings) {
+      this.operand = operand;
+      this.spellings = ImmutableList.copyOf(spellings);
+    }
+
+    public Operand operand() {
+      return operand;
+    }
+
+    public List<String> spellings() {
+      return spellings;
+    }
+  }
+
+  public TableName object() {
+    return new TableName(schema, name);
+  }
+}

@@ -1,0 +1,70 @@
+package io.polarj.sql.executor;
+
+import io.polarj.sql.ast.NamedCommand;
+import io.polarj.sql.charset.TextCodec;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.exec.PreparedPlan;
+import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.variable.CharsetVariables;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/** The statements that a session has created with PREPARE. */
+final class NamedStatements {
+  private final StatementExecutor executor;
+  private final Session session;
+  private final Map<String, PreparedPlan> statements = new HashMap<>();
+
+  NamedStatements(StatementExecutor executor, Session session) {
+    this.executor = executor;
+    this.session = session;
+  }
+
+  void run(NamedCommand command, ResultSink sink) {
+    switch (command) {
+      case NamedCommand.Prepare prepare -> {
+        prepare(prepare);
+        sink.ok(0, 0, "");
+      }
+      case NamedCommand.Execute execute ->
+          executor.run(
+              require(execute.name(), "EXECUTE"),
+              execute.variables().stream().map(session::userVariable).toArray(),
+              sink);
+      case NamedCommand.Deallocate deallocate -> {
+        require(deallocate.name(), "DEALLOCATE PREPARE");
+        statements.remove(deallocate.name());
+        sink.ok(0, 0, "");
+      }
+    }
+  }
+
+  private void prepare(NamedCommand.Prepare command) {
+    statements.remove(command.name());
+    Object text =
+        command.fromVariable() ? session.userVariable(command.source()) : command.source();
+    String sql =
+        text instanceof byte[] bytes
+            ? TextCodec.of(session.variable(CharsetVariables.CHARACTER_SET_CLIENT)).decode(bytes)
+            : Objects.toString(text, "NULL");
+    PreparedPlan prepared = executor.engine().prepare(session, sql);
+    if (prepared.statement() instanceof NamedCommand) {
+      throw SqlError.UNSUPPORTED_PS.with();
+    }
+    statements.put(command.name(), prepared);
+  }
+
+  private PreparedPlan require(String name, String verb) {
+    PreparedPlan prepared = statements.get(name);
+    if (prepared == null) {
+      throw SqlError.UNKNOWN_STMT_HANDLER.with(name, verb);
+    }
+    return prepared;
+  }
+
+  void clear() {
+    statements.clear();
+  }
+}

@@ -1,0 +1,199 @@
+package io.polarj.sql.executor;
+
+import io.polarj.engine.error.EngineException;
+import io.polarj.sql.admin.SessionStatements;
+import io.polarj.sql.admin.ShowStatement;
+import io.polarj.sql.ast.NamedCommand;
+import io.polarj.sql.ast.SessionCommand;
+import io.polarj.sql.ast.Show;
+import io.polarj.sql.ast.Statement;
+import io.polarj.sql.error.EngineErrors;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.exec.PreparedPlan;
+import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.lex.LexerOptions;
+import io.polarj.sql.lex.StatementKind;
+import io.polarj.sql.lex.StatementLimits;
+import io.polarj.sql.parse.MySqlParser;
+import io.polarj.sql.parse.ParserOptions;
+import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.Session;
+import java.io.UncheckedIOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the statements of one session. Every public method is one statement: it ends an autocommit
+ * transaction, records its error and throws only {@link SqlException}. Calls may nest, as the
+ * statements of a procedure do; see also {@code SessionTransaction.asSubstatement}. Used by the
+ * connection's thread only.
+ */
+public final class StatementExecutor {
+  private static final Logger LOG = LoggerFactory.getLogger(StatementExecutor.class);
+  private static final Object[] NO_PARAMETERS = new Object[0];
+
+  private final SqlEngine engine;
+  private final Session session;
+  private final StrandedWriter stranded;
+  private final SessionStatements sessionStatements;
+  private final NamedStatements named;
+
+  /** Keeps an error that passes through several nested statements from being recorded twice. */
+  private SqlException lastError;
+
+  public StatementExecutor(SqlEngine engine, Session session) {
+    this.engine = engine;
+    this.session = session;
+    this.stranded = new StrandedWriter(engine.server(), session);
+    this.sessionStatements = new SessionStatements(engine, session);
+    this.named = new NamedStatements(this, session);
+  }
+
+  SqlEngine engine() {
+    return engine;
+  }
+
+  /** Runs a statement of text. A query or DML statement with a cached plan is not parsed again. */
+  public void execute(String sql, ResultSink sink) {
+    ParserOptions options = ParserOptions.of(session);
+    if (StatementKind.of(sql, options.lexer()).planned()) {
+      around(sql, false, () -> engine.execute(session, sql, sink));
+    } else {
+      around(sql, true, () -> run(sql, parse(sql, options), NO_PARAMETERS, sink));
+    }
+  }
+
+  /**
+   * Runs a parsed statement. Its plan is cached under {@code sql}, which must determine the tree.
+   */
+  public void execute(String sql, Statement statement, Object[] parameters, ResultSink sink) {
+    around(sql, keepsWarnings(statement), () -> run(sql, statement, parameters, sink));
+  }
+
+  public void execute(PreparedPlan prepared, Object[] parameters, ResultSink sink) {
+    around(
+        prepared.sql(), keepsWarnings(prepared.statement()), () -> run(prepared, parameters, sink));
+  }
+
+  public PreparedPlan prepare(String sql) {
+    PreparedPlan[] prepared = new PreparedPlan[1];
+    boolean show = StatementKind.of(sql, LexerOptions.DEFAULT) == StatementKind.SHOW;
+    around(sql, show, () -> prepared[0] = engine.prepare(session, sql));
+    return prepared[0];
+  }
+
+  /** Drops the statements created with PREPARE. */
+  public void deallocateAll() {
+    named.clear();
+  }
+
+  /** Also clears the warnings, unless the statement turns out to read them. */
+  private Statement parse(String sql, ParserOptions options) {
+    Statement statement = null;
+    try {
+      MySqlParser.Parsed parsed = MySqlParser.parse(sql, options);
+      parsed.requireNoParameters();
+      statement = parsed.statement();
+      return statement;
+    } finally {
+      if (!keepsWarnings(statement)) {
+        session.warnings().clear();
+      }
+    }
+  }
+
+  private static boolean keepsWarnings(Statement statement) {
+    return statement instanceof SessionCommand.Diagnostics;
+  }
+
+  void run(PreparedPlan prepared, Object[] parameters, ResultSink sink) {
+    if (parameters.length != prepared.parameterCount()) {
+      throw SqlError.WRONG_ARGUMENTS.with("EXECUTE");
+    }
+    Statement statement = prepared.statement();
+    if (statement instanceof Statement.Query || statement instanceof Statement.Dml) {
+      engine.execute(session, prepared, parameters, sink);
+    } else if (statement instanceof SessionCommand.Use) {
+      run(prepared.sql(), statement, parameters, sink);
+    } else {
+      session.inSchema(prepared.schema(), () -> run(prepared.sql(), statement, parameters, sink));
+    }
+  }
+
+  private void run(String sql, Statement statement, Object[] parameters, ResultSink sink) {
+    switch (statement) {
+      case SessionCommand command -> sessionStatements.run(command, sink);
+      case NamedCommand command -> named.run(command, sink);
+      case Show show -> new ShowStatement(show, session, engine).run(sink);
+      case Statement.Query _, Statement.Dml _, Statement.Explain _, Statement.Ddl _ ->
+          engine.execute(session, sql, statement, parameters, sink);
+    }
+  }
+
+  private void around(String sql, boolean keepWarnings, Runnable body) {
+    boolean failed = true;
+    session.beginStatement(sql, keepWarnings);
+    try {
+      session.checkInterrupted();
+      engine.server().requireCurrent();
+      body.run();
+      // A primary that was replaced meanwhile may have read its successor's pages.
+      engine.server().requireCurrent();
+      failed = false;
+    } catch (RuntimeException | StackOverflowError | AssertionError | OutOfMemoryError e) {
+      throw toSql(sql, e);
+    } finally {
+      end(sql, failed);
+    }
+  }
+
+  /** The statement's own transaction ends; a commit that fails is the statement's error. */
+  private void end(String sql, boolean failed) {
+    try {
+      session.endStatement(failed);
+    } catch (RuntimeException e) {
+      if (failed) {
+        LOG.error("connection {}: rollback failed", session.connectionId(), e);
+      } else {
+        throw toSql(sql, e);
+      }
+    }
+  }
+
+  private SqlException toSql(String sql, Throwable e) {
+    if (e.equals(lastError)) {
+      return lastError;
+    }
+    SqlException told =
+        switch (e) {
+          case SqlException s -> s;
+          case EngineException x ->
+              EngineErrors.translated(x, "", engine.server().primaryAddress());
+          case UncheckedIOException x ->
+              new SqlException(SqlError.NET_ERROR_ON_WRITE, x.getMessage(), x);
+          case StackOverflowError _ ->
+              SqlError.STATEMENT_TOO_DEEP.with(StatementLimits.MAX_TREE_HEIGHT);
+          case OutOfMemoryError _ -> {
+            LOG.warn(
+                "connection {}: {} ran out of memory", session.connectionId(), shortened(sql), e);
+            yield SqlError.OUT_OF_RESOURCES.with();
+          }
+          default -> {
+            LOG.error("connection {}: {} failed", session.connectionId(), shortened(sql), e);
+            yield new SqlException(
+                SqlError.INTERNAL,
+                "Internal error: " + e + "; the server's log has more about it",
+                e);
+          }
+        };
+    session.recordError(told.code(), told.getMessage());
+    session.rowCount(-1);
+    lastError = stranded.redirect(told);
+    return lastError;
+  }
+
+  private static String shortened(String sql) {
+    return sql.length() <= 500 ? sql : sql.substring(0, 500) + "...";
+  }
+}

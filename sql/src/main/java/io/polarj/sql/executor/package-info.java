@@ -1,0 +1,2 @@
+/** The single entry point for statements: parses, authorizes and runs them. */
+package io.polarj.sql.executor;

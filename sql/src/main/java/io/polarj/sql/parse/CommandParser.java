@@ -1,0 +1,205 @@
+package io.polarj.sql.parse;
+
+import io.polarj.sql.ast.NamedCommand;
+import io.polarj.sql.ast.SessionCommand;
+import io.polarj.sql.ast.Statement;
+import io.polarj.sql.ast.TableName;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.lex.StatementKind;
+import io.polarj.sql.lex.TokenKind;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Parses the statements that are not in the generated grammar. They share little syntax, accept any
+ * word as a name, and drivers send them often. Their expressions go through the generated parser.
+ */
+final class CommandParser {
+  private static final Set<String> FLUSHED =
+      Set.of("TABLES", "TABLE", "PRIVILEGES", "STATUS", "LOGS", "HOSTS");
+
+  /** The words that follow EXPLAIN when it is not a synonym for SHOW COLUMNS. */
+  private static final Set<String> EXPLAINED =
+      Set.of(
+          "SELECT",
+          "INSERT",
+          "UPDATE",
+          "DELETE",
+          "REPLACE",
+          "WITH",
+          "FORMAT",
+          "ANALYZE",
+          "EXTENDED",
+          "PARTITIONS",
+          "(",
+          "VALUES");
+
+  private final TokenCursor tokens;
+
+  private CommandParser(TokenCursor tokens) {
+    this.tokens = tokens;
+  }
+
+  /** Returns null if the statement belongs to the generated grammar. */
+  static Statement.Command parse(String sql, ParserOptions options) {
+    if (StatementKind.of(sql, options.lexer()).planned()) {
+      return null;
+    }
+    TokenCursor tokens = new TokenCursor(sql, options);
+    CommandParser parser = new CommandParser(tokens);
+    Supplier<Statement.Command> production =
+        tokens.peek().kind() == TokenKind.WORD ? parser.production(tokens.next().upper()) : null;
+    if (production == null) {
+      return null;
+    }
+    if (tokens.hasParameters()) {
+      throw SqlError.UNSUPPORTED_PS.with(); // makes drivers substitute the values
+    }
+    Statement.Command command = production.get();
+    tokens.expectEnd();
+    return command;
+  }
+
+  private Supplier<Statement.Command> production(String first) {
+    return switch (first) {
+      case "BEGIN" -> () -> TransactionParser.begin(tokens);
+      case "START" -> () -> TransactionParser.start(tokens);
+      case "COMMIT", "ROLLBACK" -> () -> TransactionParser.complete(tokens, first.equals("COMMIT"));
+      case "SAVEPOINT" -> () -> new SessionCommand.SetSavepoint(tokens.name());
+      case "RELEASE" -> () -> TransactionParser.release(tokens);
+      case "XA" -> () -> TransactionParser.xa(tokens);
+      case "SET" -> new SetParser(tokens)::parse;
+      case "SHOW" -> () -> ShowParser.show(tokens);
+      case "DESCRIBE", "DESC", "EXPLAIN" ->
+          explainsStatement() ? null : () -> ShowParser.describe(tokens);
+      case "USE" -> () -> new SessionCommand.Use(tokens.name());
+      case "KILL" -> this::kill;
+      case "DO" -> () -> new SessionCommand.Do(tokens.list(tokens::expression));
+      case "LOCK", "UNLOCK" -> () -> lock(first);
+      case "FLUSH" -> this::flush;
+      case "ANALYZE", "CHECK", "OPTIMIZE" ->
+          () -> maintain(SessionCommand.Maintenance.valueOf(first));
+      case "PREPARE" -> this::prepare;
+      case "EXECUTE" -> this::execute;
+      case "DEALLOCATE", "DROP" ->
+          tokens.accept("PREPARE") ? () -> new NamedCommand.Deallocate(statementName()) : null;
+      case "STANDBY" -> this::standby;
+      case "GRANT",
+          "REVOKE",
+          "CHECKSUM",
+          "REPAIR",
+          "HANDLER",
+          "LOAD",
+          "CALL",
+          "RESET",
+          "SHUTDOWN",
+          "INSTALL",
+          "UNINSTALL",
+          "HELP" ->
+          throw SqlError.NOT_SUPPORTED_YET.with(first);
+      default -> null;
+    };
+  }
+
+  private boolean explainsStatement() {
+    return tokens.peek().kind() != TokenKind.QUOTED_IDENTIFIER
+        && EXPLAINED.contains(tokens.peek().upper())
+        && tokens.peek(1).kind() != TokenKind.END;
+  }
+
+  private SessionCommand kill() {
+    boolean connection = tokens.accept("CONNECTION") || !tokens.accept("QUERY");
+    return new SessionCommand.Kill(tokens.expression(), connection);
+  }
+
+  private SessionCommand lock(String verb) {
+    if (tokens.peek().is("INSTANCE") || tokens.peek().is("BINLOG")) {
+      throw SqlError.NOT_SUPPORTED_YET.with(verb + " " + tokens.peek().upper());
+    }
+    expectTables();
+    return verb.equals("LOCK")
+        ? new SessionCommand.LockTables(tokens.list(this::tableLock))
+        : new SessionCommand.UnlockTables();
+  }
+
+  /** {@code name [[AS] alias] {READ [LOCAL] | [LOW_PRIORITY] WRITE}} */
+  private SessionCommand.TableLock tableLock() {
+    TableName table = tokens.tableName();
+    if (tokens.accept("AS") || tokens.peek().isName()) {
+      tokens.name();
+    }
+    boolean read = tokens.accept("READ");
+    if (read) {
+      tokens.accept("LOCAL");
+    } else {
+      tokens.accept("LOW_PRIORITY");
+      tokens.expect("WRITE");
+    }
+    return new SessionCommand.TableLock(table, !read);
+  }
+
+  private SessionCommand flush() {
+    skipBinlogOption();
+    String what = tokens.name().toUpperCase(Locale.ROOT);
+    if (!FLUSHED.contains(what)) {
+      throw SqlError.NOT_SUPPORTED_YET.with("FLUSH " + what);
+    }
+    boolean named = what.startsWith("TABLE") && !tokens.atEnd() && !tokens.peek().is("WITH");
+    return new SessionCommand.Flush(
+        named ? tokens.list(tokens::tableName) : List.of(),
+        tokens.acceptAll("WITH", "READ", "LOCK"));
+  }
+
+  private SessionCommand maintain(SessionCommand.Maintenance operation) {
+    skipBinlogOption();
+    expectTables();
+    List<TableName> tables = tokens.list(tokens::tableName);
+    while (operation == SessionCommand.Maintenance.CHECK && !tokens.atEnd()) {
+      tokens.name(); // QUICK, MEDIUM and so on: every check is complete
+    }
+    return new SessionCommand.Maintain(operation, tables);
+  }
+
+  private void skipBinlogOption() {
+    if (!tokens.accept("NO_WRITE_TO_BINLOG")) {
+      tokens.accept("LOCAL");
+    }
+  }
+
+  private void expectTables() {
+    if (!tokens.accept("TABLES")) {
+      tokens.expect("TABLE");
+    }
+  }
+
+  private NamedCommand prepare() {
+    String name = statementName();
+    tokens.expect("FROM");
+    boolean variable = tokens.peek().kind() == TokenKind.USER_VARIABLE;
+    return new NamedCommand.Prepare(
+        name, variable ? userVariable() : tokens.nameOrString(), variable);
+  }
+
+  private NamedCommand execute() {
+    return new NamedCommand.Execute(
+        statementName(), tokens.accept("USING") ? tokens.list(this::userVariable) : List.of());
+  }
+
+  private String statementName() {
+    return tokens.name().toLowerCase(Locale.ROOT);
+  }
+
+  private String userVariable() {
+    if (tokens.peek().kind() != TokenKind.USER_VARIABLE) {
+      throw tokens.syntaxError();
+    }
+    return tokens.next().text();
+  }
+
+  private SessionCommand standby() {
+    return new SessionCommand.Standby(
+        tokens.name(), tokens.atEnd() ? List.of() : tokens.list(tokens::nameOrString));
+  }
+}

@@ -1,0 +1,34 @@
+package io.polarj.sql.result;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Keeps the result of a query in memory. */
+public final class RowCollector implements ResultSink {
+  private final List<Object[]> rows = new ArrayList<>();
+  private List<ResultColumn> columns = List.of();
+
+  public List<Object[]> rows() {
+    return rows;
+  }
+
+  public List<ResultColumn> columns() {
+    return columns;
+  }
+
+  @Override
+  public void columns(List<ResultColumn> resultColumns) {
+    columns = resultColumns;
+  }
+
+  @Override
+  public void row(Object[] values) {
+    rows.add(values.clone());
+  }
+
+  @Override
+  public void end() {}
+
+  @Override
+  public void ok(long affectedRows, long lastInsertId, String info) {}
+}
