@@ -122,6 +122,7 @@ class StandbyTest {
     standby.crash();
     source.startPrimary();
     PrimaryEngine engine = source.primary;
+    long startMillis = System.currentTimeMillis();
     CompletableFuture<Void> commit =
         CompletableFuture.runAsync(
             () -> Accounts.run(engine, t -> Accounts.add(engine, t, 1, 5)),
@@ -132,6 +133,8 @@ class StandbyTest {
     assertThat(commit).isNotDone();
     standby.follow(source);
     commit.join();
+    assertThat(standby.standby.kernel().orElseThrow().received().commitMillis())
+        .isBetween(startMillis, System.currentTimeMillis());
     source.crash();
     standby.promote();
     Accounts.run(

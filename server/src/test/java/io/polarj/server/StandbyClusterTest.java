@@ -124,6 +124,9 @@ class StandbyClusterTest {
   private static void assertRemovalUnblocksCommits(Site source, Site standby) throws Exception {
     standby.awaitStatus("streaming, synchronous");
     standby.close();
+    source.close();
+    source.up(1, null);
+    assertThat(query(source.port + 1, "SELECT MIN(id) n FROM app.t", "n")).isOne();
     try (Connection connection = connect(source.port);
         Statement statement = connection.createStatement()) {
       statement.execute("SET GLOBAL max_connections = 1");

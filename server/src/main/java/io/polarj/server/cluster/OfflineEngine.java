@@ -22,24 +22,29 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The database of a stopped cluster, opened in this process without any listener for clients. */
 public final class OfflineEngine {
-  private static final Logger LOG = LoggerFactory.getLogger(OfflineEngine.class);
+
   private static final int PAGES_PER_READ = 64;
 
   private OfflineEngine() {}
 
   /** Recovers the database if it needs that, and walks it; returns the findings. */
   public static List<String> check(Path data, ClusterIdentity cluster, Settings settings) {
-    return check(data, cluster, settings, catalog -> {});
+    return check(data, cluster, settings, () -> {}, catalog -> {});
   }
 
-  /** Also passes the catalog to {@code inspection} while the database is open. */
+  /**
+   * Also passes the catalog to {@code inspection} while the database is open. On a standby it runs
+   * {@code treesSkipped} instead.
+   */
   public static List<String> check(
-      Path data, ClusterIdentity cluster, Settings settings, Consumer<Catalog> inspection) {
+      Path data,
+      ClusterIdentity cluster,
+      Settings settings,
+      Runnable treesSkipped,
+      Consumer<Catalog> inspection) {
     ArrayDeque<AutoCloseable> running = new ArrayDeque<>();
     try {
       Networks networks = Networks.together(cluster, settings);
@@ -59,6 +64,7 @@ public final class OfflineEngine {
       running.push(access);
       Optional<StandbyMarker> standby = StandbyMarker.read(access.fileSystem());
       if (standby.isPresent()) {
+        treesSkipped.run();
         return standby.get().consistent()
             ? checkStandby(access.fileSystem(), settings)
             : List.of("the standby's base copy is not complete; start the cluster to repeat it");
@@ -84,7 +90,7 @@ public final class OfflineEngine {
    */
   private static List<String> checkStandby(FileSystem volume, Settings settings)
       throws IOException {
-    LOG.warn("this is a standby: redo and pages are checked, but trees and indexes are not");
+
     try (StandbyKernel kernel = StandbyKernel.open(volume, settings.get(Keys.REDO_AGE_MAX))) {
       kernel.bounds(FlushBound.NONE, () -> 0);
       kernel.replayAll();

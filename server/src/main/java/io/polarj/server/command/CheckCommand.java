@@ -51,6 +51,8 @@ public final class CheckCommand implements Callable<Integer> {
       description = "Of the volumes only this one (default: all).")
   private String volume;
 
+  private String checked = "disks, volume, pages, trees and indexes hold";
+
   @Override
   public Integer call() {
     Path path = data.path();
@@ -67,15 +69,20 @@ public final class CheckCommand implements Callable<Integer> {
       if (volume == null || volume.equals(ClusterIdentity.VOLUME)) {
         System.out.println("opening the database");
         wrong +=
-            print(OfflineEngine.check(path, cluster, settings, CheckCommand::listOutdatedIndexes));
+            print(
+                OfflineEngine.check(
+                    path,
+                    cluster,
+                    settings,
+                    () ->
+                        checked =
+                            "disks, volume, redo and pages hold; a standby's trees are not checked",
+                    CheckCommand::listOutdatedIndexes));
       }
       if (!ClusterIdentity.VOLUME.equals(volume)) {
         wrong += checkFiles(path, cluster, settings);
       }
-      System.out.println(
-          wrong == 0
-              ? "all is well: disks, volume, pages, trees and indexes hold"
-              : wrong + " findings");
+      System.out.println(wrong == 0 ? "all is well: " + checked : wrong + " findings");
       return wrong == 0 ? 0 : 1;
     }
   }

@@ -103,10 +103,9 @@ final class StandbyRequests implements StandbyEndpoint {
             change(volume -> switchOver(volume, SiteClient.parseAddress(arguments.getFirst())));
         case RESEED -> change(this::reseed);
       };
-    } catch (IOException
-        | IllegalArgumentException
-        | MalformedMessageException
-        | StartException e) {
+    } catch (MalformedMessageException e) {
+      throw new SqlException(SqlError.UNKNOWN, "invalid shipping request: " + e.getMessage(), e);
+    } catch (IOException | IllegalArgumentException | StartException e) {
       throw new SqlException(SqlError.UNKNOWN, e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
