@@ -64,6 +64,7 @@ final class UpgradeTest {
           .isEqualTo("17");
 
       query(port, "DELETE FROM town WHERE n = 9; ALTER TABLE town FORCE");
+      assertThat(query(port, "SELECT n FROM town WHERE name = 'gardur'")).isEqualTo("8");
       assertThat(query(port + 1, "SELECT n FROM town WHERE name = 'gardur'")).isEqualTo("8");
       assertThat(query(port, "SHOW CREATE TABLE visit")).contains("DEFAULT CHARSET=utf8mb4");
       assertRows(port);

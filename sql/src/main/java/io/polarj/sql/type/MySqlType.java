@@ -111,10 +111,12 @@ public final class MySqlType extends BasicSqlType {
       text.append(')');
     }
     if (columnType.unsigned()) {
-      text.append(" UNSIGNED");
+      text.append(columnType.zerofill() ? " UNSIGNED ZEROFILL" : " UNSIGNED");
     }
     if (withDetail && columnType.collation() != Collation.BINARY) {
       text.append(' ').append(columnType.collation().sqlName());
+      // Calcite interns row types by this text, so it must tell the key versions apart.
+      text.append(columnType.collation().isOutdated() ? " V1" : "");
     }
     if (withDetail && columnType.coercibility() != Coercibility.IMPLICIT) {
       text.append(' ').append(columnType.coercibility());
