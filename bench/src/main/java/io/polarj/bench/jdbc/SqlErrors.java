@@ -23,6 +23,9 @@ public final class SqlErrors {
   public static String describe(SQLException e) {
     int code = e.getErrorCode();
     String text = (code > 0 ? "error " + code + ": " : "") + e.getMessage();
+    if (e.getSQLState() != null && e.getSQLState().startsWith("08")) {
+      return text + ". The connection failed: check the URL and that the server is running.";
+    }
     return code == UNKNOWN_DATABASE || code == UNKNOWN_TABLE
         ? text + ". Load the data with 'prepare' first."
         : text;
