@@ -349,7 +349,7 @@ SHOW INDEX FROM nowhere;
 SHOW TABLES FROM nowhere;
 = error 1049 42000: Unknown database 'nowhere'
 SHOW NOTHING;
-= error 1064 42000: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '' at line 1
+= error 1064 42000: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near 'NOTHING' at line 1
 CHECK TABLE a;
 = Table | Op | Msg_type | Msg_text
 = tables.a | check | status | OK

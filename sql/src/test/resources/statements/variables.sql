@@ -103,6 +103,7 @@ SELECT n / 0 FROM t;
 SHOW COUNT(*) WARNINGS;
 = @@session.warning_count
 = 3
+= warning 1365: Division by 0
 
 # Flags of sql_mode that change the grammar
 SET sql_mode = 'high_not_precedence,ansi';

@@ -295,7 +295,7 @@ public final class ShowStatement {
             "DEFAULT",
             "PolarJ's B+tree engine on shared storage, under the name that clients expect",
             "YES",
-            "NO",
+            "YES",
             "YES");
   }
 

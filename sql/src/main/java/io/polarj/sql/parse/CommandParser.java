@@ -20,21 +20,7 @@ final class CommandParser {
   private static final Set<String> FLUSHED =
       Set.of("TABLES", "TABLE", "PRIVILEGES", "STATUS", "LOGS", "HOSTS");
 
-  /** The words that follow EXPLAIN when it is not a synonym for SHOW COLUMNS. */
-  private static final Set<String> EXPLAINED =
-      Set.of(
-          "SELECT",
-          "INSERT",
-          "UPDATE",
-          "DELETE",
-          "REPLACE",
-          "WITH",
-          "FORMAT",
-          "ANALYZE",
-          "EXTENDED",
-          "PARTITIONS",
-          "(",
-          "VALUES");
+  private static final Set<String> EXPLAIN_OPTIONS = Set.of("FORMAT", "EXTENDED", "PARTITIONS");
 
   private final TokenCursor tokens;
 
@@ -103,10 +89,12 @@ final class CommandParser {
     };
   }
 
+  /** Before a table name, EXPLAIN is a synonym for SHOW COLUMNS. */
   private boolean explainsStatement() {
-    return tokens.peek().kind() != TokenKind.QUOTED_IDENTIFIER
-        && EXPLAINED.contains(tokens.peek().upper())
-        && tokens.peek(1).kind() != TokenKind.END;
+    return !tokens.peek().is("TABLE")
+        && (!tokens.peek().isName()
+            || (EXPLAIN_OPTIONS.contains(tokens.peek().upper())
+                && tokens.peek(1).kind() != TokenKind.END));
   }
 
   private SessionCommand kill() {
