@@ -1,7 +1,5 @@
 package io.polarj.sql.bind;
 
-import io.polarj.engine.schema.ColumnType;
-import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.expr.MySqlAggregate;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.Expressions;
@@ -16,6 +14,7 @@ import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlAggFunction;
 import org.apache.calcite.sql.SqlCall;
@@ -122,15 +121,9 @@ final class AggregateScope implements ExpressionBinder.Hook {
     String name = canonical(written);
     RelDataType type = bind.validator.typeOf(call);
     boolean distinct = quantified && !name.equals("MIN") && !name.equals("MAX");
-    ColumnType shown = MySqlTypes.columnType(type);
-    if (shown.kind() == TypeKind.DECIMAL
-        && (name.equals("AVG")
-            || (name.equals("SUM") && !(arguments.getFirst() instanceof RexInputRef)))) {
-      // Sums and further arithmetic see the digits that a quotient does not show.
-      RelDataType exact = MySqlTypes.of(MySqlTypes.UNROUNDED, true);
-      List<RexNode> unrounded = List.of(bind.rex.cast(arguments.getFirst(), MySqlTypes.UNROUNDED));
-      return bind.rex.coerce(
-          add(new MySqlAggregate(name, exact, null), distinct, unrounded, exact, order), shown);
+    if ((name.equals("SUM") || name.equals("AVG"))
+        && arguments.getFirst() instanceof RexLiteral literal) {
+      arguments = List.of(bind.rex.coerce(literal, MySqlTypes.columnType(type)));
     }
     if (name.startsWith("STDDEV") || name.startsWith("VAR")) {
       arguments = List.of(bind.rex.cast(arguments.getFirst(), MySqlTypes.DOUBLE));

@@ -119,6 +119,11 @@ final class FromBinder {
 
   private FromResult derived(SqlNode query, String alias, List<SqlNode> columns) {
     QueryResult result = queries.bindTrimmed(query, outer, inheritsOrder || materialized(query));
+    if (materialized(query)
+        || (query instanceof SqlSelect inner
+            && (inner.getFrom() == null || inner.getFetch() != null))) {
+      result = queries.rounded(result);
+    }
     List<String> names = TableNames.simple(columns);
     List<Field> fields = new ArrayList<>();
     for (int i = 0; i < result.fields().size(); i++) {

@@ -12,6 +12,8 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.type.SqlTypeName;
@@ -48,7 +50,12 @@ final class MySqlRexBuilder extends RexBuilder {
   /** A condition; it is never unknown when no operand can be NULL. */
   RexNode truth(SqlOperator operator, List<RexNode> operands) {
     boolean nullable = operands.stream().anyMatch(o -> o.getType().isNullable());
-    return makeCall(MySqlType.truth(nullable), operator, operands);
+    // Calcite requires that an AND has no AND operand, and an OR no OR.
+    boolean connective = operator.getKind() == SqlKind.AND || operator.getKind() == SqlKind.OR;
+    return makeCall(
+        MySqlType.truth(nullable),
+        operator,
+        connective ? List.copyOf(RexUtil.flatten(operands, operator)) : operands);
   }
 
   RexNode truth(SqlOperator operator, RexNode... operands) {

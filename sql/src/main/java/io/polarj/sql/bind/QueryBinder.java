@@ -1,5 +1,6 @@
 package io.polarj.sql.bind;
 
+import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.type.MySqlTypes;
@@ -9,11 +10,13 @@ import java.util.List;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.SetOp;
 import org.apache.calcite.rel.logical.LogicalIntersect;
 import org.apache.calcite.rel.logical.LogicalMinus;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rel.logical.LogicalUnion;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDynamicParam;
@@ -75,6 +78,21 @@ final class QueryBinder {
     return new QueryResult(project(result.rel(), kept, names(result.fields())), result.fields());
   }
 
+  /** Rounds computed decimals to their types, as MySQL does when it materializes rows. */
+  QueryResult rounded(QueryResult result) {
+    List<RexNode> columns = new ArrayList<>();
+    for (Field field : result.fields()) {
+      RexNode column = bind.rex.makeInputRef(result.rel(), columns.size());
+      boolean computed =
+          MySqlTypes.columnType(field.type()).kind() == TypeKind.DECIMAL
+              && field.origin().originalTable().isEmpty();
+      columns.add(computed ? bind.rex.makeAbstractCast(column.getType(), column, false) : column);
+    }
+    return result.rel() instanceof SetOp || columns.stream().allMatch(RexInputRef.class::isInstance)
+        ? result
+        : new QueryResult(project(result.rel(), columns, names(result.fields())), result.fields());
+  }
+
   static List<String> names(List<Field> fields) {
     return fields.stream().map(Field::name).toList();
   }
@@ -84,8 +102,8 @@ final class QueryBinder {
   }
 
   private QueryResult setOperation(SqlCall operation, RowScope outer) {
-    QueryResult left = bindTrimmed(operation.operand(0), outer);
-    QueryResult right = bindTrimmed(operation.operand(1), outer);
+    QueryResult left = rounded(bindTrimmed(operation.operand(0), outer));
+    QueryResult right = rounded(bindTrimmed(operation.operand(1), outer));
     List<Field> fields =
         bind.validator.rowType(operation).getFieldList().stream()
             .map(field -> Field.computed(field.getName(), field.getType()))

@@ -155,9 +155,7 @@ public final class Aggregates {
       if (MySqlTypes.isInteger(result)) {
         return sum.longValue();
       }
-      return result.equals(MySqlTypes.UNROUNDED)
-          ? sum
-          : sum.setScale(result.scale(), RoundingMode.HALF_UP);
+      return sum;
     }
   }
 
@@ -322,8 +320,7 @@ public final class Aggregates {
       case String text when type.kind() == TypeKind.JSON -> JsonOrder.key(text);
       case String text -> ByteBuffer.wrap(CollationOrder.sortKey(type.collation(), text));
       case byte[] bytes -> ByteBuffer.wrap(Arrays.copyOf(bytes, bytes.length));
-      case BigDecimal number ->
-          number.signum() == 0 ? BigDecimal.ZERO : number.stripTrailingZeros();
+      case BigDecimal number -> number.setScale(type.scale(), RoundingMode.HALF_UP);
       case Double number -> number == 0 ? (Object) 0.0 : number;
       default -> value;
     };

@@ -81,9 +81,7 @@ final class Casts {
   }
 
   private static Object decimal(BigDecimal value, ColumnType type, EvalContext context) {
-    if (type.equals(MySqlTypes.UNROUNDED)) {
-      return value;
-    }
+
     BigDecimal rounded = value.setScale(type.scale(), RoundingMode.HALF_UP);
     if (rounded.precision() <= type.length()) {
       return rounded;

@@ -3,13 +3,16 @@ package io.polarj.sql.expr;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.temporal.TemporalParser;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.NumericTypes;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.calcite.avatica.util.ByteString;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 
@@ -57,11 +60,9 @@ enum Coercion {
       Converter number = (value, context) -> Values.unsigned(Values.bigEndian((byte[]) value));
       return number.andThen(from(MySqlTypes.UNSIGNED_BIGINT));
     }
-    ColumnType date = isNumeric() ? Comparisons.dateInString(node) : null;
-    if (date != null) {
-      return ComparisonType.dateTime(false)
-          .andThen((value, context) -> Casts.temporal(value, date, context))
-          .andThen(from(date));
+    if (isNumeric() && isDateString(node)) {
+      Converter number = Coercion::dateNumber;
+      return number.andThen((this == NUMBER ? DOUBLE : this).from(MySqlTypes.decimal(20, 6)));
     }
     return from(MySqlTypes.columnType(node.getType()));
   }
@@ -98,6 +99,26 @@ enum Coercion {
       case TIME -> scalar(type).andThen(TemporalConversion::time);
       case JSON -> (value, context) -> JsonValues.of(value, type);
     };
+  }
+
+  /**
+   * Whether the node computes a date but has a string type, as '2024-01-31' + INTERVAL 1 DAY does.
+   */
+  private static boolean isDateString(RexNode node) {
+    return node instanceof RexCall call
+        && MySqlTypes.isString(MySqlTypes.columnType(call.getType()))
+        && (Set.of("DATE_ADD", "DATE_SUB").contains(call.getOperator().getName())
+            || Comparisons.dateInString(call) != null);
+  }
+
+  private static Object dateNumber(Object value, EvalContext context) {
+    TemporalParser.ParsedDate date = TemporalConversion.parseDate(value, context.session());
+    if (date == null) {
+      return value;
+    }
+    return date.hasTime()
+        ? Temporals.number(TemporalConversion.toValue(date.fields()))
+        : (Object) date.fields().dateNumber();
   }
 
   private boolean isNumeric() {

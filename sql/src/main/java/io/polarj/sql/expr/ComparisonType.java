@@ -52,7 +52,9 @@ public record ComparisonType(
   private static ComparisonType of(RexNode first, RexNode second, boolean listItem) {
     RexNode a = isNull(first) ? second : first;
     RexNode b = isNull(second) ? first : second;
-    Converter constant = ComparedConstants.toColumn(a, b);
+    // MySQL does not expand the two-digit years of an IN list.
+    Converter constant =
+        listItem && type(a).kind() == TypeKind.YEAR ? null : ComparedConstants.toColumn(a, b);
     if (constant != null) {
       return ofColumn(a, b, constant);
     }
@@ -176,23 +178,15 @@ public record ComparisonType(
     if (!MySqlTypes.isString(type(bound)) || isNull(bound)) {
       return null;
     }
-    if (own == Domain.DATETIME || other == Domain.DATETIME) {
-      return MySqlTypes.temporal(TypeKind.DATETIME, 6);
-    }
-    return own == Domain.STRING && type(value).kind() == TypeKind.TIME
-        ? MySqlTypes.temporal(TypeKind.TIME, 6)
+    return own == Domain.DATETIME || other == Domain.DATETIME
+        ? MySqlTypes.temporal(TypeKind.DATETIME, 6)
         : null;
   }
 
   /** Converts a bound of BETWEEN to the type that {@link #ofBound} chose. */
   static Converter toBound(RexNode bound, ColumnType type) {
     return once(
-        bound,
-        switch (type.kind()) {
-          case DOUBLE -> Coercion.DOUBLE.from(bound);
-          case TIME -> Coercion.TIME.from(bound);
-          default -> dateTime(false);
-        });
+        bound, type.kind() == TypeKind.DOUBLE ? Coercion.DOUBLE.from(bound) : dateTime(false));
   }
 
   private static boolean isNull(RexNode node) {

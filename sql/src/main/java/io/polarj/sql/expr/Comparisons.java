@@ -42,7 +42,7 @@ public final class Comparisons {
       return (row, context) -> {
         Object a = left.eval(row, context);
         Object b = right.eval(row, context);
-        boolean same = a == null || b == null ? a == b : type.compare(a, b) == 0;
+        boolean same = (a == null || b == null) ? a == b : type.compare(a, b) == 0;
         return Truth.of(same == (kind == SqlKind.IS_NOT_DISTINCT_FROM));
       };
     }

@@ -20,7 +20,7 @@ public record FunctionDef(
   /** Whether the type rule derives a string result's collation from the arguments. */
   public boolean derivesCollation() {
     return implementation instanceof StringFunction
-        || name.startsWith("JSON_")
+        || (name.startsWith("JSON_") && !name.equals("JSON_TYPE"))
         || name.equals("LEAST")
         || name.equals("GREATEST");
   }

@@ -60,7 +60,8 @@ final class Numbers {
     Expr right = coercion.apply(call.getOperands().get(1), operands.get(1));
     return (row, context) -> {
       Number a = (Number) left.eval(row, context);
-      Number b = (Number) right.eval(row, context);
+      Number b =
+          (a == null && type.kind() == TypeKind.DECIMAL) ? null : (Number) right.eval(row, context);
       if (a == null || b == null) {
         return null;
       }

@@ -5,7 +5,6 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.type.MySqlTypes;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +52,7 @@ public final class RexCompiler {
       };
     }
     return switch (type.kind()) {
-      case DECIMAL -> type.equals(MySqlTypes.UNROUNDED) ? expr : decimal(expr, type.scale());
+      case DECIMAL -> decimal(expr, type.scale());
       case FLOAT ->
           (row, context) -> {
             Object value = expr.eval(row, context);
@@ -111,14 +110,14 @@ public final class RexCompiler {
     return (row, context) -> row[index];
   }
 
+  /** Pads a number to the scale of its type. The further digits of a quotient are kept. */
   private static Expr decimal(Expr expr, int scale) {
-    return (row, context) -> {
-      Object value = expr.eval(row, context);
-      if (value == null) {
-        return null;
-      }
-      return Values.toDecimal(value).setScale(scale, RoundingMode.HALF_UP);
-    };
+    Converter padded =
+        (value, context) -> {
+          BigDecimal number = Values.toDecimal(value);
+          return number.scale() < scale ? number.setScale(scale) : number;
+        };
+    return padded.applyTo(expr);
   }
 
   private static Object toUtc(Object value, EvalContext context) {
@@ -339,11 +338,7 @@ public final class RexCompiler {
       return ComparisonType.toBound(call.getOperands().get(0), type).applyTo(first);
     }
     if (function == MySqlFunction.AS_DECIMAL) {
-      return Coercion.DECIMAL
-          .from(call.getOperands().get(0))
-          .andThen(
-              (value, context) -> ((BigDecimal) value).add(BigDecimal.valueOf(0, type.scale())))
-          .applyTo(first);
+      return decimal(Coercion.DECIMAL.apply(call.getOperands().get(0), first), type.scale());
     }
     if (function.def().implementation() instanceof CallCompiler compiler) {
       return compiler.compile(call, operands);

@@ -188,6 +188,9 @@ final class TemporalConversion {
 
   /** The YEAR that a number or string denotes, or -1 if it is out of range. */
   static long year(Object value) {
+    if (value instanceof Number number && number.doubleValue() < 0) {
+      return -1;
+    }
     long year = Values.toLong(value instanceof Number ? value : Values.toDecimal(value));
     boolean shortZero = year == 0 && Values.isString(value) && Values.toText(value).length() != 4;
     if ((year > 0 && year < 100) || shortZero) {

@@ -36,6 +36,12 @@ public final class ValueText {
 
   /** The value in string context, where a BIT is its bytes. */
   static Object string(Object value, ColumnType type) {
+    if (type.equals(MySqlTypes.DOUBLE) && value instanceof Double number) {
+      String text = floating(number);
+      return text.length() > MySqlTypes.length(type)
+          ? scientific(BigDecimal.valueOf(number).stripTrailingZeros())
+          : text;
+    }
     return type.kind() == TypeKind.BIT
         ? bitBytes(Values.toBits(value), type.length())
         : of(value, type);

@@ -45,7 +45,7 @@ public final class DateFormatParser {
       skip(Character::isWhitespace);
       char c = format.charAt(i);
       boolean matches =
-          c == '%' && i + 1 < format.length()
+          (c == '%' && i + 1 < format.length())
               ? readPart(format.charAt(++i))
               : Character.isWhitespace(c) || text.charAt(at++) == c;
       if (!matches) {

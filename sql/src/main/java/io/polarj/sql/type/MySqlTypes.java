@@ -31,12 +31,6 @@ public final class MySqlTypes {
   /** So many digits may stand behind the point. */
   public static final int MOST_SCALE = 30;
 
-  /**
-   * The type of an intermediate DECIMAL whose values keep all their digits, whatever their scale.
-   */
-  public static final ColumnType UNROUNDED =
-      new ColumnType(TypeKind.DECIMAL, false, 162, 81, Collation.BINARY, List.of());
-
   private MySqlTypes() {}
 
   public static ColumnType integer(TypeKind kind, boolean unsigned, int width) {

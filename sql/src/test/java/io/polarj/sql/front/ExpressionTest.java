@@ -48,7 +48,7 @@ class ExpressionTest {
       quoteCharacter = '§',
       value = {
         "1 + 1 → 2",
-        "7 / 2 → 3.5000",
+        "CONCAT(7 / 2) → 3.5000",
         "7 DIV 2 → 3",
         "-7 MOD 3 → -1",
         "1 / 0 → NULL",

@@ -43,9 +43,10 @@ class DigestTest {
   @Test
   void commentsVanishAndVersionCommentsOpen() {
     DigestedStatement digest =
-        digest("INSERT /* x */ INTO t VALUES (1, NULL, x'4142') -- end\n # more");
-    assertThat(digest.text()).isEqualTo("INSERT INTO t VALUES (?, NULL, x'4142')");
-    assertThat((byte[]) digest.parameters()[1]).containsExactly(0x41, 0x42);
+        digest(
+            "INSERT /* x */ INTO t VALUES (1, NULL, x'4142', x'616161616161616161') -- end\n # more");
+    assertThat(digest.text()).isEqualTo("INSERT INTO t VALUES (?, NULL, x'4142', ?)");
+    assertThat((byte[]) digest.parameters()[1]).hasSize(9).containsOnly(0x61);
     assertThat(digest("SELECT /*!40001 SQL_NO_CACHE */ a FROM t WHERE 5--1=6").parameters())
         .hasSize(3);
   }

@@ -9,6 +9,7 @@ import io.polarj.sql.expr.ComparisonType;
 import io.polarj.sql.json.JsonOrder;
 import io.polarj.sql.type.MySqlTypes;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.Comparator;
 
@@ -67,9 +68,16 @@ public final class ValueOrder implements Comparator<Object> {
     return ((Comparable) a).compareTo(b);
   }
 
+  /** Sorting and grouping ignore the digits of a quotient that its type does not show. */
+  private BigDecimal shown(BigDecimal number) {
+    return type.kind() == TypeKind.DECIMAL
+        ? number.setScale(type.scale(), RoundingMode.HALF_UP)
+        : number;
+  }
+
   private BigDecimal decimal(Number number) {
     return number instanceof BigDecimal d
-        ? d
+        ? shown(d)
         : unsigned
             ? new BigDecimal(Long.toUnsignedString(number.longValue()))
             : BigDecimal.valueOf(number.longValue());
@@ -84,6 +92,7 @@ public final class ValueOrder implements Comparator<Object> {
       case String s -> new Bytes(CollationOrder.sortKey(type.collation(), s));
       case byte[] bytes -> new Bytes(bytes);
       case JsonNode node -> new JsonOrder.Key(node);
+      case BigDecimal d when type.kind() == TypeKind.DECIMAL -> shown(d);
       case BigDecimal d ->
           d.compareTo(BigDecimal.valueOf(d.longValue())) == 0
               ? (Object) d.longValue()

@@ -1,0 +1,63 @@
+package io.polarj.bench.differential;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code polarj bench differential}. */
+@Command(
+    name = "differential",
+    mixinStandardHelpOptions = true,
+    showDefaultValues = true,
+    description = {
+      "Check a server's answers to random queries against each other and against MySQL.",
+      "Works in a temporary database on each server. Exits with 1 if answers differ."
+    })
+public final class DifferentialCommand implements Callable<Integer> {
+  @Option(names = "--url", description = "JDBC URL of the server to test.")
+  private String url = "jdbc:mysql://127.0.0.1:3406/?user=root";
+
+  @Option(names = "--reference", paramLabel = "URL", description = "JDBC URL of a MySQL 8 server.")
+  private String referenceUrl;
+
+  @Option(names = "--seed", description = "Seed for the rows and queries.")
+  private long seed = 1;
+
+  @Option(names = "--rounds", description = "Rounds of one query, one predicate and one join.")
+  private int rounds = 1000;
+
+  @Option(
+      names = "--any-types",
+      description = "Also use operands of unsuitable types and extreme values.")
+  private boolean anyTypes;
+
+  @Override
+  public Integer call() {
+    if (rounds < 1) {
+      System.err.println("--rounds must be at least 1.");
+      return 2;
+    }
+    try (ScratchDatabase subject = new ScratchDatabase(url);
+        ScratchDatabase reference =
+            referenceUrl == null ? null : new ScratchDatabase(referenceUrl)) {
+      DifferentialTester tester =
+          new DifferentialTester(subject, reference, new QueryGenerator(seed, anyTypes));
+      tester.createTables();
+      List<DifferentialTester.Finding> findings = tester.run(rounds);
+      for (DifferentialTester.Finding finding : findings) {
+        System.out.printf(
+            "%s: %s%n  expected %s%n  actual   %s%n",
+            finding.check(), finding.sql(), finding.expected(), finding.actual());
+      }
+      System.out.printf(
+          "Seed %d: %d comparisons, %d differences%n", seed, tester.comparisons(), findings.size());
+      return findings.isEmpty() ? 0 : 1;
+    } catch (SQLException e) {
+      System.err.println(
+          "Cannot run the test: " + e.getMessage() + ". Check --url and --reference.");
+      return 2;
+    }
+  }
+}

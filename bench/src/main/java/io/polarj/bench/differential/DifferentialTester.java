@@ -1,0 +1,148 @@
+package io.polarj.bench.differential;
+
+import io.polarj.bench.differential.ScratchDatabase.Answer;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Runs random queries on two tables with the same rows, one of them indexed, and reports answers
+ * that disagree with each other or with a reference server.
+ */
+final class DifferentialTester {
+  enum Check {
+    INTERNAL_ERROR,
+    INDEX,
+    PREPARED,
+    PARTITION,
+    HASH_JOIN,
+    REFERENCE
+  }
+
+  record Finding(Check check, String sql, String expected, String actual) {}
+
+  static final String PLAIN = "plain";
+  static final String INDEXED = "indexed";
+  private static final int ROWS = 24;
+  private static final int INTERNAL_ERROR = 1815;
+
+  /** Errors about one value. Whether they occur depends on which rows a plan evaluates. */
+  private static final Set<Integer> VALUE_ERRORS = Set.of(1525, 1690, 3141, 3144, 3146, 3513, 3854);
+
+  private final ScratchDatabase subject;
+  private final ScratchDatabase reference;
+  private final QueryGenerator generator;
+  private final List<Finding> findings = new ArrayList<>();
+  private int comparisons;
+
+  /** {@code reference} is null for a run that checks the subject only against itself. */
+  DifferentialTester(ScratchDatabase subject, ScratchDatabase reference, QueryGenerator generator) {
+    this.subject = subject;
+    this.reference = reference;
+    this.generator = generator;
+  }
+
+  void createTables() throws SQLException {
+    List<TypeFamily.Column> all = TypeFamily.allColumns();
+    String columns =
+        all.stream().map(TypeFamily.Column::definition).collect(Collectors.joining(", "));
+    String keys =
+        all.stream()
+            .filter(column -> !TypeFamily.JSON.columns().contains(column))
+            .map(column ->
+                column.name().equals("i") ? "KEY (i, s(1))" : "KEY (" + column.name() + ", i)")
+            .collect(Collectors.joining(", "));
+    String rows =
+        IntStream.rangeClosed(1, ROWS).mapToObj(generator::row).collect(Collectors.joining(", "));
+    for (ScratchDatabase database :
+        reference == null ? List.of(subject) : List.of(subject, reference)) {
+      database.execute("CREATE TABLE %s (id INT, %s)".formatted(PLAIN, columns));
+      database.execute(
+          "CREATE TABLE %s (id INT PRIMARY KEY, %s, %s)".formatted(INDEXED, columns, keys));
+      database.execute("INSERT INTO " + PLAIN + " VALUES " + rows);
+      database.execute("INSERT INTO " + INDEXED + " SELECT * FROM " + PLAIN);
+    }
+  }
+
+  List<Finding> run(int rounds) throws SQLException {
+    for (int round = 0; round < rounds; round++) {
+      Query query = generator.query();
+      checkReference(query, checkPlans(query));
+      checkPredicate(generator.predicate(2));
+      checkJoin(generator.joinCondition());
+    }
+    return List.copyOf(findings);
+  }
+
+  /** The number of pairs of successful answers that have been compared. */
+  int comparisons() {
+    return comparisons;
+  }
+
+  private Answer checkPlans(Query query) throws SQLException {
+    Answer scanned = subject.text(query, PLAIN);
+    Answer indexed = subject.text(query, INDEXED);
+    compare(Check.INDEX, query, scanned, indexed);
+    compare(Check.PREPARED, query, indexed, subject.prepared(query, INDEXED));
+    return scanned;
+  }
+
+  private void checkReference(Query query, Answer answer) throws SQLException {
+    if (reference != null) {
+      compare(Check.REFERENCE, query, reference.text(query, PLAIN), answer);
+    }
+  }
+
+  /** Each row satisfies exactly one of p, NOT p and p IS NULL: the one that p evaluates to. */
+  private void checkPredicate(String predicate) throws SQLException {
+    Query values = new Query("SELECT id, " + predicate + " FROM #table");
+    Query partition =
+        new Query(
+            String.join(
+                " UNION ALL ",
+                "SELECT id, 1 FROM #table WHERE " + predicate,
+                "SELECT id, 0 FROM #table WHERE NOT " + predicate,
+                "SELECT id, NULL FROM #table WHERE " + predicate + " IS NULL"));
+    Answer evaluated = subject.text(values, PLAIN);
+    compare(Check.PARTITION, values, evaluated, checkPlans(partition));
+    checkReference(values, evaluated);
+  }
+
+  /** Adding 0 hides the equality from the planner, which then compares every pair of rows. */
+  private void checkJoin(String condition) throws SQLException {
+    Query join = new Query("SELECT p.id, q.id FROM #table p JOIN #table q ON (" + condition + ")");
+    compare(
+        Check.HASH_JOIN,
+        join,
+        subject.text(new Query(join.template() + " + 0"), PLAIN),
+        checkPlans(join));
+  }
+
+  private void compare(Check check, Query query, Answer expected, Answer actual) {
+    comparisons += expected.failed() || actual.failed() ? 0 : 1;
+    boolean internal = expected.error() == INTERNAL_ERROR || actual.error() == INTERNAL_ERROR;
+    boolean same = expected.error() == actual.error() && expected.rows().equals(actual.rows());
+    boolean planDependent =
+        check != Check.REFERENCE
+            && (VALUE_ERRORS.contains(expected.error()) || VALUE_ERRORS.contains(actual.error()));
+    if (internal || !(same || planDependent)) {
+      findings.add(
+          new Finding(
+              internal ? Check.INTERNAL_ERROR : check,
+              query.text(check == Check.INDEX || check == Check.PREPARED ? INDEXED : PLAIN),
+              difference(expected, actual),
+              difference(actual, expected)));
+    }
+  }
+
+  private static String difference(Answer answer, Answer other) {
+    return answer.failed()
+        ? "error " + answer.error() + " " + answer.message()
+        : answer.rows().size()
+            + " rows "
+            + answer.rows().stream().filter(row -> !other.rows().contains(row)).limit(2).toList();
+  }
+}

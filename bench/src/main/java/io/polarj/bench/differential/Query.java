@@ -1,0 +1,40 @@
+package io.polarj.bench.differential;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** A query over either test table. Its marked literals can be sent as text or as parameters. */
+record Query(String template) {
+  static final String TABLE = "#table";
+  private static final Pattern LITERAL = Pattern.compile("«(.*?)»");
+
+  static String mark(String literal) {
+    return "«" + literal + "»";
+  }
+
+  String text(String table) {
+    return LITERAL.matcher(template.replace(TABLE, table)).replaceAll("$1");
+  }
+
+  String withPlaceholders(String table) {
+    return LITERAL.matcher(template.replace(TABLE, table)).replaceAll("?");
+  }
+
+  List<Object> parameters() {
+    return LITERAL.matcher(template).results().map(match -> value(match.group(1))).toList();
+  }
+
+  private static Object value(String literal) {
+    if (literal.startsWith("'")) {
+      return literal.substring(1, literal.length() - 1);
+    }
+    if (literal.contains("e")) {
+      return Double.valueOf(literal);
+    }
+    BigDecimal number = new BigDecimal(literal);
+    return number.scale() == 0 && number.toBigInteger().bitLength() < Long.SIZE
+        ? (Object) number.longValue()
+        : number;
+  }
+}

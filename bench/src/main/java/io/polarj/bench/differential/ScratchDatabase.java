@@ -1,0 +1,96 @@
+package io.polarj.bench.differential;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.StringJoiner;
+import java.util.UUID;
+
+/** A connection with a database of its own, which is dropped on close. */
+final class ScratchDatabase implements AutoCloseable {
+  /** The sorted rows of a query, or its error. */
+  record Answer(List<String> rows, int error, String message) {
+    boolean failed() {
+      return error != 0;
+    }
+  }
+
+  private final Connection connection;
+  private final String name = "differential_" + UUID.randomUUID().toString().replace('-', '_');
+
+  ScratchDatabase(String url) throws SQLException {
+    Properties options = new Properties();
+    options.setProperty("useServerPrepStmts", "true");
+    options.setProperty("cachePrepStmts", "false");
+    connection =
+        DriverManager.getConnection(url.replaceFirst("^jdbc:mysql:", "jdbc:mariadb:"), options);
+    try {
+      execute(
+          "SET NAMES utf8mb4 COLLATE utf8mb4_0900_ai_ci, time_zone = '+02:00', timestamp = 1700000000");
+      execute("CREATE DATABASE " + name + " COLLATE utf8mb4_0900_ai_ci");
+      connection.setCatalog(name);
+    } catch (SQLException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  void execute(String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  Answer text(Query query, String table) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      return rows(statement.executeQuery(query.text(table)));
+    } catch (SQLException e) {
+      return error(e);
+    }
+  }
+
+  Answer prepared(Query query, String table) throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(query.withPlaceholders(table))) {
+      int index = 1;
+      for (Object parameter : query.parameters()) {
+        statement.setObject(index++, parameter);
+      }
+      return rows(statement.executeQuery());
+    } catch (SQLException e) {
+      return error(e);
+    }
+  }
+
+  private static Answer rows(ResultSet result) throws SQLException {
+    List<String> rows = new ArrayList<>();
+    while (result.next()) {
+      StringJoiner row = new StringJoiner("|");
+      for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
+        row.add(result.getString(i) == null ? "NULL" : result.getString(i));
+      }
+      rows.add(row.toString());
+    }
+    return new Answer(rows.stream().sorted().toList(), 0, "");
+  }
+
+  /** An error of the driver or of the connection ends the run. */
+  private static Answer error(SQLException e) throws SQLException {
+    if (e.getErrorCode() <= 0) {
+      throw e;
+    }
+    return new Answer(List.of(), e.getErrorCode(), e.getMessage());
+  }
+
+  @Override
+  public void close() throws SQLException {
+    try (connection) {
+      execute("DROP DATABASE " + name);
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.polarj.bench.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.bench.TestServer;
+import io.polarj.bench.differential.DifferentialTester.Check;
+import io.polarj.bench.differential.DifferentialTester.Finding;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the checks that need no MySQL. {@code -Dpolarj.seed=N} selects other queries. */
+class DifferentialTest {
+  private static final long SEED = Long.getLong("polarj.seed", 1);
+  private static final int ROUNDS = Boolean.getBoolean("polarj.campaign") ? 10_000 : 200;
+
+  @TempDir static Path directory;
+  private static TestServer server;
+
+  @BeforeAll
+  static void start() throws IOException {
+    server = new TestServer(directory);
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  private static ScratchDatabase database() throws SQLException {
+    return new ScratchDatabase(server.endpoint("").url() + "?user=root");
+  }
+
+  @Test
+  void plansAgreeOnOperandsOfSuitableTypes() throws SQLException {
+    assertPlansAgree(false);
+  }
+
+  @Test
+  void plansAgreeOnOperandsOfAnyType() throws SQLException {
+    assertPlansAgree(true);
+  }
+
+  private static void assertPlansAgree(boolean anyTypes) throws SQLException {
+    try (ScratchDatabase subject = database()) {
+      DifferentialTester tester =
+          new DifferentialTester(subject, null, new QueryGenerator(SEED, anyTypes));
+      tester.createTables();
+      assertThat(tester.run(ROUNDS)).as("seed %d", SEED).isEmpty();
+      assertThat(tester.comparisons()).isGreaterThan(6 * ROUNDS);
+    }
+  }
+
+  @Test
+  void missingRowsAreReported() throws SQLException {
+    try (ScratchDatabase subject = database();
+        ScratchDatabase reference = database()) {
+      DifferentialTester tester =
+          new DifferentialTester(subject, reference, new QueryGenerator(SEED, false));
+      tester.createTables();
+      subject.execute("DELETE FROM " + DifferentialTester.INDEXED + " WHERE id = 1");
+      reference.execute("DELETE FROM " + DifferentialTester.PLAIN + " WHERE id = 2");
+      assertThat(tester.run(10))
+          .extracting(Finding::check)
+          .containsOnly(Check.INDEX, Check.REFERENCE);
+    }
+  }
+}
