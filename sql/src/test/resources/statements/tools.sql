@@ -49,7 +49,7 @@ SHOW COLLATION WHERE Charset = 'utf8mb4' AND Collation = 'utf8mb4_bin' AND 0;
 =! Collation | Charset | Id | Default | Compiled | Sortlen | Pad_attribute
 SHOW GRANTS;
 =! Grants for root@localhost
-=! GRANT ALL PRIVILEGES ON *.* TO root@localhost
+=! GRANT ALL PRIVILEGES ON *.* TO `root`@`%` WITH GRANT OPTION
 SHOW MASTER STATUS;
 =! File | Position | Binlog_Do_DB
 SHOW BINARY LOGS;

@@ -77,7 +77,7 @@ public final class SessionStatements {
     if (!(evaluate(kill.id()).value() instanceof Number id)) {
       throw SqlError.WRONG_ARGUMENTS.with("KILL");
     }
-    session.services().sessions().kill(id.longValue(), kill.connection());
+    session.killSession(id.longValue(), kill.connection());
   }
 
   private ShowTable diagnostics(SessionCommand.Diagnostics show) {

@@ -5,6 +5,8 @@ import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.account.Privilege;
+import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.Show;
 import io.polarj.sql.catalog.CharsetListing;
 import io.polarj.sql.catalog.CreateStatements;
@@ -23,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** SHOW and DESCRIBE. */
 public final class ShowStatement {
@@ -67,13 +71,13 @@ public final class ShowStatement {
       case ENGINES -> engines();
       case COLLATION -> collations();
       case CHARACTER_SET -> characterSets();
-      case GRANTS -> grants();
+
       case REPLICA_STATUS -> ShowReplicaStatus.table(engine.server().source(), false);
       case SLAVE_STATUS -> ShowReplicaStatus.table(engine.server().source(), true);
       case MASTER_STATUS -> new ShowTable().text("File").number("Position").text("Binlog_Do_DB");
       case BINARY_LOGS -> throw SqlError.NO_BINARY_LOGGING.with();
       case PLUGINS -> new ShowTable().text("Name", "Status", "Type", "Library", "License");
-      case PRIVILEGES -> new ShowTable().text("Privilege", "Context", "Comment");
+      case PRIVILEGES -> privileges();
       case PROFILES -> new ShowTable().number("Query_ID").text("Duration", "Query");
     };
   }
@@ -101,7 +105,7 @@ public final class ShowStatement {
     // mysql and sys are accepted as names, but there is nothing in them that a dump could take
     names.addAll(List.of("information_schema", "performance_schema"));
     ShowTable table = new ShowTable().text("Database").namesPattern();
-    names.forEach(table::row);
+    names.stream().filter(session.privileges()::seesDatabaseName).forEach(table::row);
     return table;
   }
 
@@ -121,6 +125,7 @@ public final class ShowStatement {
       return List.of();
     }
     List<TableDef> tables = new ArrayList<>(catalog.tables(schema));
+    tables.removeIf(table -> !session.privileges().sees(Resource.table(table)));
     tables.sort((a, b) -> a.name().compareTo(b.name()));
     return tables;
   }
@@ -206,7 +211,9 @@ public final class ShowStatement {
     }
     for (Object[] row :
         TableDescription.columns(TimestampDefaults.inZone(definition, session.timeZone()), full)) {
-      table.row(row);
+      if (session.privileges().sees(Resource.table(definition).withColumn((String) row[0]))) {
+        table.row(row);
+      }
     }
     return table;
   }
@@ -270,6 +277,9 @@ public final class ShowStatement {
             .text("State")
             .longText("Info");
     for (ProcessInfo process : session.services().sessions().processes()) {
+      if (!session.privileges().seesSessionsOf(process.user())) {
+        continue;
+      }
       String info = process.statement();
       if (!full && info != null && info.length() > 100) {
         info = info.substring(0, 100);
@@ -318,10 +328,18 @@ public final class ShowStatement {
     return table;
   }
 
-  private ShowTable grants() {
-    return new ShowTable()
-        .text("Grants for " + session.user())
-        .row("GRANT ALL PRIVILEGES ON *.* TO " + session.user());
+  private static ShowTable privileges() {
+    ShowTable table = new ShowTable().text("Privilege", "Context", "Comment");
+    for (Privilege privilege : Privilege.values()) {
+      table.row(
+          privilege.sqlName(),
+          Stream.of(Resource.Level.values())
+              .filter(privilege::appliesTo)
+              .map(Enum::name)
+              .collect(Collectors.joining(",")),
+          "");
+    }
+    return table;
   }
 
   private ShowTable triggers() {

@@ -14,7 +14,8 @@ import org.apache.calcite.sql.SqlNode;
 /** The syntax tree of a statement. */
 public sealed interface Statement {
   /** A statement other than a query, DML, EXPLAIN or table DDL. It runs without a plan. */
-  sealed interface Command extends Statement permits SessionCommand, NamedCommand, Show {}
+  sealed interface Command extends Statement
+      permits SessionCommand, AccountCommand, NamedCommand, Show {}
 
   /** A statement that changes definitions. */
   sealed interface Ddl extends Statement {}

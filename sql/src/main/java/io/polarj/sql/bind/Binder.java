@@ -46,6 +46,12 @@ public final class Binder {
   public BoundStatement bind(
       Statement statement, SessionContext session, List<ParameterType> parameterTypes) {
     BindSession bind = new BindSession(tables, session, parameterTypes);
+    BoundStatement bound = bind(statement, bind);
+    WritePrivileges.check(bound, session.privileges());
+    return bound;
+  }
+
+  private static BoundStatement bind(Statement statement, BindSession bind) {
     QueryBinder queries = new QueryBinder(bind);
     return switch (statement) {
       case Statement.Query query -> query(query, bind, queries);
@@ -88,10 +94,6 @@ public final class Binder {
     List<ResultColumn> columns = new ArrayList<>();
     for (Field field : result.fields()) {
       columns.add(column(field));
-    }
-    SqlNode body = query;
-    while (!(body instanceof SqlSelect) && inner(body) != null) {
-      body = inner(body);
     }
 
     return new BoundQuery(

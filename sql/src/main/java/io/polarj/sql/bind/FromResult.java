@@ -3,6 +3,7 @@ package io.polarj.sql.bind;
 import io.polarj.sql.validate.ColumnName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.apache.calcite.rel.RelNode;
 
 /** What FROM makes: a row of all columns of all sources. */
@@ -22,7 +23,7 @@ record FromResult(RelNode rel, List<Source> sources) {
   int find(ColumnName column) {
     for (Source source : sources) {
       if (source.alias().equals(column.table())
-          && (column.schema() == null || column.schema().equals(source.schema()))) {
+          && source.schema().equals(Objects.requireNonNullElse(column.schema(), ""))) {
         for (int i = 0; i < source.fields().size(); i++) {
           if (source.fields().get(i).name().equals(column.name())) {
             return source.offset() + i;

@@ -179,14 +179,6 @@ final class CatalogViews {
             .text("TABLE_CATALOG", "TABLE_SCHEMA", "TABLE_NAME", "PARTITION_NAME")
             .number("PARTITION_ORDINAL_POSITION")
             .text("PARTITION_METHOD", "TABLESPACE_NAME")
-            .empty(),
-        VirtualTable.named("TABLE_PRIVILEGES")
-            .text("GRANTEE", "TABLE_CATALOG", "TABLE_SCHEMA", "TABLE_NAME", "PRIVILEGE_TYPE")
-            .text("IS_GRANTABLE")
-            .empty(),
-        VirtualTable.named("COLUMN_PRIVILEGES")
-            .text("GRANTEE", "TABLE_CATALOG", "TABLE_SCHEMA", "TABLE_NAME", "COLUMN_NAME")
-            .text("PRIVILEGE_TYPE", "IS_GRANTABLE")
             .empty());
   }
 

@@ -24,6 +24,7 @@ public final class InformationSchema {
     for (VirtualTable table : ServerViews.tables(processes)) {
       add(table);
     }
+    new GrantViews(engine.catalog()).tables().forEach(this::add);
     LockViews.tables().forEach(this::add);
   }
 
@@ -46,6 +47,7 @@ public final class InformationSchema {
   }
 
   public List<Object[]> rows(TableDef table, SessionContext session) {
-    return tables.get(key(table.schema(), table.name())).rows().apply(session);
+    List<Object[]> rows = tables.get(key(table.schema(), table.name())).rows().apply(session);
+    return RowVisibility.filter(table, rows, session.privileges());
   }
 }

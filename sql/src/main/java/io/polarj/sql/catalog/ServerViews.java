@@ -50,9 +50,6 @@ final class ServerViews {
         VirtualTable.named("PLUGINS")
             .text("PLUGIN_NAME", "PLUGIN_VERSION", "PLUGIN_STATUS", "PLUGIN_TYPE")
             .empty(),
-        VirtualTable.named("USER_PRIVILEGES")
-            .text("GRANTEE", "TABLE_CATALOG", "PRIVILEGE_TYPE", "IS_GRANTABLE")
-            .empty(),
         VirtualTable.named("KEYWORDS").text("WORD").number("RESERVED").empty());
   }
 }

@@ -1,6 +1,8 @@
 package io.polarj.sql.exec;
 
+import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
@@ -32,6 +34,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Plans and runs queries, DML, EXPLAIN and table DDL for the executor. A statement that fails has
@@ -327,7 +330,8 @@ public final class SqlEngine {
     }
   }
 
-  private void ddl(SessionContext session, Statement.Ddl ddl, ResultSink sink) {
+  /** Commits the open transaction and checks that the session may change the catalog. */
+  private void beginDdl(SessionContext session) {
     session.implicitCommit();
     if (engine.readOnly() || session.refusesWrites()) {
       throw EngineErrors.readOnly(null, server.primaryAddress());
@@ -336,6 +340,27 @@ public final class SqlEngine {
       throw SqlError.CANT_EXECUTE_IN_READ_ONLY_TRANSACTION.with();
     }
     session.requireNoReadLock();
+  }
+
+  /**
+   * Runs DDL on catalog objects as one atomic change, with exclusive metadata locks on {@code
+   * names}.
+   */
+  public void changeObjects(
+      SessionContext session, List<ObjectName> names, UnaryOperator<CatalogObjects> change) {
+    beginDdl(session);
+    int waitSeconds = Math.toIntExact(session.variable(Variables.LOCK_WAIT_TIMEOUT));
+    session.runDdl(
+        names,
+        true,
+        () -> {
+          engine.changeObjects(change, waitSeconds);
+          return 0;
+        });
+  }
+
+  private void ddl(SessionContext session, Statement.Ddl ddl, ResultSink sink) {
+    beginDdl(session);
     if (ddl instanceof Statement.CreateTable create && create.rows() != null) {
       createFromQuery(session, create, sink);
       return;

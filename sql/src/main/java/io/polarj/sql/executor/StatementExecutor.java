@@ -1,8 +1,11 @@
 package io.polarj.sql.executor;
 
 import io.polarj.engine.error.EngineException;
+import io.polarj.sql.account.Passwords;
+import io.polarj.sql.admin.AccountStatements;
 import io.polarj.sql.admin.SessionStatements;
 import io.polarj.sql.admin.ShowStatement;
+import io.polarj.sql.ast.AccountCommand;
 import io.polarj.sql.ast.NamedCommand;
 import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.ast.Show;
@@ -122,7 +125,9 @@ public final class StatementExecutor {
   }
 
   private void run(String sql, Statement statement, Object[] parameters, ResultSink sink) {
+    new Authorizer(session).check(statement);
     switch (statement) {
+      case AccountCommand command -> new AccountStatements(engine, session).run(command, sink);
       case SessionCommand command -> sessionStatements.run(command, sink);
       case NamedCommand command -> named.run(command, sink);
       case Show show -> new ShowStatement(show, session, engine).run(sink);
@@ -194,6 +199,6 @@ public final class StatementExecutor {
   }
 
   private static String shortened(String sql) {
-    return sql.length() <= 500 ? sql : sql.substring(0, 500) + "...";
+    return Passwords.redact(sql.length() <= 500 ? sql : sql.substring(0, 500) + "...");
   }
 }

@@ -6,6 +6,8 @@ import static io.polarj.sql.expr.FunctionLibrary.text;
 import static io.polarj.sql.expr.FunctionLibrary.unstable;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.account.AccountName;
+import io.polarj.sql.account.AccountText;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.type.MySqlTypes;
@@ -28,10 +30,11 @@ final class SessionFunctions {
     unstable("DATABASE", 0, 0, text(64), (a, c) -> c.session().currentSchema());
     alias("SCHEMA", "DATABASE");
     unstable("USER", 0, 0, text(288), (a, c) -> c.session().user());
-    alias("CURRENT_USER", "USER");
+    unstable(
+        "CURRENT_USER", 0, 0, text(288), (a, c) -> c.session().privileges().account().toString());
     alias("SESSION_USER", "USER");
     alias("SYSTEM_USER", "USER");
-    unstable("CURRENT_ROLE", 0, 0, text(64), (a, c) -> "NONE");
+    unstable("CURRENT_ROLE", 0, 0, text(1024), (a, c) -> currentRole(c.session()));
     unstable("VERSION", 0, 0, text(64), (a, c) -> c.session().variable(Variables.VERSION));
     unstable(
         "CONNECTION_ID",
@@ -131,5 +134,10 @@ final class SessionFunctions {
       LockSupport.parkNanos(Math.min(left, SLEEP_SLICE_NANOS));
     }
     return 0L;
+  }
+
+  private static String currentRole(SessionContext session) {
+    List<AccountName> roles = session.privileges().activeRoles();
+    return roles.isEmpty() ? "NONE" : AccountText.names(roles);
   }
 }

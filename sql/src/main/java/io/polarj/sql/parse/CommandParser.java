@@ -49,6 +49,10 @@ final class CommandParser {
   }
 
   private Supplier<Statement.Command> production(String first) {
+    Supplier<Statement.Command> account = new AccountParser(tokens).production(first);
+    if (account != null) {
+      return account;
+    }
     return switch (first) {
       case "BEGIN" -> () -> TransactionParser.begin(tokens);
       case "START" -> () -> TransactionParser.start(tokens);
@@ -72,9 +76,7 @@ final class CommandParser {
       case "DEALLOCATE", "DROP" ->
           tokens.accept("PREPARE") ? () -> new NamedCommand.Deallocate(statementName()) : null;
       case "STANDBY" -> this::standby;
-      case "GRANT",
-          "REVOKE",
-          "CHECKSUM",
+      case "CHECKSUM",
           "REPAIR",
           "HANDLER",
           "LOAD",

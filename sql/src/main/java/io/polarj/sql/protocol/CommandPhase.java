@@ -2,6 +2,7 @@ package io.polarj.sql.protocol;
 
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.account.Resource;
 import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -136,7 +137,7 @@ final class CommandPhase {
       case FIELD_LIST -> fieldList(in);
       case STATISTICS -> statistics();
       case PROCESS_KILL -> {
-        session.services().sessions().kill(in.readInt() & 0xffffffffL, true);
+        session.killSession(in.readInt() & 0xffffffffL, true);
         reply.ok(session, 0, 0, 0, "");
       }
       case SET_OPTION -> {
@@ -204,11 +205,16 @@ final class CommandPhase {
     if (schema == null) {
       throw SqlError.NO_DB.with();
     }
+    Resource resource = Resource.table(schema, table);
+    session.privileges().requireVisible(resource);
     TableDef definition = session.services().table(schema, table);
     if (definition == null) {
       throw SqlError.NO_SUCH_TABLE.with(schema, table);
     }
     for (ColumnDef column : definition.columns()) {
+      if (!session.privileges().sees(resource.withColumn(column.name()))) {
+        continue;
+      }
       reply.column(
           session,
           new ResultColumn(schema, table, table, column.name(), column.name(), column.type(), 0),

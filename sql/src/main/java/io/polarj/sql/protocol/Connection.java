@@ -87,7 +87,7 @@ final class Connection implements Runnable {
       Handshake.refuse(packets, refusal);
       return;
     }
-    Handshake handshake = new Handshake(packets, server, session, remoteHost());
+    Handshake handshake = new Handshake(packets, server, session, clientAddress());
     CommandPhase commands;
     try {
       Handshake.Result client = handshake.run();
@@ -128,12 +128,8 @@ final class Connection implements Runnable {
     return null;
   }
 
-  private String remoteHost() {
-    if (accepted.remoteAddress() instanceof InetSocketAddress address) {
-      InetAddress host = address.getAddress();
-      return host.isLoopbackAddress() ? "localhost" : host.getHostAddress();
-    }
-    return "localhost";
+  private InetAddress clientAddress() {
+    return ((InetSocketAddress) accepted.remoteAddress()).getAddress();
   }
 
   /** See {@link StandbyChannel#REDO}. Thread-safe. */

@@ -1,8 +1,12 @@
 package io.polarj.sql.protocol;
 
+import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
+import io.polarj.sql.account.Account;
+import io.polarj.sql.account.AccountName;
 import io.polarj.sql.charset.TextCodec;
+import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.protocol.auth.Accounts;
@@ -11,8 +15,10 @@ import io.polarj.sql.session.Session;
 import io.polarj.sql.type.Collations;
 import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.Variables;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
 
 /**
  * The opening of a connection: greeting, optional TLS, the client's answer, a switch of the
@@ -33,40 +39,57 @@ final class Handshake {
   private final PacketChannel channel;
   private final ServerContext server;
   private final Session session;
-  private final String remoteHost;
+  private final InetAddress client;
+  private boolean encrypted;
 
   /** The collation that the client asked for, or null to use the global defaults. */
   private Collation clientCollation;
 
-  Handshake(PacketChannel channel, ServerContext server, Session session, String remoteHost) {
+  Handshake(PacketChannel channel, ServerContext server, Session session, InetAddress client) {
     this.channel = channel;
     this.server = server;
     this.session = session;
-    this.remoteHost = remoteHost;
+    this.client = client;
   }
 
   /** Runs it; throws ACCESS_DENIED and the like, to be sent by the caller. */
   Result run() throws PacketChannel.Closed {
     byte[] nonce = Accounts.newNonce();
     greet(nonce);
-    Response response = readResponse(false);
-    AuthPlugin plugin = AuthPlugin.named(response.plugin());
-    byte[] answer = response.answer();
-    if (plugin == null || (plugin != server.defaultPlugin() && answer.length > 0)) {
-      // the answer was made for another method (or by one we do not speak): ask again, by a method
-      // of ours
-      plugin = plugin == null ? server.defaultPlugin() : plugin;
-      answer = switchTo(plugin, nonce);
-    }
-    if (!server.accounts().accepts(response.user(), plugin, answer, nonce)) {
-      throw SqlError.ACCESS_DENIED.with(
-          response.user(), remoteHost, answer.length > 0 ? "YES" : "NO");
-    }
-    if (plugin == AuthPlugin.SHA2 && answer.length > 0) {
-      channel.writer().begin().writeByte(1).writeByte(3).end(); // fast authentication succeeded
-    }
-    session.user(response.user() + "@" + remoteHost);
+    Response response = readResponse();
+    logIn(response.user(), AuthPlugin.named(response.plugin()), response.answer(), nonce);
     return new Result(response.capabilities(), response.user(), response.schema());
+  }
+
+  /** Authenticates the client. {@code offered} is null if its first answer cannot be used. */
+  private void logIn(String user, AuthPlugin offered, byte[] firstAnswer, byte[] nonce)
+      throws PacketChannel.Closed {
+    String host = Accounts.hostName(client);
+    try {
+      Account account = server.accounts().find(user, client, session.services().engine().catalog());
+      AuthPlugin plugin =
+          account != null && account.login().credentials().nativeOnly()
+              ? AuthPlugin.NATIVE
+              : Objects.requireNonNullElse(offered, server.defaultPlugin());
+      boolean usable =
+          plugin == offered && (plugin == server.defaultPlugin() || firstAnswer.length == 0);
+      byte[] answer = usable ? firstAnswer : switchTo(plugin, nonce);
+      if (account == null
+          || !Accounts.proves(account.login().credentials(), plugin, answer, nonce)
+          || (account.login().requireSsl() && !encrypted)) {
+        throw SqlError.ACCESS_DENIED.with(user, host, answer.length > 0 ? "YES" : "NO");
+      }
+      if (account.login().locked()) {
+        throw SqlError.ACCOUNT_LOCKED.with(new AccountName(user, host).quoted());
+      }
+      if (plugin == AuthPlugin.SHA2 && answer.length > 0) {
+        channel.writer().begin().writeByte(1).writeByte(3).end(); // fast authentication succeeded
+      }
+      session.security().logIn(account.name(), server.accounts().configuredUsers());
+    } catch (EngineException e) {
+      throw EngineErrors.translated(e, "", "");
+    }
+    session.user(user + "@" + host);
   }
 
   private void greet(byte[] nonce) {
@@ -91,7 +114,7 @@ final class Handshake {
     return session.variable(Variables.VERSION);
   }
 
-  private Response readResponse(boolean encrypted) throws PacketChannel.Closed {
+  private Response readResponse() throws PacketChannel.Closed {
     PacketFramer.Packet packet = channel.read(ANSWER_TIMEOUT_SECONDS);
     try {
       channel.writer().sequence(packet.sequence() + 1);
@@ -105,7 +128,8 @@ final class Handshake {
           throw new SqlException(SqlError.HANDSHAKE, "Bad handshake: TLS is not configured");
         }
         channel.startTls(server.tls());
-        return readResponse(true);
+        encrypted = true;
+        return readResponse();
       }
       return parse(in, capabilities & Capabilities.OFFERED);
     } catch (SqlException e) {
@@ -181,19 +205,11 @@ final class Handshake {
     if (in.remaining() >= 2) {
       clientCollation = Collations.byId(in.readShort());
     }
-    byte[] nonce = Accounts.newNonce();
-    AuthPlugin plugin = server.defaultPlugin();
-    byte[] answer = switchTo(plugin, nonce);
-    if (!server.accounts().accepts(user, plugin, answer, nonce)) {
-      throw SqlError.ACCESS_DENIED.with(user, remoteHost, answer.length > 0 ? "YES" : "NO");
-    }
-    if (plugin == AuthPlugin.SHA2 && answer.length > 0) {
-      channel.writer().begin().writeByte(1).writeByte(3).end();
-    }
+    logIn(user, null, new byte[0], Accounts.newNonce());
     session.reset();
     applyClientCollation();
     session.noSchema();
-    session.user(user + "@" + remoteHost);
+
     return schema;
   }
 

@@ -1,6 +1,7 @@
 package io.polarj.sql.session;
 
 import io.polarj.platform.clock.Clock;
+import io.polarj.sql.account.Passwords;
 import io.polarj.sql.error.SqlError;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -103,7 +104,7 @@ final class CurrentStatement {
 
   ProcessInfo process(long connectionId, String account, String schema) {
     String running = text;
-    int at = account.indexOf('@');
+    int at = account.lastIndexOf('@');
     return new ProcessInfo(
         connectionId,
         at < 0 ? account : account.substring(0, at),
@@ -112,6 +113,6 @@ final class CurrentStatement {
         running == null ? "Sleep" : "Query",
         Math.max(0, (clock.wallMillis() - sinceMillis) / 1000),
         running == null ? "" : Objects.requireNonNullElse(waitState, "executing"),
-        running);
+        running == null ? null : Passwords.redact(running));
   }
 }

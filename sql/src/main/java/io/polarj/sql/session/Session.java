@@ -8,6 +8,11 @@ import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.engine.schema.Collation;
+import io.polarj.sql.account.Account;
+import io.polarj.sql.account.AccountName;
+import io.polarj.sql.account.Privilege;
+import io.polarj.sql.account.Privileges;
+import io.polarj.sql.account.Resource;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.SystemVariable;
@@ -37,6 +42,7 @@ public final class Session implements SessionContext, Client {
   private final SessionConsistency consistency;
   private final SessionTracker tracker;
   private final SessionXa xa;
+  private final SessionSecurity security;
   private volatile String user = "";
   private volatile String currentSchema;
   private boolean countsFoundRows;
@@ -45,6 +51,7 @@ public final class Session implements SessionContext, Client {
   private long rowCount = -1;
   private long foundRows;
   private String planKey;
+  private Privileges planKeyPrivileges;
   private ReadLocking planKeyLocking;
   private VariableValues planKeyValues;
 
@@ -53,6 +60,7 @@ public final class Session implements SessionContext, Client {
     this.services = services;
     this.readOnlyListener = readOnlyListener;
     this.variables = new SessionVariables(services.globals(), connectionId);
+    this.security = new SessionSecurity(services.engine(), variables);
     this.warnings = new Warnings(variables);
     this.consistency = new SessionConsistency(services.engine(), this);
     this.tracker = new SessionTracker(this, variables.values());
@@ -94,6 +102,25 @@ public final class Session implements SessionContext, Client {
 
   public SessionTracker tracker() {
     return tracker;
+  }
+
+  public SessionSecurity security() {
+    return security;
+  }
+
+  @Override
+  public Privileges privileges() {
+    return security.privileges();
+  }
+
+  @Override
+  public Privileges privilegesOf(AccountName definer) {
+    return security.privilegesOf(definer);
+  }
+
+  @Override
+  public List<Account> configuredAccounts() {
+    return security.configuredAccounts();
   }
 
   public SessionXa xa() {
@@ -268,6 +295,7 @@ public final class Session implements SessionContext, Client {
 
   /** USE. */
   public void currentSchema(String schema) {
+    privileges().requireVisible(Resource.database(schema));
     if (!services.schemaExists(schema)) {
       throw SqlError.BAD_DB.with(schema);
     }
@@ -357,11 +385,17 @@ public final class Session implements SessionContext, Client {
   @Override
   public String planKey() {
     ReadLocking locking = readLocking();
-    if (planKey == null || planKeyLocking != locking || planKeyValues != variables.values()) {
+    Privileges privileges = privileges();
+    if (planKey == null
+        || !privileges.equals(planKeyPrivileges)
+        || planKeyLocking != locking
+        || planKeyValues != variables.values()) {
       planKeyValues = variables.values();
       planKeyLocking = locking;
-      planKey = currentSchema + "\0" + locking + planKeyValues.planKey();
+      planKey =
+          privileges.planKey() + "\0" + currentSchema + "\0" + locking + planKeyValues.planKey();
     }
+    planKeyPrivileges = privileges; // keeps the comparison above an identity check
     return planKey;
   }
 
@@ -409,6 +443,22 @@ public final class Session implements SessionContext, Client {
   @Override
   public void checkInterrupted() {
     statement.checkInterrupted();
+  }
+
+  /** Runs KILL. Without an administrative privilege, only the same user's sessions can be ended. */
+  public void killSession(long id, boolean connection) {
+    Privileges privileges = privileges();
+    if (!privileges.allowsGlobal(Privilege.CONNECTION_ADMIN, Privilege.SUPER)) {
+      ProcessInfo target =
+          services.sessions().processes().stream()
+              .filter(process -> process.id() == id)
+              .findAny()
+              .orElseThrow(() -> SqlError.NO_SUCH_THREAD.with(id));
+      if (!target.user().equals(privileges.account().user())) {
+        throw SqlError.KILL_DENIED.with(id);
+      }
+    }
+    services.sessions().kill(id, connection);
   }
 
   /** KILL. Thread-safe. */

@@ -6,6 +6,9 @@ import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.engine.schema.Collation;
+import io.polarj.sql.account.Account;
+import io.polarj.sql.account.AccountName;
+import io.polarj.sql.account.Privileges;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SystemVariable;
@@ -21,8 +24,25 @@ import java.util.function.LongSupplier;
 public interface SessionContext {
   long connectionId();
 
-  /** {@code name@host} as MySQL's CURRENT_USER() and USER() give it. */
+  /** {@code name@host} as MySQL's USER() gives it. */
   String user();
+
+  /**
+   * The current privileges: those of the account that logged in, or of a running routine's definer.
+   */
+  default Privileges privileges() {
+    return Privileges.SYSTEM;
+  }
+
+  /** Throws error 1449 if the account does not exist. */
+  default Privileges privilegesOf(AccountName definer) {
+    return Privileges.all(definer);
+  }
+
+  /** The users of the settings file. */
+  default List<Account> configuredAccounts() {
+    return List.of();
+  }
 
   /** The current database, or null. */
   String currentSchema();

@@ -1,6 +1,8 @@
 package io.polarj.sql.validate;
 
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.account.Privileges;
+import io.polarj.sql.account.Resource;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
 import java.util.LinkedHashMap;
@@ -111,6 +113,10 @@ final class CatalogReader implements SqlValidatorCatalogReader {
     return List.copyOf(tables.values());
   }
 
+  Privileges privileges() {
+    return lookup.privileges(session);
+  }
+
   /** The table, or null. */
   private PolarTable find(String schema, String name) {
     List<String> key = List.of(schema, name);
@@ -134,6 +140,8 @@ final class CatalogReader implements SqlValidatorCatalogReader {
     if (schema == null) {
       throw SqlError.NO_DB.with();
     }
+    // First, so that the error does not reveal whether the table exists.
+    privileges().requireVisible(Resource.table(schema, name));
     PolarTable table = find(schema, name);
     if (table == null) {
       throw lookup.schemaExists(schema)

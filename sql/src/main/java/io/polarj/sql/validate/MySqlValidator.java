@@ -1,5 +1,8 @@
 package io.polarj.sql.validate;
 
+import io.polarj.sql.account.Privilege;
+import io.polarj.sql.account.Privileges;
+import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
@@ -92,7 +95,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
 
   /** A validated copy of a query. */
   public SqlNode query(SqlNode query) {
-    return validate(query.accept(new Rewriter()));
+    return validate(Rewriter.requireQuery(query.accept(new Rewriter())));
   }
 
   /**
@@ -241,8 +244,18 @@ public final class MySqlValidator extends SqlValidatorImpl {
     return FunctionTable.INSTANCE.resolved(function, session.currentSchema());
   }
 
-  /** The column's full name, with its type recorded. */
+  /** The full name of a column that the statement reads, which needs the SELECT privilege. */
   SqlIdentifier identifier(Column column) {
+    Privileges privileges = catalog.privileges();
+    if (column.item().table() != null && !privileges.unrestricted()) {
+      privileges.require(
+          Privilege.SELECT, Resource.table(column.item().table().def()).withColumn(column.name()));
+    }
+    return fullName(column);
+  }
+
+  /** The column's full name, with its type recorded. */
+  SqlIdentifier fullName(Column column) {
     SqlIdentifier id = column.identifier(SqlParserPos.ZERO);
     setValidatedNodeType(
         id, column.item().rowType().getFieldList().get(column.ordinal()).getType());
@@ -336,11 +349,23 @@ public final class MySqlValidator extends SqlValidatorImpl {
     RelDataType rowType = namespace.getRowType();
     if (table == null) {
       requireDistinctNames(rowType);
+    } else {
+      requireUsable(Resource.table(table.def()));
     }
     String schema = table == null ? "" : table.def().schema();
     return FromColumns.of(
         new FromColumns.Item(
             schema, alias, rowType, table, table == null ? definition(named.operand(0)) : null));
+  }
+
+  /** A query needs SELECT on some column even if it reads none. DML is checked after binding. */
+  private void requireUsable(Resource table) {
+    Privileges privileges = catalog.privileges();
+    if (!(current.isFeed()
+        ? privileges.sees(table)
+        : privileges.allowsOnPart(Privilege.SELECT, table))) {
+      throw privileges.denied(Privilege.SELECT, table);
+    }
   }
 
   /** The SELECT of a derived table or common table expression; null for a set operation. */

@@ -1,5 +1,6 @@
 package io.polarj.sql.validate;
 
+import io.polarj.sql.ast.AssignedColumn;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.validate.FromColumns.Column;
 import java.util.ArrayList;
@@ -71,6 +72,9 @@ final class QueryScope {
   /** The expression that a name stands for. The innermost query that knows the name wins. */
   SqlNode resolve(SqlIdentifier id) {
     ColumnName name = ColumnName.of(id);
+    if (id instanceof AssignedColumn && from.candidates(name).size() == 1) {
+      return validator.fullName(from.candidates(name).getFirst());
+    }
     for (QueryScope owner = this; owner != null; owner = owner.enclosing) {
       SqlNode found = owner == this ? local(name) : owner.fromSubQuery(name, clause);
       if (found != null) {

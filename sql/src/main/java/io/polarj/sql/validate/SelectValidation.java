@@ -65,6 +65,10 @@ final class SelectValidation {
     return type.build();
   }
 
+  boolean isFeed() {
+    return validator.isFeed(select);
+  }
+
   boolean grouped() {
     return scope.grouped();
   }

@@ -2,6 +2,8 @@ package io.polarj.sql.validate;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.account.Privileges;
+import io.polarj.sql.session.SessionContext;
 
 /** Where the binder finds tables: the engine's catalog, and before it virtual tables. */
 public interface TableLookup {
@@ -13,9 +15,20 @@ public interface TableLookup {
   /** Whether that schema's tables are computed (information_schema) and not the engine's. */
   boolean virtual(String schema);
 
+  /** The privileges under which a statement uses these tables. */
+  default Privileges privileges(SessionContext session) {
+    return session.privileges();
+  }
+
   /** One table, which need not exist. */
   static TableLookup of(TableDef table) {
     return new TableLookup() {
+      /** The expressions in a table's definition may read all of its columns. */
+      @Override
+      public Privileges privileges(SessionContext session) {
+        return Privileges.SYSTEM;
+      }
+
       @Override
       public boolean schemaExists(String schema) {
         return schema.equals(table.schema());

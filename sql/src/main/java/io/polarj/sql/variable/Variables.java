@@ -120,6 +120,8 @@ public final class Variables {
   // Connections. Drivers choose their SQL dialect by the version.
   public static final SystemVariable<String> VERSION =
       declare(readOnly("version", GLOBAL, TEXT, "8.0.36-polarj"));
+  public static final SystemVariable<Boolean> ACTIVATE_ALL_ROLES_ON_LOGIN =
+      declare(implemented("activate_all_roles_on_login", GLOBAL, BOOLEAN, false));
   public static final SystemVariable<Long> MAX_CONNECTIONS =
       declare(implemented("max_connections", GLOBAL, integer(1, Integer.MAX_VALUE), 512L));
   public static final SystemVariable<Long> MAX_ALLOWED_PACKET =

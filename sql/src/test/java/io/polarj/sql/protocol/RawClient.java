@@ -15,7 +15,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A minimal MySQL client for tests that need control over single packets. Logs in as root. */
+/** A minimal MySQL client for tests that need control over single packets. */
 final class RawClient implements AutoCloseable {
   static final int QUERY = 0x03;
   static final int CLOSE = 0x19;
@@ -38,16 +38,26 @@ final class RawClient implements AutoCloseable {
     this.in = new BufferedInputStream(socket.getInputStream());
   }
 
+  /** Logs in as root, to the database "test". */
   static RawClient connect(int port) throws IOException {
+    return connect(port, "root", "test");
+  }
+
+  /** Logs in without a password. */
+  static RawClient connect(int port, String user, String schema) throws IOException {
     RawClient client = new RawClient(new Socket(InetAddress.getLoopbackAddress(), port));
     client.read();
-    client.send(1, login(0));
+    client.send(1, login(0, user, schema));
     assertThat(client.reply().error()).isZero();
     return client;
   }
 
   /** A handshake response. Its first 32 bytes are an SSLRequest if the SSL capability is given. */
   static ByteBuf login(int capabilities) {
+    return login(capabilities, "root", "test");
+  }
+
+  private static ByteBuf login(int capabilities, String user, String schema) {
     return Unpooled.buffer()
         .writeIntLE(
             capabilities
@@ -58,7 +68,7 @@ final class RawClient implements AutoCloseable {
         .writeIntLE(1 << 30)
         .writeByte(255)
         .writeZero(23)
-        .writeBytes("root\0\0test\0".getBytes(UTF_8));
+        .writeBytes((user + "\0\0" + schema + "\0").getBytes(UTF_8));
   }
 
   static ByteBuf command(int command) {

@@ -1,19 +1,31 @@
 package io.polarj.sql.protocol.auth;
 
+import io.polarj.engine.api.Catalog;
+import io.polarj.sql.account.Account;
+import io.polarj.sql.account.AccountCatalog;
+import io.polarj.sql.account.AccountName;
+import io.polarj.sql.account.Credentials;
+import java.net.InetAddress;
+import java.util.HexFormat;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/** The users that may log in; given by the node's settings. Immutable. */
+/** Authenticates the users of the settings file and the accounts in the catalog. Immutable. */
 public final class Accounts {
-  private final Map<String, Account> accounts = new TreeMap<>();
+  private final Map<String, Credentials> configured;
 
-  private Accounts() {}
+  private Accounts(Map<String, Credentials> configured) {
+    this.configured = configured;
+  }
 
-  /** {@code passwords}: user name to password, empty for none. */
+  /** {@code passwords} has the users of the settings file. An empty password means none. */
   public static Accounts of(Map<String, String> passwords) {
-    Accounts result = new Accounts();
-    passwords.forEach((user, password) -> result.accounts.put(user, Account.of(user, password)));
-    return result;
+    return new Accounts(
+        passwords.keySet().stream()
+            .collect(
+                Collectors.toUnmodifiableMap(
+                    user -> user, user -> Credentials.of(passwords.get(user)))));
   }
 
   /** A fresh challenge. */
@@ -21,18 +33,36 @@ public final class Accounts {
     return Scramble.newNonce();
   }
 
-  /** Whether the answer to the challenge proves that the client knows the user's password. */
-  public boolean accepts(String user, AuthPlugin plugin, byte[] answer, byte[] nonce) {
-    Account account = accounts.get(user);
-    if (account == null) {
-      return false;
-    }
-    if (!account.hasPassword()) {
+  public Set<String> configuredUsers() {
+    return configured.keySet();
+  }
+
+  public static String hostName(InetAddress client) {
+    return client.isLoopbackAddress() ? "localhost" : client.getHostAddress();
+  }
+
+  /**
+   * The client's account, or null. A configured user can log in even if the catalog is unreadable.
+   */
+  public Account find(String user, InetAddress client, Catalog catalog) {
+    Credentials credentials = configured.get(user);
+    return credentials == null
+        ? new AccountCatalog(catalog.objects()).match(user, client)
+        : Account.of(
+            new AccountName(user, hostName(client)), new Account.Login(credentials, false, false));
+  }
+
+  /** Whether the answer to the challenge proves that the client knows the password. */
+  public static boolean proves(
+      Credentials credentials, AuthPlugin plugin, byte[] answer, byte[] nonce) {
+    if (credentials.equals(Credentials.NONE)) {
       return answer.length == 0;
     }
     return switch (plugin) {
-      case NATIVE -> Scramble.nativeMatches(answer, nonce, account.nativeVerifier());
-      case SHA2 -> Scramble.sha2Matches(answer, nonce, account.sha2Verifier());
+      case NATIVE ->
+          Scramble.nativeMatches(answer, nonce, HexFormat.of().parseHex(credentials.sha1()));
+      case SHA2 ->
+          Scramble.sha2Matches(answer, nonce, HexFormat.of().parseHex(credentials.sha256()));
     };
   }
 }

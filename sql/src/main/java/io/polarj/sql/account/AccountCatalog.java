@@ -1,0 +1,115 @@
+package io.polarj.sql.account;
+
+import io.polarj.engine.api.CatalogObjects;
+import io.polarj.engine.api.ObjectKey;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.object.ObjectType;
+import java.net.InetAddress;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The accounts in a snapshot of the catalog. Changes produce a new snapshot. Not thread-safe. */
+public final class AccountCatalog {
+  private static final ObjectType<Account> TYPE =
+      new ObjectType<>(ObjectKey.Kind.ACCOUNT, Account.class);
+
+  private CatalogObjects objects;
+
+  public AccountCatalog(CatalogObjects objects) {
+    this.objects = objects;
+  }
+
+  public CatalogObjects objects() {
+    return objects;
+  }
+
+  public List<Account> all() {
+    return TYPE.list(objects, "");
+  }
+
+  /** Returns the account, or null. */
+  public Account find(AccountName name) {
+    return TYPE.find(objects, "", name.toSql());
+  }
+
+  public Account require(AccountName name) {
+    Account account = find(name);
+    if (account == null) {
+      throw SqlError.UNKNOWN_AUTHID.with(name.toSql());
+    }
+    return account;
+  }
+
+  /** The user's account whose host pattern matches the client most specifically, or null. */
+  public Account match(String user, InetAddress client) {
+    return all().stream()
+        .filter(account ->
+            account.name().user().equals(user)
+                && NamePatterns.matchesHost(account.name().host(), client))
+        .max(Comparator.comparingInt(account -> NamePatterns.specificity(account.name().host())))
+        .orElse(null);
+  }
+
+  /** The given roles and all roles that they include, directly or indirectly. */
+  public Map<AccountName, Account> closure(Collection<AccountName> roles) {
+    Map<AccountName, Account> reached = new TreeMap<>();
+    Deque<AccountName> pending = new ArrayDeque<>(roles);
+    while (!pending.isEmpty()) {
+      Account role = find(pending.pop());
+      if (role != null && reached.put(role.name(), role) == null) {
+        pending.addAll(role.roleNames());
+      }
+    }
+    return reached;
+  }
+
+  /** The account's privileges with these roles active. Roles that it no longer has are ignored. */
+  public Privileges privileges(Account account, Set<AccountName> activeRoles) {
+    List<AccountName> active = account.roleNames().stream().filter(activeRoles::contains).toList();
+    List<Account> sources = new ArrayList<>(closure(active).values());
+    sources.add(account);
+    return new Privileges(
+        account.name(),
+        false,
+        active,
+        sources.stream()
+            .flatMap(source -> source.grants().stream())
+            .collect(Collectors.toUnmodifiableSet()),
+        sources.stream()
+            .flatMap(source -> source.roles().stream())
+            .filter(Account.RoleGrant::admin)
+            .map(Account.RoleGrant::role)
+            .collect(Collectors.toUnmodifiableSet()));
+  }
+
+  public void put(Account account) {
+    objects = TYPE.put(objects, "", account.name().toSql(), account);
+  }
+
+  /** Removes an account and revokes it from every account that has it as a role. */
+  public void remove(AccountName name) {
+    objects = TYPE.remove(objects, "", name.toSql());
+    all().stream()
+        .filter(member -> member.roleNames().contains(name))
+        .forEach(member -> put(member.withoutRole(name)));
+  }
+
+  /** Revokes all grants on a routine that is being dropped. */
+  public void revokeAllOn(Resource resource) {
+    for (Account account : all()) {
+      Account changed =
+          account.editGrants(grants -> grants.removeIf(grant -> grant.on().equals(resource)));
+      if (!changed.equals(account)) {
+        put(changed);
+      }
+    }
+  }
+}

@@ -1,0 +1,34 @@
+package io.polarj.sql.account;
+
+import java.util.Locale;
+
+/** The name of a user or role. The user part is case-sensitive; the host pattern is not. */
+public record AccountName(String user, String host) implements Comparable<AccountName> {
+  public AccountName {
+    host = host.isEmpty() ? "%" : host.toLowerCase(Locale.ROOT);
+  }
+
+  /** The form used in SQL that the server prints. */
+  public String toSql() {
+    return identifier(user) + "@" + identifier(host);
+  }
+
+  /** The form used in error messages and information_schema. */
+  public String quoted() {
+    return "'" + user + "'@'" + host + "'";
+  }
+
+  static String identifier(String name) {
+    return "`" + name.replace("`", "``") + "`";
+  }
+
+  @Override
+  public int compareTo(AccountName other) {
+    return toSql().compareTo(other.toSql());
+  }
+
+  @Override
+  public String toString() {
+    return user + "@" + host;
+  }
+}

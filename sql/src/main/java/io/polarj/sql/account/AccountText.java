@@ -1,0 +1,88 @@
+package io.polarj.sql.account;
+
+import io.polarj.sql.account.Resource.Level;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Prints the statements of SHOW GRANTS and SHOW CREATE USER. */
+public final class AccountText {
+  private AccountText() {}
+
+  public static List<String> grants(Account account, Set<Grant> grants) {
+    Map<Resource, List<Grant>> byObject =
+        new TreeMap<>(Comparator.comparing(Resource::level).thenComparing(Resource::toSql));
+    byObject.put(Resource.GLOBAL, new ArrayList<>());
+    grants.forEach(
+        grant -> byObject.computeIfAbsent(grant.on().object(), _ -> new ArrayList<>()).add(grant));
+    String to = " TO " + account.name().toSql();
+    List<String> lines = new ArrayList<>();
+    byObject.forEach((on, held) ->
+        lines.add(
+            "GRANT "
+                + privileges(on, held)
+                + " ON "
+                + on.toSql()
+                + to
+                + (held.contains(new Grant(Privilege.GRANT_OPTION, on))
+                    ? " WITH GRANT OPTION"
+                    : "")));
+    for (boolean admin : List.of(false, true)) {
+      List<AccountName> roles =
+          account.roles().stream()
+              .filter(role -> role.admin() == admin)
+              .map(Account.RoleGrant::role)
+              .toList();
+      if (!roles.isEmpty()) {
+        lines.add("GRANT " + names(roles) + to + (admin ? " WITH ADMIN OPTION" : ""));
+      }
+    }
+    return lines;
+  }
+
+  private static String privileges(Resource on, List<Grant> held) {
+    List<Privilege> all = Privilege.all(on.level());
+    boolean routine = on.level() == Level.PROCEDURE || on.level() == Level.FUNCTION;
+    if (!routine && all.stream().allMatch(privilege -> held.contains(new Grant(privilege, on)))) {
+      return "ALL PRIVILEGES";
+    }
+    StringJoiner text = new StringJoiner(", ").setEmptyValue("USAGE");
+    for (Privilege privilege : all) {
+      if (held.contains(new Grant(privilege, on))) {
+        text.add(privilege.sqlName());
+      }
+      List<String> columns =
+          held.stream()
+              .filter(grant -> grant.privilege() == privilege && grant.on().level() == Level.COLUMN)
+              .map(grant -> AccountName.identifier(grant.on().column()))
+              .sorted()
+              .toList();
+      if (!columns.isEmpty()) {
+        text.add(privilege.sqlName() + " (" + String.join(", ", columns) + ")");
+      }
+    }
+    return text.toString();
+  }
+
+  public static String names(Collection<AccountName> names) {
+    return names.stream().sorted().map(AccountName::toSql).collect(Collectors.joining(","));
+  }
+
+  public static String createUser(Account account, boolean withHash) {
+    Account.Login login = account.login();
+    String hash = login.credentials().nativeHash();
+    return "CREATE USER "
+        + account.name().toSql()
+        + " IDENTIFIED WITH 'mysql_native_password'"
+        + (hash.isEmpty() ? "" : " AS '" + (withHash ? hash : "<secret>") + "'")
+        + (account.defaultRoles().isEmpty() ? "" : " DEFAULT ROLE " + names(account.defaultRoles()))
+        + (login.requireSsl() ? " REQUIRE SSL" : " REQUIRE NONE")
+        + (login.locked() ? " ACCOUNT LOCK" : " ACCOUNT UNLOCK");
+  }
+}

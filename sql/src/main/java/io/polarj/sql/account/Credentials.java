@@ -1,0 +1,48 @@
+package io.polarj.sql.account;
+
+import io.polarj.sql.error.SqlError;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Locale;
+
+/**
+ * The verifiers of a password, in hexadecimal: its double SHA-1 and double SHA-256 hashes. Both are
+ * empty without a password. Only the first is known for an imported mysql_native_password hash.
+ */
+public record Credentials(String sha1, String sha256) {
+  public static final Credentials NONE = new Credentials("", "");
+
+  public static Credentials of(String password) {
+    return password.isEmpty()
+        ? NONE
+        : new Credentials(verifier("SHA-1", password), verifier("SHA-256", password));
+  }
+
+  /** Imports the authentication string of mysql_native_password. */
+  public static Credentials ofNativeHash(String hash) {
+    if (!hash.matches("(\\*\\p{XDigit}{40})?")) {
+      throw SqlError.PASSWORD_FORMAT.with();
+    }
+    return new Credentials(hash.replace("*", "").toLowerCase(Locale.ROOT), "");
+  }
+
+  public String nativeHash() {
+    return sha1.isEmpty() ? "" : "*" + sha1.toUpperCase(Locale.ROOT);
+  }
+
+  public boolean nativeOnly() {
+    return sha256.isEmpty() && !sha1.isEmpty();
+  }
+
+  private static String verifier(String algorithm, String password) {
+    try {
+      MessageDigest digest = MessageDigest.getInstance(algorithm);
+      return HexFormat.of()
+          .formatHex(digest.digest(digest.digest(password.getBytes(StandardCharsets.UTF_8))));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(algorithm + " is part of every JDK", e);
+    }
+  }
+}

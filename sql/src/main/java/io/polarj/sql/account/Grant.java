@@ -1,0 +1,12 @@
+package io.polarj.sql.account;
+
+import io.polarj.sql.account.Resource.Level;
+
+/** One privilege on one resource. */
+public record Grant(Privilege privilege, Resource on) {
+  boolean covers(Resource resource) {
+    return on.level() == Level.DATABASE
+        ? resource.level() != Level.GLOBAL && NamePatterns.matches(on.schema(), resource.schema())
+        : on.contains(resource);
+  }
+}

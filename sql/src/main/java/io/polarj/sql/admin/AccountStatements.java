@@ -1,0 +1,89 @@
+package io.polarj.sql.admin;
+
+import io.polarj.sql.account.Account;
+import io.polarj.sql.account.AccountName;
+import io.polarj.sql.account.AccountText;
+import io.polarj.sql.account.Privilege;
+import io.polarj.sql.account.Resource;
+import io.polarj.sql.ast.AccountCommand;
+import io.polarj.sql.ast.AccountCommand.RoleSelection;
+import io.polarj.sql.ast.AccountCommand.SetRole;
+import io.polarj.sql.ast.AccountCommand.ShowCreateUser;
+import io.polarj.sql.ast.AccountCommand.ShowGrants;
+import io.polarj.sql.ast.AccountReference;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.Session;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Runs authorized statements about users, roles and privileges. */
+public final class AccountStatements {
+  private final SqlEngine engine;
+  private final Session session;
+
+  public AccountStatements(SqlEngine engine, Session session) {
+    this.engine = engine;
+    this.session = session;
+  }
+
+  public void run(AccountCommand command, ResultSink sink) {
+    switch (command) {
+      case AccountCommand.Change change -> {
+        engine.changeObjects(
+            session, List.of(), objects -> new AccountChanges(session, objects).apply(change));
+        sink.ok(0, 0, "");
+      }
+      case SetRole set -> {
+        Account account = require(AccountReference.CURRENT_USER);
+        session
+            .security()
+            .activateRoles(
+                set.roles() == null
+                    ? account.defaultRoles()
+                    : AccountChanges.select(set.roles(), account));
+        sink.ok(0, 0, "");
+      }
+      case ShowGrants show -> grants(show).send(sink);
+      case ShowCreateUser show -> createUser(require(show.user())).send(sink);
+    }
+  }
+
+  private Account require(AccountReference user) {
+    AccountName name = user.resolve(session.privileges().account());
+    return session.configuredAccounts().stream()
+        .filter(account -> account.name().user().equals(name.user()))
+        .findFirst()
+        .or(() -> Optional.ofNullable(session.security().accounts().find(name)))
+        .orElseThrow(() -> SqlError.NONEXISTING_GRANT.with(name.user(), name.host()));
+  }
+
+  private ShowTable grants(ShowGrants show) {
+    Account account = require(show.user());
+    boolean own = show.user().equals(AccountReference.CURRENT_USER) && show.using().isEmpty();
+    Set<AccountName> roles =
+        AccountChanges.select(
+            new RoleSelection(false, own ? session.privileges().activeRoles() : show.using()),
+            account);
+    ShowTable table =
+        new ShowTable()
+            .longText("Grants for " + show.user().resolve(session.privileges().account()));
+    AccountText.grants(account, session.security().accounts().privileges(account, roles).grants())
+        .forEach(table::row);
+    return table;
+  }
+
+  private ShowTable createUser(Account account) {
+    if (session.security().isConfigured(account.name())) {
+      throw SqlError.CANNOT_USER.with(
+          "SHOW CREATE USER", account.name().quoted() + ": this user is defined in polarj.conf");
+    }
+    boolean withHash =
+        session.privileges().allows(Privilege.SELECT, Resource.table("mysql", "user"));
+    return new ShowTable()
+        .longText("CREATE USER for " + account.name())
+        .row(AccountText.createUser(account, withHash));
+  }
+}

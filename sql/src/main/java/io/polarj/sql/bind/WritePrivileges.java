@@ -1,0 +1,69 @@
+package io.polarj.sql.bind;
+
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.account.Privilege;
+import io.polarj.sql.account.Privileges;
+import io.polarj.sql.account.Resource;
+import io.polarj.sql.ast.Statement;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.validate.PolarTable;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Checks the privileges for the rows that a bound statement changes or locks. The validator checks
+ * reads.
+ */
+final class WritePrivileges {
+  private WritePrivileges() {}
+
+  static void check(BoundStatement statement, Privileges privileges) {
+    if (privileges.unrestricted()) {
+      return;
+    }
+    switch (statement) {
+      case BoundQuery _ -> {}
+      case BoundInsert insert -> {
+        TableDef table = insert.table().def();
+        insert
+            .targetColumns()
+            .forEach(column -> privileges.require(Privilege.INSERT, column(table, column)));
+        change(
+            table,
+            insert.mode() == Statement.InsertMode.REPLACE ? null : insert.onDuplicate(),
+            privileges);
+      }
+      case BoundUpdate update -> change(update.table().def(), update.assignments(), privileges);
+      case BoundDelete delete -> change(delete.table().def(), null, privileges);
+      case BoundJoinChange join ->
+          join.targets()
+              .forEach(target -> change(target.table().def(), target.assignments(), privileges));
+    }
+    Set<Long> locked = statement.tablesForUpdate();
+    for (PolarTable table : statement.tables()) {
+      if (locked.contains(table.def().id())
+          && Stream.of(Privilege.UPDATE, Privilege.DELETE, Privilege.LOCK_TABLES)
+              .noneMatch(
+                  privilege -> privileges.allowsOnPart(privilege, Resource.table(table.def())))) {
+        throw SqlError.TABLEACCESS_DENIED.with(
+            "SELECT with locking clause", privileges.account().quoted(), table.def().name());
+      }
+    }
+  }
+
+  /** {@code assignments} is null if rows are deleted. */
+  private static void change(
+      TableDef table, List<BoundAssignment> assignments, Privileges privileges) {
+    if (assignments == null) {
+      privileges.require(Privilege.DELETE, Resource.table(table));
+    } else {
+      assignments.forEach(
+          assignment -> privileges.require(Privilege.UPDATE, column(table, assignment.column())));
+    }
+  }
+
+  private static Resource column(TableDef table, int column) {
+    return Resource.table(table).withColumn(table.columns().get(column).name());
+  }
+}

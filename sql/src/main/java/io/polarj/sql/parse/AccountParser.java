@@ -1,0 +1,245 @@
+package io.polarj.sql.parse;
+
+import io.polarj.sql.account.AccountName;
+import io.polarj.sql.account.Credentials;
+import io.polarj.sql.ast.AccountCommand;
+import io.polarj.sql.ast.AccountCommand.AlterUser;
+import io.polarj.sql.ast.AccountCommand.CreateUser;
+import io.polarj.sql.ast.AccountCommand.DropUser;
+import io.polarj.sql.ast.AccountCommand.LoginOptions;
+import io.polarj.sql.ast.AccountCommand.RenameUser;
+import io.polarj.sql.ast.AccountCommand.Renaming;
+import io.polarj.sql.ast.AccountCommand.RoleSelection;
+import io.polarj.sql.ast.AccountCommand.SetDefaultRole;
+import io.polarj.sql.ast.AccountCommand.SetRole;
+import io.polarj.sql.ast.AccountCommand.ShowCreateUser;
+import io.polarj.sql.ast.AccountCommand.ShowGrants;
+import io.polarj.sql.ast.AccountCommand.UserSpec;
+import io.polarj.sql.ast.AccountReference;
+import io.polarj.sql.ast.Statement;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.lex.TokenKind;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+
+/** Parses the statements about users and roles, after their first word. */
+final class AccountParser {
+  private static final int MAX_USER_LENGTH = 32;
+  private static final int MAX_HOST_LENGTH = 255;
+
+  /** Options that ask for PolarJ's only behavior. */
+  private static final List<String> DEFAULT_OPTIONS =
+      List.of(
+          "PASSWORD EXPIRE DEFAULT",
+          "PASSWORD EXPIRE NEVER",
+          "PASSWORD HISTORY DEFAULT",
+          "PASSWORD REUSE INTERVAL DEFAULT",
+          "PASSWORD REQUIRE CURRENT DEFAULT",
+          "PASSWORD REQUIRE CURRENT OPTIONAL");
+
+  private final TokenCursor tokens;
+
+  AccountParser(TokenCursor tokens) {
+    this.tokens = tokens;
+  }
+
+  /** Returns null, and consumes nothing, for any other statement. */
+  Supplier<Statement.Command> production(String first) {
+    if (first.equals("GRANT") || first.equals("REVOKE")) {
+      return new GrantParser(tokens, first.equals("REVOKE"))::parse;
+    }
+    Supplier<Statement.Command> production =
+        switch (first + " " + tokens.peek().upper()) {
+          case "CREATE USER" -> this::createUser;
+          case "CREATE ROLE" -> this::createRole;
+          case "ALTER USER" -> this::alterUser;
+          case "DROP USER" -> () -> drop(false);
+          case "DROP ROLE" -> () -> drop(true);
+          case "RENAME USER" -> () -> new RenameUser(tokens.list(this::renaming));
+          case "SET PASSWORD" -> this::setPassword;
+          case "SET ROLE" -> () -> new SetRole(tokens.accept("DEFAULT") ? null : roleSelection());
+          case "SET DEFAULT" -> this::setDefaultRole;
+          case "SHOW GRANTS" ->
+              () -> new ShowGrants(forUser(), tokens.accept("USING") ? names(tokens) : List.of());
+          case "SHOW CREATE" -> tokens.peek(1).is("USER") ? this::showCreateUser : null;
+          default -> null;
+        };
+    if (production != null) {
+      tokens.next();
+    }
+    return production;
+  }
+
+  /** An optional {@code DEFINER = account}. */
+  static AccountReference definer(TokenCursor tokens) {
+    if (!tokens.accept("DEFINER")) {
+      return AccountReference.CURRENT_USER;
+    }
+    tokens.expectSymbol("=");
+    return reference(tokens);
+  }
+
+  static AccountReference reference(TokenCursor tokens) {
+    if (!tokens.accept("CURRENT_USER")
+        && !(tokens.peek(1).isOperator("(") && tokens.accept("USER"))) {
+      return new AccountReference(name(tokens));
+    }
+    if (tokens.acceptSymbol("(")) {
+      tokens.expectSymbol(")");
+    }
+    return AccountReference.CURRENT_USER;
+  }
+
+  static List<AccountReference> references(TokenCursor tokens) {
+    return tokens.list(() -> reference(tokens));
+  }
+
+  static List<AccountName> names(TokenCursor tokens) {
+    return tokens.list(() -> name(tokens));
+  }
+
+  private static AccountName name(TokenCursor tokens) {
+    String user = tokens.nameOrString();
+    String host = tokens.peek().kind() == TokenKind.USER_VARIABLE ? tokens.next().text() : "%";
+    if (user.length() > MAX_USER_LENGTH) {
+      throw SqlError.WRONG_STRING_LENGTH.with(user, "user name", MAX_USER_LENGTH);
+    }
+    if (host.length() > MAX_HOST_LENGTH) {
+      throw SqlError.WRONG_STRING_LENGTH.with(host, "host name", MAX_HOST_LENGTH);
+    }
+    if (!StandardCharsets.UTF_8.newEncoder().canEncode(user + "@" + host)) {
+      throw tokens.syntaxError();
+    }
+    return new AccountName(user, host);
+  }
+
+  private AccountReference forUser() {
+    return tokens.accept("FOR") ? reference(tokens) : AccountReference.CURRENT_USER;
+  }
+
+  private AccountCommand createUser() {
+    boolean ifNotExists = tokens.acceptAll("IF", "NOT", "EXISTS");
+    return new CreateUser(
+        tokens.list(this::userSpec),
+        false,
+        ifNotExists,
+        tokens.acceptAll("DEFAULT", "ROLE") ? names(tokens) : List.of(),
+        options());
+  }
+
+  private AccountCommand createRole() {
+    boolean ifNotExists = tokens.acceptAll("IF", "NOT", "EXISTS");
+    return new CreateUser(
+        tokens.list(() -> new UserSpec(reference(tokens), null)),
+        true,
+        ifNotExists,
+        List.of(),
+        new LoginOptions(false, true));
+  }
+
+  private AccountCommand alterUser() {
+    boolean ifExists = tokens.acceptAll("IF", "EXISTS");
+    List<UserSpec> users = tokens.list(this::userSpec);
+    if (users.size() == 1
+        && users.getFirst().credentials() == null
+        && tokens.acceptAll("DEFAULT", "ROLE")) {
+      return new SetDefaultRole(roleSelection(), List.of(users.getFirst().user()));
+    }
+    return new AlterUser(users, ifExists, options());
+  }
+
+  private AccountCommand drop(boolean role) {
+    boolean ifExists = tokens.acceptAll("IF", "EXISTS");
+    return new DropUser(references(tokens), role, ifExists);
+  }
+
+  private Renaming renaming() {
+    AccountReference from = reference(tokens);
+    tokens.expect("TO");
+    return new Renaming(from, name(tokens));
+  }
+
+  private AccountCommand setPassword() {
+    AccountReference user = forUser();
+    tokens.expectSymbol("=");
+    return new AlterUser(
+        List.of(new UserSpec(user, Credentials.of(string()))), false, LoginOptions.NONE);
+  }
+
+  private AccountCommand setDefaultRole() {
+    tokens.expect("ROLE");
+    RoleSelection roles = roleSelection();
+    tokens.expect("TO");
+    return new SetDefaultRole(roles, references(tokens));
+  }
+
+  private AccountCommand showCreateUser() {
+    tokens.expect("USER");
+    return new ShowCreateUser(reference(tokens));
+  }
+
+  private RoleSelection roleSelection() {
+    boolean all = tokens.accept("ALL");
+    boolean listed = all ? tokens.accept("EXCEPT") : !tokens.accept("NONE");
+    return new RoleSelection(all, listed ? names(tokens) : List.of());
+  }
+
+  private UserSpec userSpec() {
+    return new UserSpec(reference(tokens), tokens.accept("IDENTIFIED") ? credentials() : null);
+  }
+
+  private Credentials credentials() {
+    if (tokens.accept("WITH")) {
+      String plugin = tokens.nameOrString().toLowerCase(Locale.ROOT);
+      boolean nativePlugin = plugin.equals("mysql_native_password");
+      if (!nativePlugin && !plugin.equals("caching_sha2_password")) {
+        throw SqlError.PLUGIN_IS_NOT_LOADED.with(plugin);
+      }
+      if (tokens.accept("AS")) {
+        if (!nativePlugin) {
+          throw SqlError.NOT_SUPPORTED_YET.with("importing a caching_sha2_password hash");
+        }
+        return Credentials.ofNativeHash(string());
+      }
+      if (!tokens.peek().is("BY")) {
+        throw SqlError.NOT_SUPPORTED_YET.with("IDENTIFIED WITH without BY or AS");
+      }
+    }
+    tokens.expect("BY");
+    if (tokens.accept("RANDOM")) {
+      throw SqlError.NOT_SUPPORTED_YET.with("RANDOM PASSWORD");
+    }
+    return Credentials.of(string());
+  }
+
+  private String string() {
+    if (tokens.peek().kind() != TokenKind.STRING) {
+      throw tokens.syntaxError();
+    }
+    return tokens.nameOrString();
+  }
+
+  private LoginOptions options() {
+    Boolean ssl = null;
+    Boolean locked = null;
+    while (tokens.peek().kind() == TokenKind.WORD) {
+      if (tokens.acceptAll("REQUIRE", "SSL")) {
+        ssl = true;
+      } else if (tokens.acceptAll("REQUIRE", "NONE")) {
+        ssl = false;
+      } else if (tokens.acceptAll("ACCOUNT", "LOCK")) {
+        locked = true;
+      } else if (tokens.acceptAll("ACCOUNT", "UNLOCK")) {
+        locked = false;
+      } else if (DEFAULT_OPTIONS.stream()
+          .noneMatch(option -> tokens.acceptAll(option.split(" ")))) {
+        String second = tokens.peek(1).kind() == TokenKind.WORD ? " " + tokens.peek(1).upper() : "";
+        throw SqlError.NOT_SUPPORTED_YET.with(
+            "the account option " + tokens.peek().upper() + second);
+      }
+    }
+    return new LoginOptions(ssl, locked);
+  }
+}

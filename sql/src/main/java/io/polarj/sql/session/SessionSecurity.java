@@ -1,0 +1,121 @@
+package io.polarj.sql.session;
+
+import io.polarj.engine.api.Engine;
+import io.polarj.sql.account.Account;
+import io.polarj.sql.account.AccountCatalog;
+import io.polarj.sql.account.AccountName;
+import io.polarj.sql.account.Credentials;
+import io.polarj.sql.account.Grant;
+import io.polarj.sql.account.Privilege;
+import io.polarj.sql.account.Privileges;
+import io.polarj.sql.account.Resource;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.variable.Variables;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The identity under which a session's statements run. Privileges are reloaded whenever the catalog
+ * version changes, so GRANT and REVOKE apply to the next statement. A session that the server
+ * creates for itself has no login and is unrestricted. Used by the connection's thread only.
+ */
+public final class SessionSecurity {
+  private final Engine engine;
+  private final SessionVariables variables;
+  private Set<String> configuredUsers = Set.of();
+  private Privileges privileges = Privileges.SYSTEM;
+  private long loadedVersion;
+
+  SessionSecurity(Engine engine, SessionVariables variables) {
+    this.engine = engine;
+    this.variables = variables;
+  }
+
+  /**
+   * {@code configured} names the users of the settings file, who have all privileges from any host.
+   */
+  public void logIn(AccountName account, Set<String> configured) {
+    configuredUsers = configured;
+    assume(account);
+  }
+
+  public boolean isConfigured(AccountName account) {
+    return configuredUsers.contains(account.user());
+  }
+
+  public Privileges privileges() {
+    if (!privileges.unrestricted() && loadedVersion != engine.catalog().version()) {
+      activateRoles(Set.copyOf(privileges.activeRoles()));
+    }
+    return privileges;
+  }
+
+  /** SET ROLE. An account that was dropped has no privileges. */
+  public void activateRoles(Set<AccountName> roles) {
+    if (privileges.unrestricted()) {
+      return;
+    }
+    long version = engine.catalog().version();
+    AccountCatalog accounts = accounts();
+    Account account = accounts.find(privileges.account());
+    privileges =
+        account == null
+            ? Privileges.none(privileges.account())
+            : accounts.privileges(account, roles);
+    loadedVersion = version;
+  }
+
+  /** The privileges that an account has after login and as a definer. */
+  Privileges privilegesOf(AccountName name) {
+    if (isConfigured(name)) {
+      return Privileges.all(name);
+    }
+    AccountCatalog accounts = accounts();
+    Account account = accounts.find(name);
+    if (account == null) {
+      throw SqlError.NO_SUCH_DEFINER.with(name.quoted());
+    }
+    return accounts.privileges(
+        account,
+        variables.get(Variables.ACTIVATE_ALL_ROLES_ON_LOGIN)
+            ? account.roleNames()
+            : account.defaultRoles());
+  }
+
+  /** Runs the body of a routine or trigger as its definer. */
+  public void runAs(AccountName definer, Runnable body) {
+    Privileges invoker = privileges;
+    long invokerVersion = loadedVersion;
+    assume(definer);
+    try {
+      body.run();
+    } finally {
+      privileges = invoker;
+      loadedVersion = invokerVersion;
+    }
+  }
+
+  private void assume(AccountName account) {
+    long version = engine.catalog().version();
+    privileges = privilegesOf(account);
+    loadedVersion = version;
+  }
+
+  public AccountCatalog accounts() {
+    return new AccountCatalog(engine.catalog().objects());
+  }
+
+  /** The users of the settings file as accounts, for display. Their verifiers are not included. */
+  public List<Account> configuredAccounts() {
+    return configuredUsers.stream()
+        .sorted()
+        .map(user ->
+            Account.of(
+                    new AccountName(user, "%"), new Account.Login(Credentials.NONE, false, false))
+                .editGrants(grants ->
+                    Stream.of(Privilege.values())
+                        .forEach(privilege -> grants.add(new Grant(privilege, Resource.GLOBAL)))))
+        .toList();
+  }
+}
