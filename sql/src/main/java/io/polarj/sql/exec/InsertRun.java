@@ -6,9 +6,9 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.Statement.InsertMode;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.exec.operator.Execution;
 import io.polarj.sql.exec.write.TableWriter;
 import io.polarj.sql.expr.StoreConversion;
+import io.polarj.sql.operator.Execution;
 import io.polarj.sql.session.SessionContext;
 import java.util.Arrays;
 

@@ -1,8 +1,8 @@
 package io.polarj.sql.exec;
 
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.exec.operator.Execution;
 import io.polarj.sql.expr.StoreConversion;
+import io.polarj.sql.operator.Execution;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.UserVariable;

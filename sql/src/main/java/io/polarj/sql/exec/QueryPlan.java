@@ -1,10 +1,10 @@
 package io.polarj.sql.exec;
 
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.exec.operator.Execution;
-import io.polarj.sql.exec.operator.Limits;
-import io.polarj.sql.exec.operator.PlanNode;
-import io.polarj.sql.exec.operator.RowSource;
+import io.polarj.sql.operator.Execution;
+import io.polarj.sql.operator.Limits;
+import io.polarj.sql.operator.PlanNode;
+import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.SessionContext;

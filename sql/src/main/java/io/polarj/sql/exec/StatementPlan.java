@@ -1,7 +1,7 @@
 package io.polarj.sql.exec;
 
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.exec.operator.Execution;
+import io.polarj.sql.operator.Execution;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import java.util.List;

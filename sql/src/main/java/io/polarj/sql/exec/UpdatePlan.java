@@ -2,11 +2,11 @@ package io.polarj.sql.exec;
 
 import io.polarj.engine.api.Row;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.exec.operator.Execution;
-import io.polarj.sql.exec.operator.PlanNode;
-import io.polarj.sql.exec.operator.RowSource;
 import io.polarj.sql.exec.write.TableWriter;
 import io.polarj.sql.exec.write.WriteTarget;
+import io.polarj.sql.operator.Execution;
+import io.polarj.sql.operator.PlanNode;
+import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.polarj.sql.plan;
 
-import io.polarj.sql.exec.operator.LimitNode;
-import io.polarj.sql.exec.operator.Limits;
-import io.polarj.sql.exec.operator.PlanNode;
-import io.polarj.sql.exec.operator.ScanNode;
+import io.polarj.sql.operator.LimitNode;
+import io.polarj.sql.operator.Limits;
+import io.polarj.sql.operator.PlanNode;
+import io.polarj.sql.operator.ScanNode;
 import io.polarj.sql.validate.PolarTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,7 +96,7 @@ final class ExtremePlanner {
       int[] from = new int[project.getProjects().size()];
       java.util.Arrays.fill(from, column);
       node =
-          new io.polarj.sql.exec.operator.ProjectNode(
+          new io.polarj.sql.operator.ProjectNode(
               node, from, new io.polarj.sql.expr.Expr[from.length]);
     }
     PlanNode result = planner.aggregateNode(aggregate, ImmutableBitSet.of(), node, 1);

@@ -1,8 +1,8 @@
 package io.polarj.sql.plan;
 
 import io.polarj.engine.schema.ColumnType;
-import io.polarj.sql.exec.operator.KeyConversion;
 import io.polarj.sql.expr.ComparisonType;
+import io.polarj.sql.operator.KeyConversion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,15 +1,15 @@
 package io.polarj.sql.plan;
 
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.exec.operator.PlanNode;
-import io.polarj.sql.exec.operator.ProjectNode;
-import io.polarj.sql.exec.operator.SubQueryRows;
-import io.polarj.sql.exec.operator.ValueOrder;
 import io.polarj.sql.expr.ComparisonType;
 import io.polarj.sql.expr.Comparisons;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.RexCompiler;
 import io.polarj.sql.expr.SubQueryCompiler;
+import io.polarj.sql.operator.PlanNode;
+import io.polarj.sql.operator.ProjectNode;
+import io.polarj.sql.operator.SubQueryRows;
+import io.polarj.sql.operator.ValueOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException.DuplicateKey;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.exec.operator.Execution;
+import io.polarj.sql.operator.Execution;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 

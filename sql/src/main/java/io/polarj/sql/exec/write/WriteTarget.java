@@ -2,7 +2,7 @@ package io.polarj.sql.exec.write;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.exec.operator.Execution;
+import io.polarj.sql.operator.Execution;
 
 /**
  * A table that a plan changes. Immutable.

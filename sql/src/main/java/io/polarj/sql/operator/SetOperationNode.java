@@ -1,4 +1,4 @@
-package io.polarj.sql.exec.operator;
+package io.polarj.sql.operator;
 
 import java.util.HashMap;
 import java.util.HashSet;

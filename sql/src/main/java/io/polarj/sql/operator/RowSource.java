@@ -1,4 +1,4 @@
-package io.polarj.sql.exec.operator;
+package io.polarj.sql.operator;
 
 /** Rows on demand. One thread at a time. */
 public interface RowSource extends AutoCloseable {

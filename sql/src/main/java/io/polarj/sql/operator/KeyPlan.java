@@ -1,4 +1,4 @@
-package io.polarj.sql.exec.operator;
+package io.polarj.sql.operator;
 
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.schema.ColumnType;

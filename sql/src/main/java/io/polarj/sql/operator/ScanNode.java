@@ -1,4 +1,4 @@
-package io.polarj.sql.exec.operator;
+package io.polarj.sql.operator;
 
 /** Reads a table. */
 public record ScanNode(TableAccess access) implements PlanNode {

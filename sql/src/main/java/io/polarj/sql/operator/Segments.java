@@ -1,4 +1,4 @@
-package io.polarj.sql.exec.operator;
+package io.polarj.sql.operator;
 
 /** The places in a join's row that a side fills: pairs of offset and length. */
 public record Segments(int[] ranges) {

@@ -3,4 +3,4 @@
  * the row sources they open. Rows are pulled one at a time as arrays of values. A scan decodes only
  * the columns that something above it reads; the others stay null in the array.
  */
-package io.polarj.sql.exec.operator;
+package io.polarj.sql.operator;

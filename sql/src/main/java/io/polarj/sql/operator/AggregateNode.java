@@ -1,4 +1,4 @@
-package io.polarj.sql.exec.operator;
+package io.polarj.sql.operator;
 
 import io.polarj.sql.expr.Accumulator;
 import io.polarj.sql.expr.Expr;
