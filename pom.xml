@@ -36,6 +36,8 @@
     <logback.version>1.6.6</logback.version>
     <micrometer.version>1.17.2</micrometer.version>
     <jackson.version>2.22.3</jackson.version>
+    <zstd.version>1.5.7-9</zstd.version>
+    <aws-client.version>0.1.24</aws-client.version>
     <h2.version>2.3.232</h2.version>
     <caffeine.version>3.3.1</caffeine.version>
     <fmpp.version>0.9.16</fmpp.version>
@@ -110,6 +112,8 @@
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.22</version></dependency>
+      <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
+      <dependency><groupId>com.github.davidmoten</groupId><artifactId>aws-lightweight-client-java</artifactId><version>${aws-client.version}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikaricp.version}</version></dependency>
