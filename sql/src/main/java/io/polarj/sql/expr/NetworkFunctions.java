@@ -7,9 +7,9 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.type.MySqlTypes;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.regex.Pattern;
 
 /** Functions of network addresses and of UUIDs. */
@@ -111,14 +111,14 @@ final class NetworkFunctions {
     return IPV4.matcher(text).matches();
   }
 
-  /** Never a name: nobody is asked for it. */
+  /** Parses a numeric address without a DNS lookup. Returns null if it is invalid. */
   private static InetAddress address(String text) {
     if (!isIpv4(text) && !IPV6.matcher(text).matches()) {
       return null;
     }
     try {
-      return InetAddress.getByName(text);
-    } catch (UnknownHostException e) {
+      return InetAddress.ofLiteral(text);
+    } catch (IllegalArgumentException e) {
       return null;
     }
   }
