@@ -94,6 +94,10 @@ SqlNode ComparisonOperand(ExprContext exprContext) :
         LOOKAHEAD(1)
         e = NegatablePredicate(e)
     |
+        LOOKAHEAD(1) <MEMBER> <OF> <LPAREN> pattern = Expression(ExprContext.ACCEPT_SUB_QUERY) <RPAREN> {
+            e = function("MEMBER OF", getPos(), e, pattern);
+        }
+    |
         LOOKAHEAD(1)
         <SOUNDS> <LIKE> pattern = BitOrExpression(ExprContext.ACCEPT_SUB_QUERY)
         { e = call(SqlStdOperatorTable.EQUALS, function("SOUNDEX", getPos(), e), function("SOUNDEX", getPos(), pattern)); }
@@ -303,7 +307,7 @@ SqlNode PostfixExpression(ExprContext exprContext) :
     SqlNode right;
 }
 {
-    e = Expression3(exprContext)
+    e = Expression3(exprContext) { e = OverOpt(e); }
     (
         LOOKAHEAD(1)
         <COLLATE> ( <MYSQL_STRING> | <IDENTIFIER> | <BINARY> )
@@ -477,6 +481,8 @@ SqlNode BuiltinFunctionCall() :
     <SYSTEM_VARIABLE> { return MySqlOperators.SYSTEM_VARIABLE.createCall(getPos(), text(token.image)); }
 |
     value = GroupConcat() { return value; }
+|
+    value = JsonValueCall() { return value; }
 }
 
 SqlNode GroupConcat() :

@@ -33,8 +33,9 @@ SqlSelect SqlSelect() :
     [ groupBy = GroupBy() ]
     [ having = Having() ]
     {
+        final SqlNodeList windows = skipWords("WINDOW") ? WindowDefinitions() : null;
         return new SqlSelect(s.end(this), new SqlNodeList(keywords, s.pos()),
-            new SqlNodeList(selectList, s.pos()), from, where, groupBy, having, null, null, null, null, null,
+            new SqlNodeList(selectList, s.pos()), from, where, groupBy, having, windows, null, null, null, null,
             new SqlNodeList(hints, s.pos()));
     }
 }
@@ -324,6 +325,10 @@ SqlNode TableRef3(ExprContext exprContext, boolean lateral) :
     (
         name = CompoundTableIdentifier() { table = reference = new TableReference(name); }
     |
+        table = JsonTableReference()
+    |
+        <LATERAL> <LPAREN> table = OrderedQueryOrExpr(ExprContext.ACCEPT_QUERY) <RPAREN> { lateral = true; }
+    |
         // ODBC's escape for outer joins
         <LBRACE> { require(lexed(1).is("OJ")); } <IDENTIFIER> table = JoinedTable() <RBRACE>
     |
@@ -333,7 +338,10 @@ SqlNode TableRef3(ExprContext exprContext, boolean lateral) :
         LOOKAHEAD(1)
         [ <AS> ] { operands.add(table); }
         TableAlias(operands)
-        { table = SqlStdOperatorTable.AS.createCall(getPos(), operands); }
+        { if (lateral) {
+                operands.set(1, new LateralAlias(((SqlIdentifier) operands.get(1)).getSimple(), null));
+            }
+            table = SqlStdOperatorTable.AS.createCall(getPos(), operands); }
     ]
     ( LOOKAHEAD(2) [ <COMMA> ] AddIndexHint(reference) )*
     { return table; }

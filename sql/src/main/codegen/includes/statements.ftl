@@ -19,7 +19,43 @@ Statement RowStatement(List<String> targets) :
 {
     ( node = SqlInsert() | node = SqlUpdate() | node = SqlDelete() ) { return new Statement.Dml(node); }
 |
+    {
+        if (changeFollowsWith()) {
+            return new Statement.Dml(ChangeWithCommonTables());
+        }
+    }
     node = QueryStatement() { return new Statement.Query(node, targets); }
+}
+
+SqlNode ChangeWithCommonTables() :
+{
+    final SqlNodeList with;
+    final SqlNode node;
+}
+{
+    with = WithList()
+    (
+        node = SqlUpdate() { ((MySqlUpdate) node).commonTables().addAll(with); }
+    |
+        node = SqlDelete() { ((MySqlDelete) node).commonTables().addAll(with); }
+    )
+    { return node; }
+}
+
+/** Whether a WITH clause follows that belongs to UPDATE or DELETE. */
+JAVACODE boolean changeFollowsWith() {
+    if (getToken(1).kind != WITH) {
+        return false;
+    }
+    for (Token next = getToken(1); next.kind != EOF; next = next.next) {
+        if (next.next == null) {
+            next.next = token_source.getNextToken();
+        }
+        if (next.kind == RPAREN && (next.next.kind == UPDATE || next.next.kind == DELETE)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /** Calcite's production would read an expression too. */
@@ -30,7 +66,7 @@ SqlNode QueryStatement() :
 {
     {
         final int first = getToken(1).kind;
-        require(first == SELECT || first == WITH || first == VALUES || first == LPAREN);
+        require(first == SELECT || first == WITH || first == VALUES || first == TABLE || first == LPAREN);
     }
     query = OrderedQueryOrExpr(ExprContext.ACCEPT_QUERY) { return query; }
 }
@@ -43,7 +79,7 @@ Statement ExplainStatement(List<String> targets) :
 }
 {
     ( <EXPLAIN> | <DESCRIBE> | <DESC> )
-    [ <ANALYZE> { analyze = true; } ]
+    [ <ANALYZE> { analyze = true; format = "TREE"; } ]
     [ <FORMAT> <EQ> format = Word() | <EXTENDED> | <PARTITIONS> ]
     statement = RowStatement(targets)
     { return new Statement.Explain(statement, format.toUpperCase(Locale.ROOT), analyze); }

@@ -289,10 +289,6 @@ WITH big AS (SELECT * FROM emp WHERE pay > 120) SELECT COUNT(*) FROM big;
 WITH a AS (SELECT 1 x), b AS (SELECT x + 1 y FROM a) SELECT * FROM a, b;
 = x | y
 = 1 | 2
-WITH RECURSIVE n AS (SELECT 1 i UNION ALL SELECT i + 1 FROM n WHERE i < 5) SELECT i FROM n;
-=! error 1235 42000: This version of PolarJ doesn't yet support 'WITH RECURSIVE'
-SELECT name, ROW_NUMBER() OVER (ORDER BY pay DESC) FROM emp;
-=! error 1235 42000: This version of PolarJ doesn't yet support 'window functions'
 SELECT SQL_CALC_FOUND_ROWS name FROM emp ORDER BY id LIMIT 2;
 = name
 = Ann

@@ -1,5 +1,7 @@
 package io.polarj.sql.ast;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.calcite.sql.SqlDelete;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -11,6 +13,7 @@ public final class MySqlDelete extends SqlDelete {
   private final SqlNodeList targets;
   private final SqlNodeList orderBy;
   private final SqlNode limit;
+  private final List<SqlNode> commonTables = new ArrayList<>(0);
 
   public MySqlDelete(
       SqlParserPos pos,
@@ -43,5 +46,10 @@ public final class MySqlDelete extends SqlDelete {
   /** Null without LIMIT. */
   public SqlNode limit() {
     return limit;
+  }
+
+  /** The items of a leading WITH clause. Only the parser modifies the list. */
+  public List<SqlNode> commonTables() {
+    return commonTables;
   }
 }

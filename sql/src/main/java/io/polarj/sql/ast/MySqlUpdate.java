@@ -1,5 +1,7 @@
 package io.polarj.sql.ast;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlUpdate;
@@ -10,6 +12,7 @@ public final class MySqlUpdate extends SqlUpdate {
   private final boolean ignore;
   private final SqlNodeList orderBy;
   private final SqlNode limit;
+  private final List<SqlNode> commonTables = new ArrayList<>(0);
 
   public MySqlUpdate(
       SqlParserPos pos,
@@ -37,5 +40,10 @@ public final class MySqlUpdate extends SqlUpdate {
   /** Null without LIMIT. */
   public SqlNode limit() {
     return limit;
+  }
+
+  /** The items of a leading WITH clause. Only the parser modifies the list. */
+  public List<SqlNode> commonTables() {
+    return commonTables;
   }
 }

@@ -1,6 +1,8 @@
 package io.polarj.sql.bind;
 
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.MySqlAggregate;
+import io.polarj.sql.expr.MySqlFunction;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.Expressions;
 import java.util.ArrayList;
@@ -68,6 +70,7 @@ final class AggregateScope implements ExpressionBinder.Hook {
         || expression instanceof SqlLiteral
         || Expressions.hasAggregate(expression)
         || Expressions.hasSubQuery(expression)
+        || Expressions.hasWindow(expression)
         || Expressions.isInterval(expression)
         || expression.getKind() == SqlKind.ROW) {
       return null;
@@ -117,26 +120,51 @@ final class AggregateScope implements ExpressionBinder.Hook {
       RelDataType type = bind.types.createSqlType(SqlTypeName.BIGINT);
       return add(SqlStdOperatorTable.COUNT, quantified, arguments, type, List.of());
     }
+    if (written.equals("GROUPING")) {
+      requireRollupKeys(arguments);
+    }
     boolean concat = written.equals("GROUP_CONCAT");
     String name = canonical(written);
     RelDataType type = bind.validator.typeOf(call);
     boolean distinct = quantified && !name.equals("MIN") && !name.equals("MAX");
-    if ((name.equals("SUM") || name.equals("AVG"))
-        && arguments.getFirst() instanceof RexLiteral literal) {
-      arguments = List.of(bind.rex.coerce(literal, MySqlTypes.columnType(type)));
-    }
-    if (name.startsWith("STDDEV") || name.startsWith("VAR")) {
-      arguments = List.of(bind.rex.cast(arguments.getFirst(), MySqlTypes.DOUBLE));
-    }
     return add(
         new MySqlAggregate(name, type, concat ? separator : null),
         distinct,
-        arguments,
+        converted(bind.rex, name, arguments, type),
         type,
         order);
   }
 
-  private static String canonical(String name) {
+  private void requireRollupKeys(List<RexNode> arguments) {
+    if (!rollup) {
+      throw SqlError.INVALID_GROUP_FUNC_USE.with();
+    }
+    for (int i = 0; i < arguments.size(); i++) {
+      if (!groups.contains(arguments.get(i))) {
+        throw SqlError.GROUPING_NOT_IN_GROUP_BY.with(i + 1);
+      }
+    }
+  }
+
+  /** The arguments in the form that the function's accumulator takes. */
+  static List<RexNode> converted(
+      MySqlRexBuilder rex, String function, List<RexNode> arguments, RelDataType type) {
+    return switch (function) {
+      case "SUM", "AVG" ->
+          arguments.getFirst() instanceof RexLiteral literal
+              ? List.of(rex.coerce(literal, MySqlTypes.columnType(type)))
+              : arguments;
+      case "STDDEV_POP", "STDDEV_SAMP", "VAR_POP", "VAR_SAMP" ->
+          List.of(rex.cast(arguments.getFirst(), MySqlTypes.DOUBLE));
+      case "JSON_ARRAYAGG" ->
+          List.of(rex.makeCall(type, MySqlFunction.find("JSON_ARRAY"), arguments));
+      case "JSON_OBJECTAGG" ->
+          List.of(rex.makeCall(type, MySqlFunction.find("JSON_OBJECT"), arguments));
+      default -> arguments;
+    };
+  }
+
+  static String canonical(String name) {
     return switch (name) {
       case "STD", "STDDEV" -> "STDDEV_POP";
       case "VARIANCE" -> "VAR_POP";

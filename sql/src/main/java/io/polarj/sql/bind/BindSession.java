@@ -9,15 +9,19 @@ import io.polarj.sql.validate.MySqlValidator;
 import io.polarj.sql.validate.PolarTable;
 import io.polarj.sql.validate.TableLookup;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptPlanner;
 import org.apache.calcite.plan.hep.HepPlanner;
 import org.apache.calcite.plan.hep.HepProgram;
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlWithItem;
 
 /** What all parts of one binding share. One thread. */
 final class BindSession {
@@ -26,6 +30,9 @@ final class BindSession {
   final RelOptCluster cluster;
   final SessionContext session;
   final MySqlValidator validator;
+
+  /** The working tables of the recursive queries that are being bound. */
+  final Map<SqlWithItem, RelNode> workingTables = new HashMap<>();
 
   private final List<ParameterType> parameterTypes;
   private final List<PolarTable> lockedTables = new ArrayList<>();

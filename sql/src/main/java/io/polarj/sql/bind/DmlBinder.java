@@ -304,6 +304,7 @@ final class DmlBinder {
   }
 
   BoundStatement update(MySqlUpdate statement) {
+    bind.validator.declare(statement.commonTables());
     if (!isTable(statement.getTargetTable())) {
       return new JoinChangeBinder(bind, queries, this).update(statement);
     }
@@ -336,6 +337,7 @@ final class DmlBinder {
   }
 
   BoundStatement delete(MySqlDelete statement) {
+    bind.validator.declare(statement.commonTables());
     if (statement.targets() != null || !isTable(statement.getTargetTable())) {
       return new JoinChangeBinder(bind, queries, this).delete(statement);
     }
@@ -366,6 +368,10 @@ final class DmlBinder {
 
   private Target target(SqlNode item) {
     PolarTable table = bind.validator.table((SqlIdentifier) ((SqlCall) item).operand(0));
+    if (table == null) {
+      throw SqlError.NON_UPDATABLE_TABLE.with(
+          ((SqlCall) item).<SqlIdentifier>operand(1).getSimple(), "statement");
+    }
     return new Target(writable(table), new FromBinder(bind, queries, null).bind(item));
   }
 

@@ -4,19 +4,26 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.ast.LateralAlias;
+import io.polarj.sql.rel.JsonTableRel;
+import io.polarj.sql.rel.LateralJoin;
+import io.polarj.sql.rel.RecursiveUnion;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.Expressions;
 import io.polarj.sql.validate.OrderedRows;
 import io.polarj.sql.validate.PolarTable;
+import io.polarj.sql.validate.RecursiveQuery;
 import io.polarj.sql.validate.TableNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalTableScan;
+import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -29,7 +36,7 @@ import org.apache.calcite.sql.SqlWithItem;
 final class FromBinder {
   private final BindSession bind;
   private final QueryBinder queries;
-  private final RowScope outer;
+  private RowScope outer;
   private boolean rowIds;
   private final SqlSelect select;
 
@@ -66,6 +73,14 @@ final class FromBinder {
     }
     List<SqlNode> operands = ((SqlCall) item).getOperandList();
     String alias = ((SqlIdentifier) operands.get(1)).getSimple();
+    if (operands.get(1) instanceof LateralAlias lateral && lateral.jsonTable() != null) {
+      return computed(
+          new JsonTableRel(
+              queries.bindTrimmed(operands.get(0), outer).rel(),
+              lateral.jsonTable(),
+              bind.validator.declaredType((SqlCall) item)),
+          alias);
+    }
     if (!(operands.get(0) instanceof SqlIdentifier name)) {
       return derived(operands.get(0), alias, operands.subList(2, operands.size()));
     }
@@ -74,7 +89,37 @@ final class FromBinder {
       return scan(bind.reference(rowIds ? table.withRowId(bind.types) : table, name), alias);
     }
     SqlWithItem common = bind.validator.commonTable(name);
+    if (common instanceof RecursiveQuery.Seed) {
+      return computed(bind.workingTables.get(common), alias);
+    }
+    if (common.query instanceof RecursiveQuery query) {
+      return computed(recursion(query, bind.validator.declaredType((SqlCall) item)), alias);
+    }
     return derived(common.query, alias, common.columnList == null ? List.of() : common.columnList);
+  }
+
+  private RelNode recursion(RecursiveQuery query, RelDataType rowType) {
+    RelNode seed = queries.rounded(queries.bindTrimmed(query.seed().query, outer)).rel();
+    RecursiveUnion.WorkingTable working = new RecursiveUnion.WorkingTable(bind.cluster, rowType);
+    bind.workingTables.put(query.seed(), working);
+    RelNode step = queries.bindTrimmed(query.body, outer).rel();
+    return queries.sort(
+        new RecursiveUnion(seed, step, working, query.distinct()),
+        List.of(),
+        query.limit(),
+        query.offset());
+  }
+
+  private static FromResult computed(RelNode rel, String alias) {
+    return FromResult.of(
+        rel,
+        new Source(
+            "",
+            alias,
+            0,
+            rel.getRowType().getFieldList().stream()
+                .map(field -> Field.computed(field.getName(), field.getType()))
+                .toList()));
   }
 
   FromResult scan(PolarTable table, String alias) {
@@ -153,6 +198,7 @@ final class FromBinder {
     return !(query instanceof SqlSelect inner)
         || inner instanceof OrderedRows
         || inner.isDistinct()
+        || Expressions.hasWindow(inner.getSelectList())
         || inner.getHaving() != null
         || bind.validator.grouped(inner)
         || Expressions.assignsVariable(inner.getSelectList());
@@ -160,7 +206,20 @@ final class FromBinder {
 
   private FromResult join(SqlJoin item) {
     FromResult left = bind(item.getLeft());
+    RowScope enclosing = outer;
+    RowScope leftRow = new RowScope(bind, enclosing, select, left, null);
+    outer = leftRow;
     FromResult right = bind(item.getRight());
+    outer = enclosing;
+    FromResult joined = join(item, left, right);
+    return leftRow.correlations().isEmpty()
+        ? joined
+        : new FromResult(
+            new LateralJoin((Join) joined.rel(), leftRow.correlations().iterator().next().getId()),
+            joined.sources());
+  }
+
+  private FromResult join(SqlJoin item, FromResult left, FromResult right) {
     JoinRelType type =
         switch (item.getJoinType()) {
           case LEFT -> JoinRelType.LEFT;

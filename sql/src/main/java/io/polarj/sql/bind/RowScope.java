@@ -10,6 +10,7 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlSelect;
 
 /**
@@ -65,13 +66,21 @@ final class RowScope {
    */
   RexNode resolve(OuterExpression reference) {
     RowScope owner = this;
-    while (!Objects.equals(owner.query, reference.owner())) {
+    while (!owner.provides(reference)) {
       owner = owner.outer;
     }
     RexNode value =
         new ExpressionBinder(bind, new QueryBinder(bind), owner, owner.grouping)
             .bind(reference.expression());
     return owner == this ? value : owner.correlated(value);
+  }
+
+  /** A lateral table sees several rows of its query: one for each join that has it on the right. */
+  private boolean provides(OuterExpression reference) {
+    return Objects.equals(query, reference.owner())
+        && (outer == null
+            || !(reference.expression() instanceof SqlIdentifier column)
+            || find(ColumnName.of(column)) >= 0);
   }
 
   private RexNode correlated(RexNode value) {

@@ -68,7 +68,9 @@ final class SelectBinder {
     if (bind.validator.grouped(select)) {
       group();
     }
-    ExpressionBinder binder = new ExpressionBinder(bind, queries, output, grouping);
+    WindowScope windows =
+        new WindowScope(bind, grouping, new ExpressionBinder(bind, queries, output, grouping));
+    ExpressionBinder binder = new ExpressionBinder(bind, queries, output, windows);
     if (select instanceof OrderedRows) {
       // By position, because the names need not be distinct.
       projected.addAll(bind.rex.identityProjects(rel.getRowType()));
@@ -91,6 +93,7 @@ final class SelectBinder {
     }
     rel = grouping == null ? rel : grouping.rel(rel);
     rel = having == null ? rel : filter(rel, having, output);
+    rel = windows.rel(rel, output.correlations(), projected);
     if (assignsAfterSorting(orderBy)) {
       return new QueryResult(sortThenProject(rel, order, ordering), fields);
     }

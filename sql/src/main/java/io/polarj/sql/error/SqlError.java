@@ -109,6 +109,94 @@ public enum SqlError {
   ILLEGAL_REFERENCE(1247, "42S22", "Reference '%s' not supported (%s)"),
   TABLENAME_NOT_ALLOWED_HERE(
       1250, "42000", "Table '%s' from one of the SELECTs cannot be used in global ORDER clause"),
+  CTE_REQUIRES_UNION(
+      3573, "HY000", "Recursive Common Table Expression '%s' should contain a UNION"),
+  CTE_REQUIRES_NONRECURSIVE_FIRST(
+      3574,
+      "HY000",
+      "Recursive Common Table Expression '%s' should have one or more non-recursive query blocks followed by one or more recursive ones"),
+  CTE_FORBIDS_AGGREGATION(
+      3575,
+      "HY000",
+      "Recursive Common Table Expression '%s' can contain neither aggregation nor window functions in recursive query block"),
+  CTE_FORBIDDEN_JOIN_ORDER(
+      3576, "HY000", "The recursive table '%s' cannot be on the inner side of an outer join"),
+  CTE_REQUIRES_SINGLE_REFERENCE(
+      3577,
+      "HY000",
+      "The recursive table '%s' must be referenced only once, and not in any subquery"),
+  CTE_MAX_RECURSION_DEPTH(
+      3636,
+      "HY000",
+      "Recursive query aborted after %d iterations. Try increasing @@cte_max_recursion_depth to a larger value."),
+  WINDOW_NO_SUCH_WINDOW(3579, "HY000", "Window name '%s' is not defined."),
+  WINDOW_CIRCULARITY(3580, "HY000", "There is a circularity in the window dependency graph."),
+  WINDOW_NO_CHILD_PARTITIONING(
+      3581, "HY000", "A window which depends on another cannot define partitioning."),
+  WINDOW_NO_INHERIT_FRAME(
+      3582,
+      "HY000",
+      "Window '%s' has a frame definition, so cannot be referenced by another window."),
+  WINDOW_NO_REDEFINE_ORDER_BY(
+      3583, "HY000", "Window '%s' cannot inherit '%s' since both contain an ORDER BY clause."),
+  WINDOW_FRAME_START_ILLEGAL(
+      3584, "HY000", "Window '%s': frame start cannot be UNBOUNDED FOLLOWING."),
+  WINDOW_FRAME_END_ILLEGAL(3585, "HY000", "Window '%s': frame end cannot be UNBOUNDED PRECEDING."),
+  WINDOW_FRAME_ILLEGAL(
+      3586, "HY000", "Window '%s': frame start or end is negative, NULL or of non-integral type"),
+  WINDOW_RANGE_ORDER_TYPE(
+      3587,
+      "HY000",
+      "Window '%s': a RANGE offset requires exactly one numeric or temporal ORDER BY expression"),
+  WINDOW_RANGE_TEMPORAL_TYPE(
+      3588, "HY000", "Window '%s': a RANGE offset on a temporal value must be an INTERVAL"),
+  WINDOW_RANGE_NUMERIC_TYPE(
+      3589, "HY000", "Window '%s': a RANGE offset on a number cannot be an INTERVAL"),
+  WINDOW_BOUND_NOT_CONSTANT(3590, "HY000", "Window '%s' has a non-constant frame bound."),
+  WINDOW_DUPLICATE_NAME(3591, "HY000", "Window '%s' is defined twice."),
+  WINDOW_ILLEGAL_ORDER_BY(
+      3592, "HY000", "Window '%s': ORDER BY and PARTITION BY take expressions, not positions"),
+  WINDOW_INVALID_USE(3593, "HY000", "You cannot use the window function '%s' in this context."),
+  WINDOW_INVALID_ALIAS_USE(
+      3594,
+      "HY000",
+      "You cannot use the alias '%s' of an expression containing a window function in this context."),
+  WINDOW_NESTED_IN_SPECIFICATION(
+      3595, "HY000", "You cannot nest a window function in the specification of window '%s'."),
+  WINDOW_ROWS_INTERVAL_USE(
+      3596, "HY000", "Window '%s': INTERVAL can only be used with RANGE frames."),
+  GROUPING_NOT_IN_GROUP_BY(3602, "HY000", "Argument #%d of GROUPING function is not in GROUP BY"),
+  MISSING_JSON_TABLE_VALUE(3665, "22035", "Missing value for JSON_TABLE column '%s'"),
+  WRONG_JSON_TABLE_VALUE(
+      3666, "2203F", "Can't store an array or an object in the scalar JSON_TABLE column '%s'"),
+  TABLE_FUNCTION_MUST_HAVE_ALIAS(3667, "42000", "Every table function must have an alias"),
+  MISSING_JSON_VALUE(3966, "22035", "No value was found by 'json_value' on the specified path."),
+  MULTIPLE_JSON_VALUES(
+      3967, "22034", "More than one value was found by 'json_value' on the specified path."),
+  UNKNOWN_EXPLAIN_FORMAT(1791, "HY000", "Unknown EXPLAIN format name: '%s'"),
+  WRONG_OBJECT(1347, "HY000", "'%s.%s' is not %s"),
+  NONUPDATEABLE_COLUMN(1348, "HY000", "Column '%s' is not updatable"),
+  VIEW_SELECT_CLAUSE(1350, "HY000", "View's SELECT contains a '%s' clause"),
+  VIEW_SELECT_VARIABLE(1351, "HY000", "View's SELECT contains a variable or parameter"),
+  VIEW_SELECT_TMPTABLE(1352, "HY000", "View's SELECT refers to a temporary table '%s'"),
+  WARN_VIEW_MERGE(
+      1354,
+      "HY000",
+      "View merge algorithm can't be used here for now (assumed undefined algorithm)"),
+  VIEW_INVALID(
+      1356,
+      "HY000",
+      "View '%s.%s' references invalid table(s) or column(s) or function(s) or definer/invoker of view lack rights to use them"),
+  VIEW_NONUPD_CHECK(1368, "HY000", "CHECK OPTION on non-updatable view '%s.%s'"),
+  VIEW_CHECK_FAILED(1369, "HY000", "CHECK OPTION failed '%s'"),
+  VIEW_MULTIUPDATE(
+      1393, "HY000", "Can not modify more than one base table through a join view '%s'"),
+  VIEW_NO_INSERT_FIELD_LIST(
+      1394, "HY000", "Can not insert into join view '%s' without fields list"),
+  VIEW_DELETE_MERGE_VIEW(1395, "HY000", "Can not delete from join view '%s'"),
+  FORBID_SCHEMA_CHANGE(1450, "HY000", "Changing schema from '%s' to '%s' is not allowed."),
+  VIEW_RECURSIVE(1462, "HY000", "`%s`.`%s` contains view recursion"),
+  NON_INSERTABLE_TABLE(1471, "HY000", "The target table %s of the INSERT is not insertable-into"),
   VIEW_WRONG_LIST(
       1353,
       "HY000",

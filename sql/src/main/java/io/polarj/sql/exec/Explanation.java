@@ -40,24 +40,32 @@ final class Explanation {
           ResultColumn.of("filtered", ColumnType.of(TypeKind.DOUBLE)),
           ResultColumn.of("Extra", TEXT));
 
+  /** The result of the formats that return one text. */
+  static final List<ResultColumn> DOCUMENT = List.of(ResultColumn.of("EXPLAIN", TEXT));
+
   private final List<Object[]> rows = new ArrayList<>();
   private final StringBuilder tree = new StringBuilder();
 
   private Explanation() {}
 
+  static List<ResultColumn> columns(Statement.Explain explain) {
+    return explain.format().equals("TRADITIONAL") ? COLUMNS : DOCUMENT;
+  }
+
+  /** The operators that read the statement's rows, or null if it reads none. */
+  static PlanNode source(StatementPlan plan) {
+    return switch (plan) {
+      case QueryPlan query -> query.node();
+      case UpdatePlan update -> update.source();
+      case DeletePlan delete -> delete.source();
+      case InsertPlan insert -> insert.source();
+      case JoinChangePlan change -> change.source();
+      default -> null;
+    };
+  }
+
   static void send(StatementPlan plan, Statement.Explain explain, ResultSink sink) {
-    if (explain.analyze()) {
-      throw SqlError.NOT_SUPPORTED_YET.with("EXPLAIN ANALYZE");
-    }
-    PlanNode node =
-        switch (plan) {
-          case QueryPlan query -> query.node();
-          case UpdatePlan update -> update.source();
-          case DeletePlan delete -> delete.source();
-          case InsertPlan insert -> insert.source();
-          case JoinChangePlan change -> change.source();
-          default -> null;
-        };
+    PlanNode node = source(plan);
     Explanation explanation = new Explanation();
     switch (explain.format()) {
       case "TRADITIONAL" -> {
@@ -71,13 +79,17 @@ final class Explanation {
         explanation.rows.forEach(sink::row);
       }
       case "TREE" -> {
-        if (node != null) {
-          explanation.tree(node, 0);
-        }
-        sink.columns(List.of(ResultColumn.of("EXPLAIN", TEXT)));
-        sink.row(new Object[] {explanation.tree.toString()});
+        sink.columns(DOCUMENT);
+        sink.row(new Object[] {node == null ? "" : tree(node)});
       }
-      default -> throw SqlError.NOT_SUPPORTED_YET.with("EXPLAIN FORMAT=" + explain.format());
+      case "JSON" -> {
+        if (node != null) {
+          explanation.tables(node, false);
+        }
+        sink.columns(DOCUMENT);
+        sink.row(new Object[] {JsonExplanation.of(explanation.rows)});
+      }
+      default -> throw SqlError.UNKNOWN_EXPLAIN_FORMAT.with(explain.format());
     }
     sink.end();
   }
@@ -86,9 +98,17 @@ final class Explanation {
     rows.add(new Object[] {1L, type, null, null, null, null, null, null, null, null, null, extra});
   }
 
+  static String tree(PlanNode root) {
+    Explanation explanation = new Explanation();
+    explanation.tree(root, 0);
+    return explanation.tree.toString();
+  }
+
   private void tree(PlanNode node, int depth) {
     tree.append("    ".repeat(depth)).append("-> ").append(node.label());
-    tree.append("  (rows=").append(Math.max(1, Math.round(node.estimatedRows()))).append(")\n");
+    tree.append("  (rows=").append(Math.max(1, Math.round(node.estimatedRows()))).append(")");
+    tree.append(node instanceof MeasuredNode measured ? " " + measured.measurements() : "")
+        .append("\n");
     node.inputs().forEach(input -> tree(input, depth + 1));
   }
 

@@ -100,7 +100,7 @@ public final class SqlEngine {
             bind(dml, session, unknown(parsed.parameterCount()));
             yield List.of();
           }
-          case Statement.Explain explain -> Explanation.COLUMNS;
+          case Statement.Explain explain -> Explanation.columns(explain);
           case Statement.Ddl _, Statement.Command _ -> List.of();
         };
     return new PreparedStatementPlan(
@@ -411,6 +411,20 @@ public final class SqlEngine {
 
   private void explain(
       SessionContext session, Statement.Explain explain, Object[] parameters, ResultSink sink) {
+    if (explain.analyze()) {
+      if (!explain.format().equals("TREE")) {
+        throw SqlError.NOT_SUPPORTED_YET.with(
+            "EXPLAIN ANALYZE with " + explain.format() + " format");
+      }
+      run(
+          session,
+          parameters,
+          sink,
+          fresh ->
+              new AnalyzePlan(
+                  planned(session, explain.statement(), parameters, engine.catalog().version())));
+      return;
+    }
     try {
       StatementPlan plan =
           planned(session, explain.statement(), parameters, engine.catalog().version());

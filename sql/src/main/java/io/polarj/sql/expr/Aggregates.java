@@ -50,6 +50,8 @@ public final class Aggregates {
       case "ANY_VALUE", "SINGLE_VALUE" ->
           () -> new First(call.getAggregation().getName().equals("SINGLE_VALUE"));
       case "GROUP_CONCAT" -> () -> new GroupConcat(call, types, input);
+      case "GROUPING" -> () -> new GroupingMask(call.getArgList());
+      case "JSON_ARRAYAGG", "JSON_OBJECTAGG" -> JsonAggregate::new;
       case "BIT_AND" -> () -> new Bits(first, '&');
       case "BIT_OR" -> () -> new Bits(first, '|');
       case "BIT_XOR" -> () -> new Bits(first, '^');
@@ -95,6 +97,12 @@ public final class Aggregates {
     public Object result(EvalContext context) {
       return count;
     }
+
+    @Override
+    public boolean remove(Object[] values, EvalContext context) {
+      count -= values[0] == null ? 0 : 1;
+      return true;
+    }
   }
 
   /** SUM and AVG. Integers are added in a long until it overflows. */
@@ -135,6 +143,21 @@ public final class Aggregates {
       } else {
         exact = exact.add(Values.decimal(number));
       }
+    }
+
+    @Override
+    public boolean remove(Object[] values, EvalContext context) {
+      if (values[0] == null) {
+        return true;
+      }
+      if (result.kind() == TypeKind.DOUBLE) {
+        return false; // Subtraction would not undo the rounding.
+      }
+      count--;
+      exact =
+          exact.subtract(
+              Values.decimal((Number) toNumber.convert(operand(values[0], argument), context)));
+      return true;
     }
 
     @Override
@@ -185,6 +208,12 @@ public final class Aggregates {
     @Override
     public Object result(EvalContext context) {
       return best;
+    }
+
+    @Override
+    public boolean remove(Object[] values, EvalContext context) {
+      return values[0] == null
+          || Comparison.compare(compared(values[0], type), compared(best, type), collation) != 0;
     }
   }
 

@@ -63,6 +63,17 @@ public class EvalContext {
     }
   }
 
+  public long retainedBytes() {
+    return memory == null ? 0 : memory.retainedBytes();
+  }
+
+  /** Stops counting bytes that an operator no longer retains. */
+  public void release(long bytes) {
+    if (memory != null) {
+      memory.release(bytes);
+    }
+  }
+
   /** The NULL that a division by zero gives. */
   Object dividedByZero() {
     if (session == null || session.sqlMode("ERROR_FOR_DIVISION_BY_ZERO")) {

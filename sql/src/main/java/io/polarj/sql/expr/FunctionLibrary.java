@@ -19,6 +19,8 @@ final class FunctionLibrary {
     TemporalFunctions.register();
     SessionFunctions.register();
     JsonFunctions.register();
+    JsonExtraction.register();
+    MiscellaneousFunctions.register();
     NetworkFunctions.register();
     EncryptionFunctions.register();
   }

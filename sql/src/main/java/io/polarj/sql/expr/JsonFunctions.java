@@ -9,6 +9,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.json.BinaryJsonSize;
 import io.polarj.sql.json.JsonDocuments;
 import io.polarj.sql.json.JsonPath;
 import io.polarj.sql.json.JsonText;
@@ -19,6 +20,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The JSON functions. In rows and between expressions, a document is its normalized text. */
 final class JsonFunctions {
@@ -51,6 +53,15 @@ final class JsonFunctions {
   }
 
   private static void queries() {
+    lenient("JSON_SEARCH", 3, -1, JSON, JsonFunctions::search);
+    strict(
+        "MEMBER OF",
+        2,
+        2,
+        MySqlTypes.TRUTH,
+        a -> Truth.of(JsonDocuments.overlaps(NODES.arrayNode().add(a.value(0)), a.document(1))));
+    strict("JSON_STORAGE_SIZE", 1, 1, MySqlTypes.BIGINT, a -> BinaryJsonSize.of(a.document(0)));
+    strict("JSON_STORAGE_FREE", 1, 1, MySqlTypes.BIGINT, JsonFunctions::storageFree);
     strict("JSON_EXTRACT", 2, -1, JSON, JsonFunctions::extract);
     strict("JSON_VALUE", 2, 2, TEXT, JsonFunctions::value);
     strict("JSON_VALID", 1, 1, MySqlTypes.TRUTH, a -> Truth.of(a.isText(0) && isValid(a.text(0))));
@@ -244,5 +255,39 @@ final class JsonFunctions {
       }
     }
     return merged;
+  }
+
+  /** An update rewrites the whole document, so a valid one never has free space. */
+  private static long storageFree(JsonArguments a) {
+    a.document(0);
+    return 0;
+  }
+
+  private static JsonNode search(JsonArguments a) {
+    if (IntStream.range(0, a.count()).anyMatch(i -> i != 3 && a.isNull(i))) {
+      return null;
+    }
+    JsonNode document = a.document(0);
+    boolean all = a.isAll(1);
+    String pattern = a.text(2);
+    int[] escape = (a.count() < 4 || a.isNull(3) ? "\\" : a.text(3)).codePoints().toArray();
+    if (escape.length > 1) {
+      throw SqlError.WRONG_ARGUMENTS.with("ESCAPE");
+    }
+    Stream<JsonPath> roots =
+        a.count() > 4
+            ? IntStream.range(4, a.count()).mapToObj(a::path)
+            : Stream.of(JsonPath.parse("$"));
+    ArrayNode found = NODES.arrayNode();
+    roots
+        .flatMap(root ->
+            root.search(
+                document,
+                text ->
+                    LikePattern.matches(
+                        text, pattern, escape.length == 0 ? -1 : escape[0], Collation.UTF8MB4_BIN)))
+        .distinct()
+        .forEach(found::add);
+    return all && found.size() > 1 ? found : found.get(0);
   }
 }

@@ -51,6 +51,15 @@ public final class StatementMemory implements AutoCloseable {
     }
   }
 
+  long retainedBytes() {
+    return used;
+  }
+
+  /** The bytes stay reserved for this statement, which can use them again. */
+  void release(long bytes) {
+    used -= bytes;
+  }
+
   static long size(Object[] row) {
     long size = 16 + 8L * row.length;
     for (Object value : row) {

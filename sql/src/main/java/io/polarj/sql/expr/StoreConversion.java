@@ -36,12 +36,12 @@ public final class StoreConversion {
   /** The character set of the value, for error messages. */
   private CharacterSet source = CharacterSet.UTF8MB4;
 
-  private StoreConversion(ColumnDef column, SessionContext session, int rowNumber, boolean ignore) {
+  private StoreConversion(ColumnDef column, SessionContext session, int rowNumber, boolean strict) {
     this.column = column;
     this.type = column.type();
     this.session = session;
     this.rowNumber = rowNumber;
-    this.strict = session.strictMode() && !ignore;
+    this.strict = strict;
   }
 
   /**
@@ -61,7 +61,13 @@ public final class StoreConversion {
       return value;
     }
     Object operand = fromColumn(value, sourceType);
-    return new StoreConversion(column, session, rowNumber, ignore).convert(operand, ignore);
+    return new StoreConversion(column, session, rowNumber, session.strictMode() && !ignore)
+        .convert(operand, ignore);
+  }
+
+  /** Converts a value of an expression, and fails in any sql_mode if it does not fit. */
+  public static Object exactly(Object value, ColumnDef column, SessionContext session) {
+    return new StoreConversion(column, session, 1, true).convert(value, false);
   }
 
   /** Prepares a value from a row for the {@code toColumn} that takes no source type. */

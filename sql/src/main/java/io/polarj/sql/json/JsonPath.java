@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A path such as {@code $.a[2]."b c"}, {@code $.*}, {@code $[last]} or {@code $**.name}. What is no
@@ -338,5 +340,18 @@ public final class JsonPath {
       }
     }
     return document;
+  }
+
+  /** The paths of the matching strings at or below this path. */
+  public Stream<String> search(JsonNode document, Predicate<String> matches) {
+    return locate(document).stream()
+        .flatMap(match -> match.withDescendants().stream())
+        .filter(match -> match.node.isTextual() && matches.test(match.node.textValue()))
+        .map(Match::path);
+  }
+
+  @Override
+  public String toString() {
+    return text;
   }
 }

@@ -173,7 +173,11 @@ public final class Digest {
     typeWord = type;
     typedByArgument.set(
         depth + 1,
-        lexer.isWord("ROUND") || lexer.isWord("TRUNCATE") || lexer.isWord("STR_TO_DATE"));
+        lexer.isWord("ROUND")
+            || lexer.isWord("TRUNCATE")
+            || lexer.isWord("STR_TO_DATE")
+            || lexer.isWord("JSON_TABLE")
+            || lexer.isWord("JSON_VALUE"));
     afterAsOrComma = lexer.isWord("AS");
     boolean qualifiedName = lexer.start() > 0 && sql.charAt(lexer.start() - 1) == '.';
     signAllowed = !qualifiedName && clause();
@@ -204,6 +208,7 @@ public final class Digest {
           literal[depth] = false;
           return true;
         }
+        literal[depth] |= lexer.isWord("WINDOW");
         return lexer.isWord("WHEN");
       }
       case 'v' -> {

@@ -23,6 +23,7 @@ record Grouping(int[] groupFields, List<AggregateNode.Call> calls) {
     Accumulator[] accumulators = new Accumulator[calls.size()];
     for (int i = 0; i < accumulators.length; i++) {
       accumulators[i] = calls.get(i).maker().get();
+      accumulators[i].begin(fields);
     }
     Object[] result = new Object[groupFields.length + accumulators.length];
     for (int i = 0; i < fields; i++) {

@@ -30,7 +30,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
           ALL AND AS ASC BETWEEN BINARY BOTH BY CASE CHARACTER COLLATE CROSS DEC DECIMAL DELAYED DELETE DESC
           DISTINCT DISTINCTROW DIV DOUBLE DUAL ELSE EXCEPT EXISTS FALSE FLOAT FOR FORCE FROM GROUP HAVING
           HIGH_PRIORITY IGNORE IN INDEX INNER INSERT INT INTEGER INTERSECT INTERVAL INTO IS JOIN KEY LEADING LEFT
-          LIKE LIMIT LOCK LOW_PRIORITY NATURAL NOT NULL NUMERIC OF ON OR ORDER OUTER OVER PRECISION PRIMARY
+          LIKE LIMIT LOCK LOW_PRIORITY NATURAL NOT NULL NUMERIC OF ON OR ORDER OUTER PRECISION PRIMARY
           REAL REGEXP REPLACE RIGHT ROW SELECT SEPARATOR SET SQL_CALC_FOUND_ROWS STRAIGHT_JOIN THEN TRAILING
           TRUE UNION UNSIGNED UPDATE USE USING VALUES VARCHAR WHEN WHERE WITH XOR\
           """
@@ -286,25 +286,21 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
     Token next = ahead(1);
     boolean unknown =
         switch (word) {
-          case "RECURSIVE" -> after("WITH");
-          case "LATERAL", "WINDOW", "PARTITION", "FULLTEXT", "SPATIAL" -> true;
+          case "PARTITION" -> depth == 0 || !next.is("BY");
+          case "FULLTEXT", "SPATIAL" -> true;
 
           case "MATCH" -> next.isOperator("(");
-          case "MEMBER" -> next.is("OF");
 
-          case "OVER" -> next.isOperator("(") || next.kind() == TokenKind.WORD;
           case "INTO" -> !intoTable() && next.kind() != TokenKind.USER_VARIABLE;
           default -> definition && index == 1 && isOtherObject(word);
         };
     if (unknown) {
       throw unsupported(
           switch (word) {
-            case "RECURSIVE" -> "WITH RECURSIVE";
-            case "WINDOW", "OVER" -> "window functions";
             case "PARTITION" -> "partitions";
             case "MATCH" -> "MATCH ... AGAINST";
             case "INTO" -> "SELECT ... INTO a file";
-            case "MEMBER" -> "MEMBER OF";
+
             case "FULLTEXT", "SPATIAL" -> word + " indexes";
 
             default -> index == 1 && definition ? before(1).upper() + " " + objectKind(word) : word;
@@ -389,6 +385,8 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
       case "INTERVAL" -> hasSeveralArguments() ? SqlParserImplConstants.IDENTIFIER : -1;
       case "SUBSTRING", "SUBSTR", "MID" -> SqlParserImplConstants.SUBSTRING_FUNCTION;
       case "CHAR" -> SqlParserImplConstants.CHAR_FUNCTION;
+      case "JSON_TABLE" -> SqlParserImplConstants.JSON_TABLE_FUNCTION;
+      case "JSON_VALUE" -> SqlParserImplConstants.JSON_VALUE_FUNCTION;
       case "DEFAULT" -> SqlParserImplConstants.DEFAULT_FUNCTION;
       case "VALUES" ->
           duplicates ? SqlParserImplConstants.VALUES_FUNCTION : SqlParserImplConstants.VALUES;
@@ -498,6 +496,8 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
       case "LOCKED" -> locks && after("SKIP") ? KINDS.get(word) : -1;
       case "NOWAIT" -> locks ? KINDS.get(word) : -1;
       case "SOUNDS" -> ahead(1).is("LIKE") && operandBefore() ? KINDS.get(word) : -1;
+      case "LATERAL", "RECURSIVE", "TABLE" -> KINDS.get(word);
+      case "MEMBER" -> ahead(1).is("OF") ? KINDS.get(word) : -1;
       case "ROLLUP" -> after("WITH") ? KINDS.get(word) : -1;
       case "QUICK" -> after("DELETE") || after("LOW_PRIORITY") ? KINDS.get(word) : -1;
       case "CHARSET" -> afterCharacterType() ? KINDS.get(word) : -1;

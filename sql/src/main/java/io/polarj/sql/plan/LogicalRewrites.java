@@ -65,6 +65,7 @@ final class LogicalRewrites {
                   new IntoJoin(),
                   new OutOfJoin(),
                   new MergeProjects(),
+                  new ProjectAboveJoin(),
                   CoreRules.PROJECT_REMOVE))
           .build();
 
@@ -179,7 +180,7 @@ final class LogicalRewrites {
     }
   }
 
-  private static boolean plain(RexNode node) {
+  static boolean plain(RexNode node) {
     References references = References.of(node, Set.of());
     return references.movable() && !references.hasSubQuery();
   }

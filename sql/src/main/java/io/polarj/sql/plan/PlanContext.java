@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.apache.calcite.rel.RelNode;
 
 /**
  * What the planning of one statement shares: the tables it found so far (their places in the list
@@ -30,6 +31,7 @@ public final class PlanContext {
   private final Engine engine;
   private boolean keysFirst;
   private int slots;
+  private final Map<RelNode, Integer> sharedSlots = new HashMap<>();
 
   /** {@code peek}: an execution without tables, to evaluate constants with. */
   public PlanContext(
@@ -102,5 +104,10 @@ public final class PlanContext {
 
   int newSlot() {
     return slots++;
+  }
+
+  /** The slot through which two operators share the rows of a table. */
+  int slotOf(RelNode table) {
+    return sharedSlots.computeIfAbsent(table, _ -> newSlot());
   }
 }

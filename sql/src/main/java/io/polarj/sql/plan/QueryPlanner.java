@@ -21,6 +21,10 @@ import io.polarj.sql.operator.SortNode;
 import io.polarj.sql.operator.TableAccess;
 import io.polarj.sql.operator.ValueOrder;
 import io.polarj.sql.operator.ValuesNode;
+import io.polarj.sql.rel.JsonTableRel;
+import io.polarj.sql.rel.LateralJoin;
+import io.polarj.sql.rel.RecursiveUnion;
+import io.polarj.sql.rel.WindowRel;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.PolarTable;
 import java.util.ArrayList;
@@ -113,6 +117,12 @@ public final class QueryPlanner {
       case TableScan scan -> scan(scan, 0, width(scan), request);
       case Join join -> new JoinPlanner(this).plan(join, request);
       case Sort sort -> sort(sort, request);
+      case WindowRel window -> WindowPlanner.plan(this, window, request);
+      case LateralJoin join -> new DependentTables(this).lateral(join, request);
+      case JsonTableRel table -> new DependentTables(this).jsonTable(table, request);
+      case RecursiveUnion union -> new DependentTables(this).recursion(union, request);
+      case RecursiveUnion.WorkingTable table ->
+          new DependentTables(this).workingTable(table, request);
       case Aggregate aggregate -> aggregate(aggregate, request);
       case SetOp setOp -> filtered(setOperation(setOp, request), request.conditions());
       case Values values -> filtered(values(values), request.conditions());
@@ -349,7 +359,7 @@ public final class QueryPlanner {
   }
 
   /** Whether rows in the one order are in the other too. */
-  private static boolean begins(List<Request.FieldOrder> order, List<Request.FieldOrder> asked) {
+  static boolean begins(List<Request.FieldOrder> order, List<Request.FieldOrder> asked) {
     return order.size() >= asked.size() && order.subList(0, asked.size()).equals(asked);
   }
 

@@ -1,5 +1,6 @@
 package io.polarj.sql.plan;
 
+import io.polarj.sql.rel.LateralJoin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -149,6 +150,9 @@ final class References {
       own.remove(set.getId());
     }
     merge(free, own);
+    if (rel instanceof LateralJoin join) {
+      free.remove(join.variable());
+    }
     return free;
   }
 

@@ -12,8 +12,8 @@ import io.polarj.sql.validate.PolarTable;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
+import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.TableScan;
 
 /**
@@ -56,7 +56,7 @@ public final class ScanLocking {
       return;
     }
     int leftWidth = source.getInput(0).getRowType().getFieldCount();
-    if (source instanceof Join join && field >= leftWidth) {
+    if (source instanceof BiRel join && field >= leftWidth) {
       addTarget(join.getRight(), field - leftWidth);
     } else {
       addTarget(source.getInput(0), field);

@@ -8,6 +8,8 @@ enum Clause {
   SELECT("field list"),
   GROUP("group statement"),
   HAVING("having clause"),
+  WINDOW_PARTITION("window partition by"),
+  WINDOW_ORDER("window order by"),
   ORDER("order clause");
 
   private final String label;
@@ -17,7 +19,11 @@ enum Clause {
   }
 
   boolean allowsAggregates() {
-    return this == SELECT || this == HAVING || this == ORDER;
+    return this == SELECT
+        || this == HAVING
+        || this == ORDER
+        || this == WINDOW_PARTITION
+        || this == WINDOW_ORDER;
   }
 
   boolean seesAliases() {

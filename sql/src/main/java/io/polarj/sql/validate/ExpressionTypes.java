@@ -5,6 +5,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.CastType;
 import io.polarj.sql.ast.MySqlOperators;
+import io.polarj.sql.ast.WindowCall;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.FunctionDef;
 import io.polarj.sql.expr.MySqlFunction;
@@ -64,6 +65,9 @@ final class ExpressionTypes {
   }
 
   RelDataType of(SqlCall call) {
+    if (WindowCall.is(call)) {
+      return window(WindowCall.of(call));
+    }
     if (call instanceof SqlCase node) {
       List<SqlNode> results = new ArrayList<>(node.getThenOperands().getList());
       results.add(node.getElseOperand());
@@ -164,7 +168,7 @@ final class ExpressionTypes {
   private RelDataType function(SqlCall call) {
     String name = Expressions.function(call);
     if (Expressions.isAggregate(call)) {
-      return aggregate(name, call);
+      return aggregate(name, call.getOperandList());
     }
     return switch (name) {
       case "IF" -> common(call.getOperandList().subList(1, 3), "if");
@@ -271,12 +275,30 @@ final class ExpressionTypes {
 
   // Aggregates
 
-  private RelDataType aggregate(String name, SqlCall call) {
-    if (name.equals("COUNT")) {
+  private RelDataType window(WindowCall call) {
+    List<SqlNode> arguments = call.arguments();
+    return switch (call.function()) {
+      case "ROW_NUMBER", "RANK", "DENSE_RANK", "NTILE" ->
+          MySqlTypes.of(MySqlTypes.UNSIGNED_BIGINT, false);
+      case "PERCENT_RANK", "CUME_DIST" -> MySqlTypes.of(MySqlTypes.DOUBLE, false);
+      case "LAG", "LEAD", "FIRST_VALUE", "LAST_VALUE", "NTH_VALUE" ->
+          arguments.size() == 3
+              ? common(
+                  List.of(arguments.getFirst(), arguments.getLast()),
+                  call.function().toLowerCase(Locale.ROOT))
+              : aggregate("ANY_VALUE", arguments);
+      default -> aggregate(call.function(), arguments);
+    };
+  }
+
+  private RelDataType aggregate(String name, List<SqlNode> operands) {
+    if (name.startsWith("JSON_")) {
+      return library("JSON_ARRAY", List.of());
+    }
+    if (name.equals("COUNT") || name.equals("GROUPING")) {
       return MySqlTypes.of(MySqlTypes.BIGINT, false);
     }
-    List<SqlNode> arguments =
-        call.getOperandList().stream().filter(a -> !(a instanceof SqlNodeList)).toList();
+    List<SqlNode> arguments = operands.stream().filter(a -> !(a instanceof SqlNodeList)).toList();
     if (name.equals("GROUP_CONCAT")) {
       List<ColumnType> parts =
           arguments.stream()

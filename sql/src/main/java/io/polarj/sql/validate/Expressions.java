@@ -1,6 +1,7 @@
 package io.polarj.sql.validate;
 
 import io.polarj.sql.ast.MySqlOperators;
+import io.polarj.sql.ast.WindowCall;
 import io.polarj.sql.type.NumericTypes;
 import java.math.BigDecimal;
 import java.util.List;
@@ -25,6 +26,9 @@ public final class Expressions {
           "MIN",
           "MAX",
           "GROUP_CONCAT",
+          "GROUPING",
+          "JSON_ARRAYAGG",
+          "JSON_OBJECTAGG",
           "BIT_AND",
           "BIT_OR",
           "BIT_XOR",
@@ -35,6 +39,21 @@ public final class Expressions {
           "VARIANCE",
           "VAR_POP",
           "VAR_SAMP");
+
+  /** The functions that require OVER. */
+  public static final Set<String> WINDOW_FUNCTIONS =
+      Set.of(
+          "ROW_NUMBER",
+          "RANK",
+          "DENSE_RANK",
+          "PERCENT_RANK",
+          "CUME_DIST",
+          "NTILE",
+          "LAG",
+          "LEAD",
+          "FIRST_VALUE",
+          "LAST_VALUE",
+          "NTH_VALUE");
 
   private Expressions() {}
 
@@ -77,6 +96,10 @@ public final class Expressions {
   /** Whether an aggregate of this query is in it; those of subqueries are their own. */
   public static boolean hasAggregate(SqlNode node) {
     return isAggregate(node) || children(node).stream().anyMatch(Expressions::hasAggregate);
+  }
+
+  public static boolean hasWindow(SqlNode node) {
+    return WindowCall.is(node) || children(node).stream().anyMatch(Expressions::hasWindow);
   }
 
   public static boolean hasSubQuery(SqlNode node) {

@@ -44,6 +44,8 @@ final class FunctionTable implements SqlOperatorTable {
     bound("TIMESTAMPADD", 3, 3);
     Expressions.AGGREGATES.forEach(name -> bound(name, 1, 1));
     bound("COUNT", 1, -1);
+    bound("GROUPING", 1, Long.SIZE);
+    bound("JSON_OBJECTAGG", 2, 2);
     bound("GROUP_CONCAT", 1, -1);
   }
 
@@ -86,6 +88,9 @@ final class FunctionTable implements SqlOperatorTable {
   /** The call of a function that there is, with as many arguments as it takes. */
   SqlCall resolved(SqlCall call, String schema) {
     String name = Expressions.function(call);
+    if (Expressions.WINDOW_FUNCTIONS.contains(name)) {
+      throw SqlError.PARSE.with(name + " requires an OVER clause");
+    }
     SqlFunction function = find(name);
     if (function == null) {
       throw SqlError.SP_DOES_NOT_EXIST.with(

@@ -3,6 +3,7 @@ package io.polarj.sql.validate;
 import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.account.Resource;
+import io.polarj.sql.ast.LateralAlias;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
@@ -30,6 +31,7 @@ import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -69,6 +71,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
   private final Map<SqlNode, Boolean> feeds = new IdentityHashMap<>();
   private final IdentityHashMap<SqlNode, SelectValidation> selects = new IdentityHashMap<>();
   private SelectValidation current;
+  private List<SqlNode> commonTables = List.of();
 
   /** {@code parameterTypes}: as many as are known. */
   public MySqlValidator(
@@ -131,10 +134,20 @@ public final class MySqlValidator extends SqlValidatorImpl {
     written.setWhere(where);
     written.setOrderBy(order == null || order.isEmpty() ? null : order);
     written.setFetch(limit);
-    SqlSelect select = (SqlSelect) written.accept(new Rewriter());
+    SqlNode query =
+        (commonTables.isEmpty()
+                ? written
+                : new SqlWith(pos, new SqlNodeList(commonTables, pos), written))
+            .accept(new Rewriter());
+    SqlSelect select = (SqlSelect) (query instanceof SqlWith with ? with.body : query);
     feeds.put(select, preferFirst);
-    validate(select);
+    validate(query);
     return select;
+  }
+
+  /** Makes the WITH clause of UPDATE or DELETE visible to its feed. */
+  public void declare(List<SqlNode> withItems) {
+    commonTables = withItems;
   }
 
   boolean isFeed(SqlSelect select) {
@@ -293,11 +306,23 @@ public final class MySqlValidator extends SqlValidatorImpl {
   }
 
   @Override
+  protected void validateFrom(SqlNode item, RelDataType targetRowType, SqlValidatorScope scope) {
+    Runnable validation = () -> super.validateFrom(item, targetRowType, scope);
+    if (item.getKind() == SqlKind.AS && ((SqlCall) item).operand(1) instanceof LateralAlias) {
+      current.lateral(validation);
+    } else {
+      validation.run();
+    }
+  }
+
+  @Override
   protected void validateJoin(SqlJoin join, SqlValidatorScope scope) {
     SqlValidatorScope joinScope = getJoinScope(join);
     validateFrom(join.getLeft(), unknownType, joinScope);
-    validateFrom(join.getRight(), unknownType, joinScope);
     FromColumns left = columns(join.getLeft());
+    current.after(
+        join.getJoinType() == JoinType.RIGHT ? FromColumns.NONE : left,
+        () -> validateFrom(join.getRight(), unknownType, joinScope));
     FromColumns right = columns(join.getRight());
     JoinType type = join.getJoinType();
     List<String> common = commonNames(join, left, right);
@@ -346,7 +371,8 @@ public final class MySqlValidator extends SqlValidatorImpl {
     SqlValidatorNamespace namespace = getNamespace(item);
     PolarTable table = (PolarTable) namespace.getTable();
     String alias = ((SqlIdentifier) named.operand(1)).getSimple();
-    RelDataType rowType = namespace.getRowType();
+    RelDataType declared = table == null ? declaredType(named) : null;
+    RelDataType rowType = declared == null ? namespace.getRowType() : declared;
     if (table == null) {
       requireDistinctNames(rowType);
     } else {
@@ -355,7 +381,11 @@ public final class MySqlValidator extends SqlValidatorImpl {
     String schema = table == null ? "" : table.def().schema();
     return FromColumns.of(
         new FromColumns.Item(
-            schema, alias, rowType, table, table == null ? definition(named.operand(0)) : null));
+            schema,
+            alias,
+            rowType,
+            table,
+            table == null && declared == null ? definition(named.operand(0)) : null));
   }
 
   /** A query needs SELECT on some column even if it reads none. DML is checked after binding. */
@@ -366,6 +396,35 @@ public final class MySqlValidator extends SqlValidatorImpl {
         : privileges.allowsOnPart(Privilege.SELECT, table))) {
       throw privileges.denied(Privilege.SELECT, table);
     }
+  }
+
+  /**
+   * The columns of JSON_TABLE or of a recursive table, which differ from those of its query; else
+   * null.
+   */
+  public RelDataType declaredType(SqlCall item) {
+    RelDataTypeFactory.Builder type = typeFactory.builder();
+    if (item.operand(1) instanceof LateralAlias alias && alias.jsonTable() != null) {
+      alias
+          .jsonTable()
+          .flattened()
+          .forEach(column -> type.add(column.name(), MySqlTypes.of(column.type(), true)));
+      return type.build();
+    }
+    if (!(item.operand(0) instanceof SqlIdentifier name)) {
+      return null;
+    }
+    SqlWithItem common = commonTable(name);
+    if (!((common.query instanceof RecursiveQuery query ? query.seed() : common)
+        instanceof RecursiveQuery.Seed seed)) {
+      return null;
+    }
+    rowType(seed)
+        .getFieldList()
+        .forEach(field ->
+            type.add(
+                field.getName(), typeFactory.createTypeWithNullability(field.getType(), true)));
+    return type.build();
   }
 
   /** The SELECT of a derived table or common table expression; null for a set operation. */
@@ -389,6 +448,10 @@ public final class MySqlValidator extends SqlValidatorImpl {
   @Override
   public void validateWithItem(SqlWithItem item) {
     RelDataType rowType = getNamespace(item.query).getRowType();
+    if (item.query instanceof RecursiveQuery query
+        && rowType(query.seed().query).getFieldCount() != rowType.getFieldCount()) {
+      throw SqlError.WRONG_NUMBER_OF_COLUMNS_IN_SELECT.with();
+    }
     if (item.columnList != null && item.columnList.size() != rowType.getFieldCount()) {
       throw differentColumnCounts();
     }

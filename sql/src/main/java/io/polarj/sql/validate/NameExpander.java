@@ -1,7 +1,9 @@
 package io.polarj.sql.validate;
 
 import io.polarj.sql.ast.MySqlOperators;
+import io.polarj.sql.ast.WindowCall;
 import io.polarj.sql.error.SqlError;
+import java.util.List;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -15,11 +17,17 @@ final class NameExpander extends SqlShuttle {
   private final MySqlValidator validator;
   private final QueryScope scope;
   private final SqlValidatorScope place;
+  private final WindowValidation windows;
 
   NameExpander(MySqlValidator validator, QueryScope scope, SqlValidatorScope place) {
     this.validator = validator;
     this.scope = scope;
     this.place = place;
+    this.windows = new WindowValidation(validator, scope, this);
+  }
+
+  void defineWindows(List<SqlNode> definitions) {
+    windows.define(definitions);
   }
 
   @Override
@@ -43,6 +51,9 @@ final class NameExpander extends SqlShuttle {
     if (Expressions.isQuery(call)) {
       scope.validateSubQuery(call, place);
       return call;
+    }
+    if (WindowCall.is(call)) {
+      return windows.call(WindowCall.of(call));
     }
     if (Expressions.isAggregate(call)) {
       return scope.aggregate(() -> isCountStar(call) ? validator.resolved(call) : operands(call));

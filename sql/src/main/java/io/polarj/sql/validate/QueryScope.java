@@ -78,6 +78,9 @@ final class QueryScope {
     for (QueryScope owner = this; owner != null; owner = owner.enclosing) {
       SqlNode found = owner == this ? local(name) : owner.fromSubQuery(name, clause);
       if (found != null) {
+        if (Expressions.hasWindow(found) && (owner != this || !allowsWindow())) {
+          throw SqlError.WINDOW_INVALID_ALIAS_USE.with(name);
+        }
         return reference(owner, found);
       }
     }
@@ -156,6 +159,10 @@ final class QueryScope {
     return owner == this
         ? expression
         : new OuterExpression(validator.isFeed(owner.select) ? null : owner.select, expression);
+  }
+
+  boolean allowsWindow() {
+    return allowsAggregate() && (clause == Clause.SELECT || clause == Clause.ORDER);
   }
 
   private boolean allowsAggregate() {

@@ -1,12 +1,11 @@
 package io.polarj.sql.validate;
 
+import io.polarj.sql.ast.TableReference;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.StatementLimits;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlHint;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -18,7 +17,6 @@ import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlWith;
-import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlShuttle;
@@ -31,12 +29,16 @@ final class Rewriter extends SqlShuttle {
   /** Bounds the doubling of work by nested operators that evaluate an operand twice. */
   private static final int MAX_NESTED_REPEATS = 16;
 
+  private final CommonTables commonTables = new CommonTables();
   private int height;
   private int nestedRepeats;
   private long calls;
 
   @Override
   public SqlNode visit(SqlIdentifier id) {
+    if (id instanceof TableReference) {
+      commonTables.reference(id);
+    }
     return id.clone(id.getParserPosition());
   }
 
@@ -64,6 +66,13 @@ final class Rewriter extends SqlShuttle {
     SqlNode copy =
         switch (call.getKind()) {
           case AND, OR, UNION -> chain(call);
+          case WITH -> commonTables.rewrite((SqlWith) call, this);
+          case EXPLICIT_TABLE ->
+              copy(
+                  select(
+                      SqlParserPos.ZERO,
+                      SqlNodeList.SINGLETON_STAR,
+                      new TableReference(call.operand(0))));
           default -> copy(call);
         };
     height--;
@@ -89,7 +98,7 @@ final class Rewriter extends SqlShuttle {
     return balanced(call.getOperator(), operands);
   }
 
-  private static SqlNode balanced(SqlOperator operator, List<SqlNode> operands) {
+  static SqlNode balanced(SqlOperator operator, List<SqlNode> operands) {
     if (operands.size() == 1) {
       return operands.getFirst();
     }
@@ -125,8 +134,6 @@ final class Rewriter extends SqlShuttle {
     } else if (result instanceof SqlJoin join) {
       requireName(join.getLeft());
       requireName(join.getRight());
-    } else if (result instanceof SqlWith with) {
-      check(with);
     } else if (result.isA(SqlKind.SET_QUERY)) {
       ((SqlCall) result).getOperandList().forEach(Rewriter::requireQuery);
     } else if (result.getKind() == SqlKind.EXISTS) {
@@ -141,18 +148,6 @@ final class Rewriter extends SqlShuttle {
       throw SqlError.PARSE.with("expected a query, but found an expression or a table");
     }
     return node;
-  }
-
-  private static void check(SqlWith with) {
-    requireQuery(with.body);
-    Set<String> names = new HashSet<>();
-    for (SqlNode node : with.withList) {
-      SqlWithItem item = (SqlWithItem) node;
-      requireQuery(item.query);
-      if (!names.add(item.name.getSimple())) {
-        throw SqlError.NONUNIQ_TABLE.with(item.name.getSimple());
-      }
-    }
   }
 
   private static void requireName(SqlNode item) {

@@ -29,6 +29,9 @@ final class SelectValidation {
   private final SelectList items;
   private final NameExpander expander;
 
+  /** The tables to the left of the item of FROM that is being validated. */
+  private FromColumns preceding = FromColumns.NONE;
+
   SelectValidation(MySqlValidator validator, SqlSelect select, SelectValidation enclosing) {
     this.validator = validator;
     this.select = select;
@@ -43,6 +46,7 @@ final class SelectValidation {
       from();
     }
     scope.clause = Clause.SELECT;
+    expander.defineWindows(select.getWindowList());
     select.getSelectList().forEach(this::item);
     select.setSelectList(items.toNodes());
     scope.clause = Clause.WHERE;
@@ -87,6 +91,22 @@ final class SelectValidation {
             : validator.columns(select.getFrom());
     from.requireDistinctAliases();
     scope.from = validator.prefersFirst(select) ? from.preferringFirst() : from;
+  }
+
+  /**
+   * Validates the right side of a join, whose lateral tables may refer to the {@code left} side.
+   */
+  void after(FromColumns left, Runnable validation) {
+    FromColumns before = preceding;
+    preceding = FromColumns.join(before, left, List.of());
+    validation.run();
+    preceding = before;
+  }
+
+  void lateral(Runnable validation) {
+    scope.from = preceding;
+    validation.run();
+    scope.from = FromColumns.NONE;
   }
 
   /** Validates an ON condition, which sees only the {@code columns} of its join. */
@@ -136,7 +156,8 @@ final class SelectValidation {
     if (index < 0) {
       return expand(key);
     }
-    if (scope.containsAggregate(items.expression(index))) {
+    if (scope.containsAggregate(items.expression(index))
+        || Expressions.hasWindow(items.expression(index))) {
       throw SqlError.WRONG_GROUP_FIELD.with(items.items().get(index).name());
     }
     return items.expression(index);

@@ -257,8 +257,8 @@ class BindTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "SELECT ROW_NUMBER() OVER (ORDER BY a) FROM t",
-        "WITH RECURSIVE a AS (SELECT 1) SELECT * FROM a",
+        "SELECT LAG(a) IGNORE NULLS OVER () FROM t",
+        "SELECT a FROM t PARTITION (p0)",
       })
   void whatIsNotBuiltSaysSo(String sql) {
     assertThatThrownBy(() -> MySqlParser.parse(sql)).hasMessageContaining("doesn't yet support");

@@ -1,0 +1,70 @@
+package io.polarj.sql.exec;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.polarj.sql.json.JsonText;
+import io.polarj.sql.result.ResultColumn;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** EXPLAIN FORMAT=JSON: the rows of the tabular format under MySQL's member names. */
+final class JsonExplanation {
+  private static final List<String> NAMES =
+      Explanation.COLUMNS.stream().map(ResultColumn::name).toList();
+
+  private JsonExplanation() {}
+
+  static String of(List<Object[]> tables) {
+    ObjectNode root = JsonNodeFactory.instance.objectNode();
+    ObjectNode block = root.putObject("query_block").put("select_id", 1);
+    if (tables.stream().anyMatch(row -> hasExtra(row, "Using filesort"))) {
+      block = block.putObject("ordering_operation").put("using_filesort", true);
+    }
+    if (tables.isEmpty()) {
+      block.put("message", "No tables used");
+    } else if (tables.size() == 1) {
+      describe(tables.getFirst(), block.putObject("table"));
+    } else {
+      ArrayNode loop = block.putArray("nested_loop");
+      tables.forEach(row -> describe(row, loop.addObject().putObject("table")));
+    }
+    return JsonText.pretty(root);
+  }
+
+  private static void describe(Object[] row, ObjectNode table) {
+    table
+        .put("table_name", (String) value(row, "table"))
+        .put("access_type", (String) value(row, "type"));
+    if (value(row, "possible_keys") instanceof String keys) {
+      Stream.of(keys.split(",")).forEach(table.putArray("possible_keys")::add);
+    }
+    if (value(row, "key") instanceof String key) {
+      table.put("key", key);
+    }
+    if (value(row, "rows") instanceof Long rows) {
+      table.put("rows_examined_per_scan", rows);
+    }
+    if (value(row, "filtered") instanceof Double percent) {
+      table.put("filtered", String.format(Locale.ROOT, "%.2f", percent));
+    }
+    if (hasExtra(row, "Using index")) {
+      table.put("using_index", true);
+    }
+    if (hasExtra(row, "Backward index scan")) {
+      table.put("backward_index_scan", true);
+    }
+    if (hasExtra(row, "Using join buffer (hash join)")) {
+      table.put("using_join_buffer", "hash join");
+    }
+  }
+
+  private static Object value(Object[] row, String column) {
+    return row[NAMES.indexOf(column)];
+  }
+
+  private static boolean hasExtra(Object[] row, String note) {
+    return value(row, "Extra") instanceof String extra && List.of(extra.split("; ")).contains(note);
+  }
+}

@@ -1,0 +1,95 @@
+package io.polarj.sql.operator;
+
+import io.polarj.sql.ast.WindowFrame;
+import io.polarj.sql.expr.Accumulator;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Appends the results of window functions to rows that are sorted by partition and window order. It
+ * buffers one partition at a time.
+ */
+public record WindowNode(PlanNode input, RowOrder partition, RowOrder order, List<Call> calls)
+    implements PlanNode {
+  /** {@code accumulator} is null unless the function is an aggregate. */
+  public record Call(
+      String function, List<Integer> arguments, Supplier<Accumulator> accumulator, Frame frame) {}
+
+  /**
+   * {@code start} and {@code end} are the fields that hold a bound's offset (ROWS) or its value of
+   * {@code rangeKey} (RANGE). {@code rangeKey} is null unless a RANGE bound has an offset.
+   */
+  public record Frame(String window, WindowFrame bounds, int start, int end, RowOrder rangeKey) {}
+
+  @Override
+  public RowSource open(Execution execution) {
+    return new Partitions(execution);
+  }
+
+  private final class Partitions implements RowSource {
+    private final Execution execution;
+    private final RowSource source;
+    private final RowBuffer rows;
+    private List<WindowEvaluator> evaluators;
+    private Object[] lookahead;
+    private int position;
+
+    Partitions(Execution execution) {
+      this.execution = execution;
+      this.rows = new RowBuffer(execution);
+      this.source = input.open(execution);
+    }
+
+    @Override
+    public Object[] next() {
+      if (position == rows.size() && !readPartition()) {
+        return null;
+      }
+      execution.tick();
+      Object[] row = rows.get(position);
+      Object[] result = Arrays.copyOf(row, row.length + calls.size());
+      for (int i = 0; i < calls.size(); i++) {
+        result[row.length + i] = evaluators.get(i).valueAt(position);
+      }
+      position++;
+      return result;
+    }
+
+    private boolean readPartition() {
+      if (evaluators == null) {
+        lookahead = source.next();
+      }
+      rows.clear();
+      position = 0;
+      Object[] first = lookahead;
+      while (lookahead != null && partition.compare(first, lookahead) == 0) {
+        rows.add(lookahead);
+        lookahead = source.next();
+      }
+      evaluators =
+          calls.stream().map(call -> new WindowEvaluator(call, order, rows, execution)).toList();
+      return first != null;
+    }
+
+    @Override
+    public void close() {
+      rows.clear();
+      source.close();
+    }
+  }
+
+  @Override
+  public String label() {
+    return calls.stream()
+        .map(call -> call.function.toLowerCase(Locale.ROOT) + "()")
+        .collect(Collectors.joining(", ", "Window aggregate: ", ""));
+  }
+
+  @Override
+  public List<PlanNode> inputs() {
+    return List.of(input);
+  }
+}

@@ -1,0 +1,107 @@
+package io.polarj.sql.plan;
+
+import io.polarj.sql.expr.Aggregates;
+import io.polarj.sql.operator.Limits;
+import io.polarj.sql.operator.PlanNode;
+import io.polarj.sql.operator.RowOrder;
+import io.polarj.sql.operator.SortNode;
+import io.polarj.sql.operator.WindowNode;
+import io.polarj.sql.rel.WindowRel;
+import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.validate.Expressions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.calcite.rel.RelFieldCollation;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.util.ImmutableBitSet;
+
+/** Plans window functions: a sort, unless the input has the order already, and one pass. */
+final class WindowPlanner {
+  private WindowPlanner() {}
+
+  static Planned plan(QueryPlanner planner, WindowRel window, Request request) {
+    RelDataType type = window.getInput().getRowType();
+    List<Request.FieldOrder> partition = order(window.partition());
+    List<Request.FieldOrder> order = order(window.order());
+    List<Request.FieldOrder> sort = Stream.concat(partition.stream(), order.stream()).toList();
+    // A condition can tell apart strings that are equal by their collation.
+    ImmutableBitSet constant =
+        ImmutableBitSet.of(
+            partition.stream()
+                .map(Request.FieldOrder::field)
+                .filter(field ->
+                    !MySqlTypes.isString(
+                        MySqlTypes.columnType(type.getFieldList().get(field).getType())))
+                .toList());
+    List<RexNode> below = new ArrayList<>();
+    List<RexNode> above = new ArrayList<>();
+    for (RexNode condition : request.conditions()) {
+      References references = planner.compilation().references(condition);
+      (references.movable() && constant.contains(references.fields()) ? below : above)
+          .add(condition);
+    }
+    Needs needs =
+        request
+            .needs()
+            .plus(planner.fields(above))
+            .slice(0, type.getFieldCount())
+            .plus(fieldsRead(window, sort));
+    Planned input =
+        planner.plan(window.getInput(), new Request(needs, below, sort, Double.POSITIVE_INFINITY));
+    PlanNode sorted =
+        sort.isEmpty() || input.ordered()
+            ? input.node()
+            : new SortNode(input.node(), QueryPlanner.rowOrder(type, sort), new Limits(null, null));
+    PlanNode node =
+        new WindowNode(
+            sorted,
+            QueryPlanner.rowOrder(type, partition),
+            QueryPlanner.rowOrder(type, order),
+            window.calls().stream().map(call -> call(call, window)).toList());
+    return planner.filtered(
+        new Planned(
+            node,
+            input.rows(),
+            input.cost() + 2 * input.rows(),
+            QueryPlanner.begins(sort, request.order())),
+        above);
+  }
+
+  private static List<Request.FieldOrder> order(List<RelFieldCollation> keys) {
+    return keys.stream()
+        .map(key -> new Request.FieldOrder(key.getFieldIndex(), key.direction.isDescending()))
+        .toList();
+  }
+
+  private static ImmutableBitSet fieldsRead(WindowRel window, List<Request.FieldOrder> sort) {
+    ImmutableBitSet.Builder fields = ImmutableBitSet.builder();
+    sort.forEach(key -> fields.set(key.field()));
+    for (WindowRel.Call call : window.calls()) {
+      fields.addAll(call.function().getArgList());
+      IntStream.of(call.start(), call.end(), call.rangeKey())
+          .filter(field -> field >= 0)
+          .forEach(fields::set);
+    }
+    return fields.build();
+  }
+
+  private static WindowNode.Call call(WindowRel.Call call, WindowRel window) {
+    String name = call.function().getAggregation().getName();
+    RowOrder rangeKey =
+        call.rangeKey() < 0
+            ? null
+            : QueryPlanner.rowOrder(
+                window.getRowType(),
+                order(List.of(window.order().getFirst().withFieldIndex(call.rangeKey()))));
+    return new WindowNode.Call(
+        name,
+        call.function().getArgList(),
+        Expressions.WINDOW_FUNCTIONS.contains(name)
+            ? null
+            : Aggregates.accumulator(call.function(), window.getInput()),
+        new WindowNode.Frame(call.window(), call.frame(), call.start(), call.end(), rangeKey));
+  }
+}
