@@ -195,3 +195,12 @@ SELECT DISTINCT n FROM sale ORDER BY -n;
 = n
 = 8
 = 3
+
+# ON DUPLICATE KEY UPDATE sees the tables of INSERT ... SELECT.
+INSERT INTO book (id) SELECT 1 FROM sale s ORDER BY n ON DUPLICATE KEY UPDATE pages = pages * s.n + n;
+= rows 4
+INSERT INTO shelf SELECT * FROM (SELECT 2 AS k, 'new' AS l) d ON DUPLICATE KEY UPDATE label = l;
+= rows 2
+SELECT pages, label FROM book, shelf WHERE book.id = 1 AND shelf.id = 2;
+= pages | label
+= 752 | new

@@ -116,3 +116,7 @@ CREATE TABLE r (v REAL NOT NULL);
 SELECT data_type AS type FROM information_schema.columns WHERE table_schema = DATABASE() AND table_name = 'r';
 = type
 = float
+SET sql_mode = 'NO_ENGINE_SUBSTITUTION';
+= rows 0
+CREATE TABLE e (n INT) ENGINE = absent;
+= error 1286 42000: Unknown storage engine 'absent'

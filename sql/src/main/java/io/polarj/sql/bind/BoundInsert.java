@@ -11,7 +11,7 @@ import org.apache.calcite.rex.RexNode;
  * input, null for DEFAULT) or {@code source} (fields in the order of {@code targetColumns}) is
  * given. {@code defaults} has an expression per table column, null where there is no default.
  * Expressions of {@code onDuplicate} see two rows in one: fields 0..n-1 are the row in the table,
- * n..2n-1 the row that was to be inserted.
+ * n..2n-1 the row that was to be inserted. Any further fields of {@code source} follow them.
  */
 public record BoundInsert(
     InsertMode mode,

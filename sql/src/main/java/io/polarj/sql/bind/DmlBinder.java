@@ -61,17 +61,17 @@ final class DmlBinder {
     List<Integer> targets = targets(def, columns);
     List<List<RexNode>> rows = null;
     RelNode source = null;
+    InsertSource input = new InsertSource(statement, def, targets.size());
     if (statement.getSource().getKind() == SqlKind.VALUES) {
       rows = rows((SqlCall) statement.getSource(), columns.isEmpty(), def, targets);
     } else {
-      QueryResult result =
-          queries.bindTrimmed(bind.validator.query(statement.getSource()), null, true);
-      if (result.fields().size() != targets.size()) {
+      QueryResult result = queries.bindTrimmed(bind.validator.query(input.query()), null, true);
+      if (result.fields().size() != input.width()) {
         throw SqlError.WRONG_VALUE_COUNT_ON_ROW.with(1);
       }
       source = result.rel();
     }
-    List<BoundAssignment> onDuplicate = onDuplicate(statement, table);
+    List<BoundAssignment> onDuplicate = onDuplicate(statement, table, input, source);
     return new BoundInsert(
         statement.mode(),
         table,
@@ -219,7 +219,8 @@ final class DmlBinder {
     return new ExpressionBinder(bind, queries, scope).bind(value);
   }
 
-  private List<BoundAssignment> onDuplicate(MySqlInsert statement, PolarTable table) {
+  private List<BoundAssignment> onDuplicate(
+      MySqlInsert statement, PolarTable table, InsertSource input, RelNode query) {
     if (statement.duplicateTargets().isEmpty()) {
       return List.of();
     }
@@ -236,13 +237,17 @@ final class DmlBinder {
       sources.add(
           binder.scan(table, statement.rowAlias().getSimple()).sources().get(0).shifted(columns));
     }
-    FromResult both = new FromResult(existing.rel(), sources);
+    var rowType = bind.types.builder().addAll(bothRows(table).getFieldList());
+    if (input.hasExtraColumns()) {
+      from = join(from, input.table());
+      sources.add(input.extraFields(query, 2 * columns));
+      sources.getLast().fields().forEach(field -> rowType.add(field.name(), field.type()));
+    }
     RowScope scope =
         RowScope.over(
             bind,
             null,
-            new FromResult(
-                LogicalValues.createEmpty(bind.cluster, bothRows(table)), both.sources()));
+            new FromResult(LogicalValues.createEmpty(bind.cluster, rowType.build()), sources));
     ExpressionBinder.Hook defaults = defaultsHook(def);
     ExpressionBinder.Hook hook =
         expression -> {
@@ -255,7 +260,7 @@ final class DmlBinder {
           return defaults.bind(expression);
         };
     List<SqlNode> written = new ArrayList<>(statement.duplicateTargets());
-    written.addAll(statement.duplicateValues());
+    written.addAll(input.updateValues());
     return assignments(
         bind.validator.expressions(written, from),
         def,

@@ -97,7 +97,7 @@ record InsertPlan(
   /** A row of the source as {@link StoreConversion} takes values. */
   private Object[] values(Object[] row) {
     Object[] values = row;
-    for (int i = 0; i < sourceTypes.size(); i++) {
+    for (int i = 0; i < targetColumns.length; i++) {
       Object value = StoreConversion.fromColumn(row[i], sourceTypes.get(i));
       if (value != row[i]) {
         values = values == row ? row.clone() : values;

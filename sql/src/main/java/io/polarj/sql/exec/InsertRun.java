@@ -11,6 +11,7 @@ import io.polarj.sql.expr.StoreConversion;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.session.SessionContext;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * One execution of INSERT or REPLACE: completes rows with defaults, resolves duplicate keys and
@@ -28,6 +29,10 @@ final class InsertRun {
   private final SessionContext session;
   private final int autoIncrement;
   private final boolean several;
+
+  /** The fields of the source row that only ON DUPLICATE KEY UPDATE reads. */
+  private List<Object> extraFields;
+
   private int records;
   private int duplicates;
   private long affected;
@@ -83,6 +88,7 @@ final class InsertRun {
   /** Inserts a row of these values for the target columns; the others get their defaults. */
   void insert(int[] columns, Object[] values) {
     records++;
+    extraFields = Arrays.asList(values).subList(columns.length, values.length);
     Object[] row = row(columns, values);
     lastRow = row;
     if (writer.insert(row, onConflict)) {
@@ -156,7 +162,8 @@ final class InsertRun {
   private boolean update(Row existing, Object[] row) {
     Object[] changed = existing.toArray();
     lastRow = changed;
-    Object[] both = Arrays.copyOf(changed, row.length * 2);
+    Object[] both = Arrays.copyOf(changed, row.length * 2 + extraFields.size());
+    System.arraycopy(extraFields.toArray(), 0, both, row.length * 2, extraFields.size());
     System.arraycopy(row, 0, both, row.length, row.length);
     if (!target.onDuplicate().apply(both, changed, execution, records, target.ignore())) {
       affected += session.countsFoundRows() ? 1 : 0;

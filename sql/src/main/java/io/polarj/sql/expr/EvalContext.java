@@ -2,6 +2,7 @@ package io.polarj.sql.expr;
 
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.variable.SqlMode;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.function.Supplier;
@@ -76,7 +77,7 @@ public class EvalContext {
 
   /** The NULL that a division by zero gives. */
   Object dividedByZero() {
-    if (session == null || session.sqlMode("ERROR_FOR_DIVISION_BY_ZERO")) {
+    if (session == null || session.sqlMode(SqlMode.ERROR_FOR_DIVISION_BY_ZERO)) {
       lost(SqlError.DIVISION_BY_ZERO);
     }
     return null;

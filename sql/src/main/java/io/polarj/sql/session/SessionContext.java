@@ -140,10 +140,6 @@ public interface SessionContext {
     return variable(Variables.SQL_MODE).has(flag);
   }
 
-  default boolean sqlMode(String flag) {
-    return sqlMode(SqlMode.valueOf(flag));
-  }
-
   /** A key of everything in the session that a cached plan depends on (database and variables). */
   String planKey();
 

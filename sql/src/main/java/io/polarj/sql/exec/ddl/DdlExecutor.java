@@ -30,6 +30,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.Collations;
 import io.polarj.sql.variable.CharsetVariables;
+import io.polarj.sql.variable.Variables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,14 +48,12 @@ public final class DdlExecutor {
     this.session = session;
     this.defaults = defaults;
     this.waitSeconds =
-        (int)
-            Math.min(
-                Integer.MAX_VALUE,
-                ((Number) session.systemVariable("lock_wait_timeout")).longValue());
+        (int) Math.min(Integer.MAX_VALUE, session.variable(Variables.LOCK_WAIT_TIMEOUT));
   }
 
   /** Returns the affected rows, as MySQL counts them for DDL. */
   public long run(Ddl statement) {
+    EngineOption.check(statement, session);
     switch (statement) {
       case CreateDatabase create -> {
         createDatabase(create);

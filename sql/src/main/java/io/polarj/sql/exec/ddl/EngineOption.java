@@ -1,0 +1,43 @@
+package io.polarj.sql.exec.ddl;
+
+import io.polarj.sql.ast.Statement;
+import io.polarj.sql.ast.TableName;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.variable.SqlMode;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** Checks the ENGINE option. Every table uses the one engine, which is named InnoDB. */
+final class EngineOption {
+  /** MySQL has these engines, so their tables are accepted even under NO_ENGINE_SUBSTITUTION. */
+  private static final Set<String> SUBSTITUTED =
+      Set.of("MYISAM", "MEMORY", "HEAP", "CSV", "ARCHIVE", "BLACKHOLE", "MERGE", "MRG_MYISAM");
+
+  private EngineOption() {}
+
+  static void check(Statement.Ddl ddl, SessionContext session) {
+    if (ddl instanceof Statement.CreateTable create) {
+      check(create.name(), create.options(), session);
+    } else if (ddl instanceof Statement.AlterTable alter) {
+      for (Statement.AlterAction action : alter.actions()) {
+        if (action instanceof Statement.AlterAction.Options given) {
+          check(alter.table(), given.options(), session);
+        }
+      }
+    }
+  }
+
+  private static void check(TableName table, Map<String, String> options, SessionContext session) {
+    String engine = options.getOrDefault("ENGINE", "InnoDB");
+    if (engine.equalsIgnoreCase("InnoDB")) {
+      return;
+    }
+    if (session.sqlMode(SqlMode.NO_ENGINE_SUBSTITUTION)
+        && !SUBSTITUTED.contains(engine.toUpperCase(Locale.ROOT))) {
+      throw SqlError.UNKNOWN_STORAGE_ENGINE.with(engine);
+    }
+    session.warn(SqlError.USING_OTHER_ENGINE, table.name());
+  }
+}
