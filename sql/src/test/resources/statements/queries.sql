@@ -389,7 +389,10 @@ VALUES ROW(1, 2), ROW(3, 4);
 =! 1 | 2
 =! 3 | 4
 TABLE dept;
-= error 1064 42000: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near 'TABLE dept' at line 1
+=! id | name | city | boss
+=! 1 | Sales | Bonn | 1
+=! 2 | Dev | Ulm | 3
+=! 3 | Legal | NULL | NULL
 SELECT ALL 1;
 = 1
 = 1

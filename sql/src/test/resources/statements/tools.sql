@@ -55,7 +55,7 @@ SHOW MASTER STATUS;
 SHOW BINARY LOGS;
 = error 1381 HY000: You are not using binary logging
 SHOW SLAVE STATUS;
-=! Replica_IO_State | Source_Host
+=! Slave_IO_State | Master_Host | Master_User | Master_Port | Connect_Retry | Master_Log_File | Read_Master_Log_Pos | Relay_Log_File | Relay_Log_Pos | Relay_Master_Log_File | Slave_IO_Running | Slave_SQL_Running | Replicate_Do_DB | Replicate_Ignore_DB | Replicate_Do_Table | Replicate_Ignore_Table | Replicate_Wild_Do_Table | Replicate_Wild_Ignore_Table | Last_Errno | Last_Error | Skip_Counter | Exec_Master_Log_Pos | Relay_Log_Space | Until_Condition | Until_Log_File | Until_Log_Pos | Master_SSL_Allowed | Master_SSL_CA_File | Master_SSL_CA_Path | Master_SSL_Cert | Master_SSL_Cipher | Master_SSL_Key | Seconds_Behind_Master | Master_SSL_Verify_Server_Cert | Last_IO_Errno | Last_IO_Error | Last_SQL_Errno | Last_SQL_Error | Replicate_Ignore_Server_Ids | Master_Server_Id | Master_UUID | Master_Info_File | SQL_Delay | SQL_Remaining_Delay | Slave_SQL_Running_State | Master_Retry_Count | Master_Bind | Last_IO_Error_Timestamp | Last_SQL_Error_Timestamp | Master_SSL_Crl | Master_SSL_Crlpath | Retrieved_Gtid_Set | Executed_Gtid_Set | Auto_Position | Replicate_Rewrite_DB | Channel_Name | Master_TLS_Version | Master_public_key_path | Get_Master_public_key | Network_Namespace
 SHOW TABLE STATUS LIKE 't';
 =! Name | Engine | Version | Row_format | Rows | Avg_row_length | Data_length | Max_data_length | Index_length | Data_free | Auto_increment | Create_time | Update_time | Check_time | Collation | Checksum | Create_options | Comment
 =! t | InnoDB | 10 | Dynamic | NULL | 0 | 0 | 0 | 0 | 0 | NULL | NULL | NULL | NULL | utf8mb4_0900_ai_ci | NULL |  | 
@@ -107,7 +107,7 @@ SELECT SUM(data_length + index_length) >= 0, COUNT(*) FROM information_schema.ta
 = SUM(data_length + index_length) >= 0 | COUNT(*)
 = 1 | 1
 SELECT user, host FROM mysql.user WHERE 0;
-=! error 1146 42S02: Table 'mysql.user' doesn't exist
+=! user | host
 SELECT USER() LIKE 'root@%', CURRENT_USER IS NOT NULL, SESSION_USER() IS NOT NULL;
 = USER() LIKE 'root@%' | CURRENT_USER IS NOT NULL | SESSION_USER() IS NOT NULL
 = 1 | 1 | 1
@@ -120,7 +120,8 @@ SELECT * FROM performance_schema.session_variables WHERE variable_name = 'autoco
 KILL 999999;
 = error 1094 HY000: Unknown thread id: 999999
 SELECT BENCHMARK(10, 1 + 1), SLEEP(0);
-=! error 1305 42000: FUNCTION tools.BENCHMARK does not exist
+= BENCHMARK(10, 1 + 1) | SLEEP(0)
+= 0 | 0
 HELP 'select';
 =! error 1235 42000: This version of PolarJ doesn't yet support 'HELP'
 SELECT /*+ MAX_EXECUTION_TIME(1000) */ 1;
