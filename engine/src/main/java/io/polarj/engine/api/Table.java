@@ -19,11 +19,19 @@ public interface Table {
    */
   Row get(Transaction transaction, IndexDef index, Object[] key, ReadMode mode);
 
+  /** The row of a {@link Posting}, or null. Only tables with FULLTEXT indexes need an override. */
+  default Row get(Transaction transaction, EncodedKey rowKey, ReadMode mode) {
+    throw new UnsupportedOperationException("table " + def().name() + " has no FULLTEXT index");
+  }
+
   /**
    * Rows in index order. Of a column that the index has a prefix of, only the prefix is compared
    * with the range, so the caller compares the whole value. {@code indexOnly}: only columns of the
    * index and of the primary key will be asked for, and of these only such whose key is the whole
    * value: no characters, no prefixes, no floating point numbers.
+   *
+   * <p>For a FULLTEXT index, the bounds are the bytes of word keys and each result is a {@link
+   * Posting}.
    */
   RowCursor scan(
       Transaction transaction,

@@ -145,4 +145,13 @@ public final class CollationTable {
       levels[i].writeKey(sink, value, padSpace);
     }
   }
+
+  /** Writes a key that preserves equality and prefixes, but not necessarily order. */
+  void writeWordKey(ByteSink sink, String word) {
+    if (levels.length == 1) {
+      writeKey(sink, word, false);
+    } else {
+      word.codePoints().forEach(character -> writeKey(sink, Character.toString(character), false));
+    }
+  }
 }

@@ -1,26 +1,40 @@
 package io.polarj.engine.codec;
 
+import io.polarj.engine.api.EncodedKey;
 import io.polarj.engine.api.KeyRange;
+import io.polarj.engine.api.Posting;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TypeKind;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
+import java.util.function.IntFunction;
 
 /**
  * Encodes the keys of one index so that their unsigned lexicographic order is the SQL order. A key
  * of the clustered index is its columns, or the 8-byte row id when the primary key is hidden. A key
  * of a secondary index is its columns followed by the whole clustered key, so entries are unique
- * and the row is found by cutting the tail off. Immutable, any thread.
+ * and the row is found by cutting the tail off. A FULLTEXT index has a word and its frequency in
+ * place of the columns. Immutable, any thread.
  */
 public final class KeyCodec {
   /** The longest key; with it an inner page still has a fan-out of 5. */
   public static final int MAX_KEY_BYTES = 3072;
 
   private static final int ROW_ID_BYTES = 8;
+  private static final KeyPart WORD = postingPart("word", TypeKind.VARBINARY);
+  private static final KeyPart FREQUENCY = postingPart("frequency", TypeKind.INT);
 
   private final TableDef table;
   private final IndexDef index;
@@ -31,9 +45,14 @@ public final class KeyCodec {
   public KeyCodec(TableDef table, IndexDef index) {
     this.table = table;
     this.index = index;
-    this.own = parts(table, index);
+    this.own =
+        index.kind() == IndexKind.FULLTEXT ? new KeyPart[] {WORD, FREQUENCY} : parts(table, index);
     this.primary = index.primary() ? new KeyPart[0] : parts(table, table.primary());
     this.hiddenPrimary = table.primary().columns().isEmpty();
+  }
+
+  private static KeyPart postingPart(String name, TypeKind kind) {
+    return new KeyPart(ColumnDef.of(name, ColumnType.of(kind), false), new IndexColumn(-1, 0));
   }
 
   private static KeyPart[] parts(TableDef table, IndexDef index) {
@@ -90,31 +109,61 @@ public final class KeyCodec {
     return decodablePart(column) >= 0;
   }
 
-  /** The whole key of a row. {@code rowId} counts only when the primary key is hidden. */
+  /** The keys of all entries that a row has in this index, in ascending order. */
+  public List<byte[]> entries(IntFunction<Object> row, long rowId) {
+    return switch (index.kind()) {
+      case BTREE -> List.of(key(row, rowId));
+      case FULLTEXT -> postings(row, rowId);
+      case SPATIAL -> List.of();
+    };
+  }
+
+  /** Whether the key is one of the row's {@link #entries}. */
+  public boolean isEntryOf(byte[] key, Row row, long rowId) {
+    return Collections.binarySearch(entries(row::get, rowId), key, Arrays::compareUnsigned) >= 0;
+  }
+
+  /** The key of a row in a BTREE index. {@code rowId} is used only with a hidden primary key. */
   public byte[] encode(Object[] row, long rowId) {
+    return key(column -> row[column], rowId);
+  }
+
+  /** The key of a row in a BTREE index. {@code rowId} is used only with a hidden primary key. */
+  public byte[] encode(Row row, long rowId) {
+    return key(row::get, rowId);
+  }
+
+  private byte[] key(IntFunction<Object> row, long rowId) {
     ByteSink sink = new ByteSink(32);
     for (KeyPart part : own) {
-      part.write(sink, row[part.column()]);
+      part.write(sink, row.apply(part.column()));
     }
+    return withClusteredKey(sink, row, rowId);
+  }
+
+  private List<byte[]> postings(IntFunction<Object> row, long rowId) {
+    List<String> texts =
+        index.columns().stream().map(part -> (String) row.apply(part.column())).toList();
+    Map<EncodedKey, Integer> frequencies = Tokenizer.of(table, index).frequencies(texts);
+    List<byte[]> keys = new ArrayList<>(frequencies.size());
+    frequencies.forEach((word, frequency) -> {
+      ByteSink sink = new ByteSink(32);
+      WORD.write(sink, word.bytes());
+      FREQUENCY.write(sink, frequency.longValue());
+      keys.add(withClusteredKey(sink, row, rowId));
+    });
+    keys.sort(Arrays::compareUnsigned);
+    return keys;
+  }
+
+  private byte[] withClusteredKey(ByteSink sink, IntFunction<Object> row, long rowId) {
     for (KeyPart part : primary) {
-      part.write(sink, row[part.column()]);
+      part.write(sink, row.apply(part.column()));
     }
     if (hiddenPrimary) {
       sink.putBigEndian(rowId, ROW_ID_BYTES);
     }
     return checked(sink);
-  }
-
-  /** The whole key of a row. {@code rowId} counts only when the primary key is hidden. */
-  public byte[] encode(Row row, long rowId) {
-    Object[] values = new Object[table.columns().size()];
-    for (KeyPart part : own) {
-      values[part.column()] = row.get(part.column());
-    }
-    for (KeyPart part : primary) {
-      values[part.column()] = row.get(part.column());
-    }
-    return encode(values, rowId);
   }
 
   /**
@@ -238,9 +287,13 @@ public final class KeyCodec {
 
   /**
    * The decodable columns of an entry as a row of the table; asking it for others throws {@code
-   * IllegalArgumentException}.
+   * IllegalArgumentException}. An entry of a FULLTEXT index is a {@link Posting}.
    */
   public Row row(byte[] key) {
+    if (index.kind() == IndexKind.FULLTEXT) {
+      return new Posting(
+          new EncodedKey(clusteredKey(key)), (int) FREQUENCY.readLong(key, WORD.skip(key, 0)));
+    }
     int[] offsets = new int[own.length + primary.length];
     int at = 0;
     for (int i = 0; i < offsets.length; i++) {

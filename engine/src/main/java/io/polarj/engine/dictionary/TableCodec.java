@@ -9,6 +9,7 @@ import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.IndexOptions;
 import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.TableDef;
@@ -106,6 +107,7 @@ final class TableCodec {
     out.writeBoolean(index.options().visible());
     out.writeBoolean(index.options().usingBtree());
     out.writeBoolean(index.options().implicit());
+    string(out, index.kind().name());
   }
 
   private static void constraint(DataOutputStream out, Constraint constraint) throws IOException {
@@ -235,7 +237,12 @@ final class TableCodec {
     IndexOptions options =
         format == 1
             ? IndexOptions.DEFAULT
-            : new IndexOptions(string(in), in.readBoolean(), in.readBoolean(), in.readBoolean());
+            : new IndexOptions(
+                string(in),
+                in.readBoolean(),
+                in.readBoolean(),
+                in.readBoolean(),
+                IndexKind.valueOf(string(in)));
     indexes.add(new IndexDef(id, name, primary, unique, parts, options));
   }
 

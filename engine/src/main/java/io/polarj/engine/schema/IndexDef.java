@@ -22,4 +22,8 @@ public record IndexDef(
       long id, String name, boolean primary, boolean unique, List<IndexColumn> columns) {
     this(id, name, primary, unique, columns, IndexOptions.DEFAULT);
   }
+
+  public IndexKind kind() {
+    return options.kind();
+  }
 }

@@ -95,7 +95,8 @@ public record TableDef(
   public IndexDef indexStartingWith(int... ordinals) {
     IndexDef best = null;
     for (IndexDef index : indexes) {
-      if (startsWith(index, ordinals)
+      if (index.kind() == IndexKind.BTREE
+          && startsWith(index, ordinals)
           && (best == null || LOOKUP_PREFERENCE.compare(index, best) < 0)) {
         best = index;
       }

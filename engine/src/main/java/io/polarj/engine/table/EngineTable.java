@@ -1,5 +1,6 @@
 package io.polarj.engine.table;
 
+import io.polarj.engine.api.EncodedKey;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
@@ -106,6 +107,13 @@ public final class EngineTable implements Table {
     try (RowCursor cursor = scan(own, index, KeyRange.prefix(key), false, false, mode)) {
       return cursor.next();
     }
+  }
+
+  @Override
+  public Row get(Transaction transaction, EncodedKey rowKey, ReadMode mode) {
+    EngineTransaction own = engine(transaction);
+    beginRead(own, mode);
+    return getClustered(own, rowKey.bytes(), mode);
   }
 
   private Row getClustered(EngineTransaction own, byte[] key, ReadMode mode) {

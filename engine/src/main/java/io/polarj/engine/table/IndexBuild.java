@@ -44,8 +44,8 @@ public final class IndexBuild {
         continue;
       }
       byte[] key = rows.key();
-      keys.add(codec.encode(table.rows().row(version, Version.HEADER), table.rowId(key)));
-      if (keys.size() == RUN) {
+      keys.addAll(codec.entries(table.rows().row(version, Version.HEADER)::get, table.rowId(key)));
+      if (keys.size() >= RUN) {
         write(keys, first);
         keys.clear();
         first = false;

@@ -7,6 +7,7 @@ import io.polarj.engine.lock.LockTarget;
 import io.polarj.engine.lock.LockedIndex;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
 import java.util.Arrays;
 import java.util.Objects;
@@ -19,6 +20,11 @@ public record IndexTree(IndexDef def, KeyCodec codec, BTree tree, long builtLsn)
     implements LockedIndex {
   long id() {
     return def.id();
+  }
+
+  /** Whether scans return the entries as postings, instead of rows. */
+  boolean hasPostings() {
+    return def.kind() == IndexKind.FULLTEXT;
   }
 
   /** Whether a column of this index differs between the row and the values. */

@@ -64,7 +64,7 @@ final class LockingCursor implements RowCursor {
     this.transaction = transaction;
     this.rules = rules;
     this.mode = mode;
-    this.covering = indexOnly && mode.lock() == LockMode.SHARED;
+    this.covering = index.hasPostings() || (indexOnly && mode.lock() == LockMode.SHARED);
     this.reads = reads;
     this.position = rules.reverse() ? rules.bounds().high() : rules.bounds().low();
   }

@@ -5,7 +5,7 @@ import io.polarj.engine.trx.RowChanges;
 import io.polarj.engine.trx.TransactionTable;
 import io.polarj.engine.trx.UndoRecord;
 import io.polarj.engine.trx.UndoRecord.IndexEntry;
-import java.util.Arrays;
+import java.util.List;
 import java.util.function.LongFunction;
 
 /**
@@ -76,16 +76,15 @@ public final class RowHistory implements RowChanges {
             ? table.rows().row(record.previousColumns(), 0)
             : undone;
     for (IndexTree index : table.secondaries()) {
-      byte[] now = index.codec().encode(undone, rowId);
-      byte[] then = index.codec().encode(before, rowId);
-      if (!wasThere) {
-        markEntry(index, now, id);
-      } else if (record.kind() == UndoRecord.Kind.DELETE) {
-        unmarkEntry(index, now, id);
-      } else if (!Arrays.equals(now, then)) {
-        markEntry(index, now, id);
-        unmarkEntry(index, then, id);
-      }
+      EntryChange change =
+          EntryChange.between(
+              index,
+              wasThere ? index.codec().entries(before::get, rowId) : List.of(),
+              record.kind() == UndoRecord.Kind.DELETE
+                  ? List.of()
+                  : index.codec().entries(undone::get, rowId));
+      change.added().forEach(key -> markEntry(index, key, id));
+      change.removed().forEach(key -> unmarkEntry(index, key, id));
     }
   }
 
@@ -163,7 +162,7 @@ public final class RowHistory implements RowChanges {
     Row before = table.rows().row(record.previousColumns(), 0);
     long rowId = table.rowId(record.key());
     for (IndexTree index : table.secondaries()) {
-      removeEntry(index, index.codec().encode(before, rowId), bound);
+      index.codec().entries(before::get, rowId).forEach(entry -> removeEntry(index, entry, bound));
     }
     if ((record.previousFlags() & Version.DELETED) != 0) {
       purgeRow(table, record.key(), bound);
@@ -178,7 +177,7 @@ public final class RowHistory implements RowChanges {
     Row row = table.rows().row(version, Version.HEADER);
     long rowId = table.rowId(key);
     for (IndexTree index : table.secondaries()) {
-      removeEntry(index, index.codec().encode(row, rowId), bound);
+      index.codec().entries(row::get, rowId).forEach(entry -> removeEntry(index, entry, bound));
     }
     table
         .clustered()

@@ -31,22 +31,40 @@ final class RowWriter {
     byte[] key = table.clustered().codec().encode(row, rowId);
     byte[] version = table.rows().encode(row, Version.HEADER);
     // A key that is too long is refused before there is anything to undo.
-    byte[][] entryKeys = new byte[table.secondaries().size()][];
-    for (int i = 0; i < entryKeys.length; i++) {
-      entryKeys[i] = table.secondaries().get(i).codec().encode(row, rowId);
+    List<EntryChange> changes = new ArrayList<>(table.secondaries().size());
+    for (IndexTree index : table.secondaries()) {
+      changes.add(
+          new EntryChange(index, List.of(), index.codec().entries(column -> row[column], rowId)));
     }
     Savepoint before = transaction.savepoint();
     try {
-      insertClustered(transaction, row, rowId, key, version, onDuplicate);
+      insertClustered(transaction, row, changes, key, version, onDuplicate);
       transaction.countModifiedRow();
       table.counters().rows.increment();
-      for (int i = 0; i < entryKeys.length; i++) {
-        IndexTree index = table.secondaries().get(i);
-        unique.addEntry(transaction, index, row, entryKeys[i], onDuplicate);
-      }
+      writeEntries(transaction, changes, row, onDuplicate);
     } catch (EngineException e) {
       undoRow(transaction, before, e);
       throw e;
+    }
+  }
+
+  private void writeEntries(
+      EngineTransaction transaction,
+      List<EntryChange> changes,
+      Object[] row,
+      LockMode onDuplicate) {
+    for (EntryChange change : changes) {
+      markDeleted(transaction, change.index(), change.removed());
+      for (byte[] key : change.added()) {
+        unique.addEntry(transaction, change.index(), row, key, onDuplicate);
+      }
+    }
+  }
+
+  private static void markDeleted(
+      EngineTransaction transaction, IndexTree index, List<byte[]> keys) {
+    for (byte[] key : keys) {
+      RecordWrite.entry(transaction, index, key, Version.DELETED).run();
     }
   }
 
@@ -64,7 +82,7 @@ final class RowWriter {
   private void insertClustered(
       EngineTransaction transaction,
       Object[] row,
-      long rowId,
+      List<EntryChange> changes,
       byte[] key,
       byte[] version,
       LockMode onDuplicate) {
@@ -91,16 +109,18 @@ final class RowWriter {
       }
       // The key's last row is only marked: what is added is a new version of it.
       marked = found;
-      List<IndexEntry> added = new ArrayList<>(table.secondaries().size());
-      for (IndexTree index : table.secondaries()) {
-        added.add(new IndexEntry(index.id(), index.codec().encode(row, rowId)));
-      }
-      Version.stamp(version, id, transaction.writeUndo(undoOf(id, key, found, true, added)), 0);
+      Version.stamp(version, id, transaction.writeUndo(undoOf(id, key, found, true, changes)), 0);
     }
   }
 
   private UndoRecord undoOf(
-      long id, byte[] key, byte[] version, boolean indexesChanged, List<IndexEntry> added) {
+      long id, byte[] key, byte[] version, boolean indexesChanged, List<EntryChange> changes) {
+    List<IndexEntry> added = new ArrayList<>(changes.size());
+    for (EntryChange change : changes) {
+      for (byte[] entry : change.added()) {
+        added.add(new IndexEntry(change.index().id(), entry));
+      }
+    }
     return new UndoRecord(
         UndoRecord.Kind.UPDATE,
         id,
@@ -135,28 +155,18 @@ final class RowWriter {
     }
   }
 
-  /** An index whose key changes; {@code before} and {@code after} are its whole keys. */
-  private record KeyChange(IndexTree index, byte[] before, byte[] after) {}
-
   private void updateInPlace(
       EngineTransaction transaction, VersionedRow current, Object[] row, long rowId) {
     long id = transaction.id();
     byte[] version = table.rows().encode(row, Version.HEADER);
     VersionedRow base = current;
     while (true) {
-      List<KeyChange> changes = keyChanges(base, row, rowId);
-      List<IndexEntry> added = new ArrayList<>(changes.size());
-      for (KeyChange change : changes) {
-        added.add(new IndexEntry(change.index.id(), change.after));
-      }
-      UndoRecord undo = undoOf(id, base.key(), base.version(), !changes.isEmpty(), added);
+      List<EntryChange> changes = entryChanges(base, row, rowId);
+      UndoRecord undo = undoOf(id, base.key(), base.version(), !changes.isEmpty(), changes);
       Version.stamp(version, id, transaction.writeUndo(undo), 0);
       byte[] met = replace(transaction, base, version);
       if (met == null) {
-        for (KeyChange change : changes) {
-          RecordWrite.entry(transaction, change.index, change.before, Version.DELETED).run();
-          unique.addEntry(transaction, change.index, row, change.after, LockMode.SHARED);
-        }
+        writeEntries(transaction, changes, row, LockMode.SHARED);
         return;
       }
       // This transaction has changed the row since it was read.
@@ -164,17 +174,20 @@ final class RowWriter {
     }
   }
 
-  private List<KeyChange> keyChanges(VersionedRow base, Object[] row, long rowId) {
-    List<KeyChange> changes = List.of();
+  private List<EntryChange> entryChanges(VersionedRow base, Object[] row, long rowId) {
+    List<EntryChange> changes = List.of();
     for (IndexTree index : table.secondaries()) {
       if (!index.changes(base, row)) {
         continue;
       }
-      byte[] after = index.codec().encode(row, rowId);
-      byte[] before = index.codec().encode(base, rowId);
-      if (!Arrays.equals(before, after)) {
+      EntryChange change =
+          EntryChange.between(
+              index,
+              index.codec().entries(base::get, rowId),
+              index.codec().entries(column -> row[column], rowId));
+      if (!change.isEmpty()) {
         changes = changes.isEmpty() ? new ArrayList<>(2) : changes;
-        changes.add(new KeyChange(index, before, after));
+        changes.add(change);
       }
     }
     return changes;
@@ -239,8 +252,7 @@ final class RowWriter {
     }
     table.counters().rows.decrement();
     for (IndexTree index : table.secondaries()) {
-      RecordWrite.entry(transaction, index, index.codec().encode(base, rowId), Version.DELETED)
-          .run();
+      markDeleted(transaction, index, index.codec().entries(base::get, rowId));
     }
   }
 }

@@ -5,7 +5,6 @@ import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.btree.TreeCursor;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.trx.EngineTransaction;
-import java.util.Arrays;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -40,7 +39,7 @@ final class SnapshotCursor implements RowCursor {
     this.transaction = transaction;
     this.cursor = cursor;
     this.snapshot = snapshot;
-    this.indexOnly = indexOnly;
+    this.indexOnly = indexOnly || index.hasPostings();
     this.reads = reads;
     this.statement = transaction.statements();
   }
@@ -99,7 +98,10 @@ final class SnapshotCursor implements RowCursor {
       return null;
     }
     VersionedRow row = new VersionedRow(table, key, version);
-    return Arrays.equals(index.codec().encode(row, table.rowId(key)), entryKey) ? row : null;
+    if (!index.codec().isEntryOf(entryKey, row, table.rowId(key))) {
+      return null;
+    }
+    return index.hasPostings() ? index.codec().row(entryKey) : row;
   }
 
   @Override

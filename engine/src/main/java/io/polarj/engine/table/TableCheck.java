@@ -4,7 +4,6 @@ import io.polarj.engine.btree.TreeCheck;
 import io.polarj.engine.btree.TreeCursor;
 import io.polarj.engine.trx.TransactionTable;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeSet;
@@ -81,14 +80,15 @@ public final class TableCheck {
       }
       VersionedRow row = new VersionedRow(table, key, version);
       for (IndexTree index : table.secondaries()) {
-        byte[] entryKey = index.codec().encode(row, table.rowId(key));
-        byte[] entry = index.tree().get(entryKey);
-        boolean there = entry != null && !Version.entryDeleted(entry);
-        if (entry != null && transactions.running(Version.trx(entry))) {
-          continue;
-        }
-        if (there == Version.deleted(version)) {
-          report(index, entryKey, there ? "entry of a deleted row" : "row without its entry");
+        for (byte[] entryKey : index.codec().entries(row::get, table.rowId(key))) {
+          byte[] entry = index.tree().get(entryKey);
+          boolean there = entry != null && !Version.entryDeleted(entry);
+          if (entry != null && transactions.running(Version.trx(entry))) {
+            continue;
+          }
+          if (there == Version.deleted(version)) {
+            report(index, entryKey, there ? "entry of a deleted row" : "row without its entry");
+          }
         }
       }
     }
@@ -112,8 +112,7 @@ public final class TableCheck {
         continue;
       }
       VersionedRow row = new VersionedRow(table, key, version);
-      if (Version.deleted(version)
-          || !Arrays.equals(index.codec().encode(row, table.rowId(key)), entryKey)) {
+      if (Version.deleted(version) || !index.codec().isEntryOf(entryKey, row, table.rowId(key))) {
         report(index, entryKey, "entry of a row that has another key");
       }
     }

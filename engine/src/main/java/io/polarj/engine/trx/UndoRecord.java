@@ -17,7 +17,8 @@ import java.util.List;
  *   u64 transaction id, u64 roll pointer, u8 flags of the version before
  * UPDATE:
  *   u8  whether index entries changed
- *   u16 count of entries that the change added, each {u64 index id, u16 length, key}
+ *   u16 count of entries that the change added, each {u64 index id, u16 length, key};
+ *       a count of 0xffff is followed by the actual count as u32
  *   the columns of the version before
  * </pre>
  *
@@ -60,6 +61,7 @@ public record UndoRecord(
   public record IndexEntry(long indexId, byte[] key) {}
 
   private static final byte[] NOTHING = {};
+  private static final int LONG_COUNT = 0xffff;
 
   public static UndoRecord insert(long trxId, long tableId, byte[] key) {
     return new UndoRecord(Kind.INSERT, trxId, tableId, key, 0, 0, 0, false, List.of(), NOTHING);
@@ -86,7 +88,7 @@ public record UndoRecord(
       size += 17;
     }
     if (kind == Kind.UPDATE) {
-      size += 3 + previousColumns.length;
+      size += 3 + (added.size() < LONG_COUNT ? 0 : Integer.BYTES) + previousColumns.length;
       for (IndexEntry entry : added) {
         size += 10 + entry.key.length;
       }
@@ -97,7 +99,10 @@ public record UndoRecord(
       out.putLong(previousTrx).putLong(previousPointer).put((byte) previousFlags);
     }
     if (kind == Kind.UPDATE) {
-      out.put((byte) (indexesChanged ? 1 : 0)).putShort((short) added.size());
+      out.put((byte) (indexesChanged ? 1 : 0)).putShort((short) Math.min(added.size(), LONG_COUNT));
+      if (added.size() >= LONG_COUNT) {
+        out.putInt(added.size());
+      }
       for (IndexEntry entry : added) {
         out.putLong(entry.indexId).putShort((short) entry.key.length).put(entry.key);
       }
@@ -123,7 +128,10 @@ public record UndoRecord(
       }
       boolean indexesChanged = in.get() != 0;
       int count = in.getShort() & 0xffff;
-      List<IndexEntry> added = new ArrayList<>(count);
+      if (count == LONG_COUNT) {
+        count = in.getInt();
+      }
+      List<IndexEntry> added = new ArrayList<>();
       for (int i = 0; i < count; i++) {
         long indexId = in.getLong();
         added.add(new IndexEntry(indexId, bytes(in, in.getShort() & 0xffff)));

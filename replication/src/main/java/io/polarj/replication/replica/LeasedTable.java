@@ -1,5 +1,6 @@
 package io.polarj.replication.replica;
 
+import io.polarj.engine.api.EncodedKey;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
@@ -32,6 +33,12 @@ final class LeasedTable implements Table {
   public Row get(Transaction transaction, IndexDef index, Object[] key, ReadMode mode) {
     LeasedTransaction own = leased(transaction);
     return own.read(() -> inner.get(own.inner(), index, key, mode));
+  }
+
+  @Override
+  public Row get(Transaction transaction, EncodedKey rowKey, ReadMode mode) {
+    LeasedTransaction own = leased(transaction);
+    return own.read(() -> inner.get(own.inner(), rowKey, mode));
   }
 
   @Override

@@ -1,0 +1,119 @@
+package io.polarj.engine.codec;
+
+import io.polarj.engine.api.EncodedKey;
+import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.TableDef;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Splits text into the words of a FULLTEXT index, with InnoDB's default lengths and stopwords.
+ * These rules are part of the on-disk format: an entry is removed by tokenizing its row again.
+ * Thread-safe.
+ */
+public final class Tokenizer {
+  public static final int MIN_WORD_LENGTH = 3;
+  public static final int MAX_WORD_LENGTH = 84;
+  private static final int MAX_KEY_BYTES = 1024;
+
+  /** Shorter stopwords are already excluded by their length. */
+  private static final String STOPWORDS =
+      "about are com for from how that the this und was what when where who will with www";
+
+  /**
+   * Spaces, punctuation and symbols. The JDK's character classes would change with its Unicode
+   * version.
+   */
+  private static final BitSet SEPARATORS =
+      codePoints(
+          """
+          0-2F 3A-40 5B-5E 60 7B-A9 AB-B4 B6-B9 BB-BF D7 F7 37E 387 55A-55F 589-58A 5BE 5C0 5C3
+          5F3-5F4 60C 61B 61F 66A-66D 6D4 964-965 E3F F04-F14 104A-104F 1361-1368 1680 17D4-17D6
+          2000-2BFF 2E00-2E7F 3000-3004 3008-3020 30FB FE00-FE1F FE30-FE6F FEFF-FF0F FF1A-FF20
+          FF3B-FF40 FF5B-FF65 FFE0-FFFF 1F000-1FAFF
+          """);
+
+  private static final Map<Collation, Tokenizer> BY_COLLATION = new ConcurrentHashMap<>();
+
+  /**
+   * Words that are equal under the collation have equal keys. A prefix of a word has a prefix of
+   * its key.
+   */
+  public record Word(EncodedKey key, boolean indexed) {}
+
+  private final CollationTable weights;
+  private final Set<EncodedKey> stopwords;
+
+  private Tokenizer(Collation collation) {
+    weights = CollationTable.of(collation);
+    stopwords = Arrays.stream(STOPWORDS.split(" ")).map(this::key).collect(Collectors.toSet());
+  }
+
+  /** The tokenizer of a FULLTEXT index, whose columns all have the same collation. */
+  public static Tokenizer of(TableDef table, IndexDef index) {
+    ColumnDef first = table.columns().get(index.columns().getFirst().column());
+    return BY_COLLATION.computeIfAbsent(first.type().collation().current(), Tokenizer::new);
+  }
+
+  private static BitSet codePoints(String ranges) {
+    BitSet set = new BitSet();
+    for (String range : ranges.strip().split("\\s+", -1)) {
+      String[] ends = range.split("-", -1);
+      set.set(HexFormat.fromHexDigits(ends[0]), HexFormat.fromHexDigits(ends[ends.length - 1]) + 1);
+    }
+    return set;
+  }
+
+  /** Visits all words in order, including those that are not indexed. */
+  public void forEachWord(String text, Consumer<Word> visitor) {
+    for (int at = 0; at < text.length(); ) {
+      int start = at;
+      int length = 0;
+      for (; at < text.length() && !SEPARATORS.get(text.codePointAt(at)); length++) {
+        at += Character.charCount(text.codePointAt(at));
+      }
+      if (length == 0) {
+        at += Character.charCount(text.codePointAt(at));
+        continue;
+      }
+      EncodedKey key = key(text.substring(start, at));
+      boolean fits =
+          length >= MIN_WORD_LENGTH
+              && length <= MAX_WORD_LENGTH
+              && key.bytes().length <= MAX_KEY_BYTES;
+      visitor.accept(new Word(key, fits && !stopwords.contains(key)));
+    }
+  }
+
+  /** Counts the indexed words of some texts. A text may be null. */
+  public Map<EncodedKey, Integer> frequencies(List<String> texts) {
+    Map<EncodedKey, Integer> counts = new HashMap<>();
+    for (String text : texts) {
+      forEachWord(
+          Objects.requireNonNullElse(text, ""),
+          word -> {
+            if (word.indexed()) {
+              counts.merge(word.key(), 1, Integer::sum);
+            }
+          });
+    }
+    return counts;
+  }
+
+  private EncodedKey key(String word) {
+    ByteSink sink = new ByteSink(word.length());
+    weights.writeWordKey(sink, word);
+    return new EncodedKey(sink.toArray());
+  }
+}
