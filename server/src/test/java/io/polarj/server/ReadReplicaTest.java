@@ -259,4 +259,14 @@ class ReadReplicaTest {
     primary.fails(WRONG_VALUE, READ_A);
     assertThat(reader.fails(LOCK_WAIT_TIMEOUT, READ_A)).contains("commit position");
   }
+
+  @Test
+  void grantAndRevokeApplyOnTheReplicaWhenTheyReturn() throws SQLException {
+    primary.run("CREATE USER app", "GRANT SELECT (id, v) ON a TO app");
+    SqlSession app = connect(cluster.replicaJdbcUrl(1, "shop").replace("user=root", "user=app"));
+    assertThat(app.run(READ_A)).isEqualTo("1");
+    primary.run("REVOKE SELECT (v) ON a FROM app");
+    app.fails(1143, READ_A);
+    reader.fails(1290, "GRANT SELECT ON a TO app");
+  }
 }

@@ -94,7 +94,9 @@ class StandbyClusterTest {
       west.up(1, east);
       assertThat(progress).anyMatch(step -> step.contains("100%"));
       east.awaitStatus("streaming, synchronous");
+      execute(east.port, "CREATE USER clerk", "GRANT SELECT ON app.t TO clerk");
       assertFollows(west, east, 2);
+      assertClerkIsRestricted(west.port);
 
       east.tool("switchover").done();
       assertFollows(west, east, 3);
@@ -155,6 +157,14 @@ class StandbyClusterTest {
     assertThat(query(standby.port, "SELECT @@read_only n", "n")).isOne();
     assertThat(query(standby.port, "SHOW REPLICA STATUS", "Source_Port")).isEqualTo(source.port);
     assertThatThrownBy(() -> insert(standby)).hasMessageContaining(":" + source.port);
+  }
+
+  private static void assertClerkIsRestricted(int port) throws SQLException {
+    try (SqlSession clerk = SqlSession.open("jdbc:mariadb://127.0.0.1:" + port + "/?user=clerk")) {
+      clerk.run("SELECT id FROM app.t");
+      clerk.fails(1142, "SELECT User FROM mysql.user");
+      clerk.fails(1227, "STANDBY promote");
+    }
   }
 
   private static void insert(Site site) throws SQLException {

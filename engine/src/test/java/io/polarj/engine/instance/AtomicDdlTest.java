@@ -7,9 +7,11 @@ import static io.polarj.engine.instance.Fixture.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.MetadataLockInfo;
+import io.polarj.engine.api.ObjectKey;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableRename;
 import io.polarj.engine.api.Transaction;
@@ -20,6 +22,7 @@ import io.polarj.engine.schema.TableDef;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -172,5 +175,28 @@ class AtomicDdlTest {
         }
       }
     }
+  }
+
+  @Test
+  void catalogObjectsChangeAtomicallyAndSurviveACrash() {
+    ObjectKey view = new ObjectKey(ObjectKey.Kind.VIEW, SCHEMA, "v");
+    ObjectKey renamed = new ObjectKey(ObjectKey.Kind.VIEW, SCHEMA, "w");
+    ObjectKey account = new ObjectKey(ObjectKey.Kind.ACCOUNT, "", "a");
+    primary.changeObjects(objects -> objects.with(view, "1"), 1);
+    Map<ObjectKey, String> after = Map.of(renamed, "1", account, "2");
+    Set<Map<ObjectKey, String>> seen = new LinkedHashSet<>();
+    try (ReplicaEngine replica = startReplica()) {
+      primary.changeObjects(_ -> new CatalogObjects(after), 1);
+      for (long lsn = replica.appliedLsn(), end = flushLog(); lsn <= end; lsn++) {
+        replica.applyTo(lsn);
+        seen.add(replica.catalog().objects().definitions());
+      }
+    }
+    assertThat(seen).containsExactly(Map.of(view, "1"), after);
+    primary.abandon();
+    primary = PrimaryEngine.open(files.afterPowerLoss(new Random(1)), EngineConfig.small());
+    assertThat(primary.catalog().objects().definitions()).isEqualTo(after);
+    primary.dropSchema(SCHEMA, 1);
+    assertThat(primary.catalog().objects().definitions()).containsOnlyKeys(account);
   }
 }
