@@ -318,3 +318,8 @@ SELECT COUNT(*) FROM autumn WHERE at = '2024-10-27 02:30:00';
 SELECT COUNT(*) FROM autumn WHERE at BETWEEN '2024-10-27 02:15:00' AND '2024-10-27 02:45:00';
 =! COUNT(*)
 =! 2
+
+# A number that is not a valid date is compared as a number
+SELECT COUNT(*) FROM autumn WHERE at < 20250100 OR at < 20250231;
+= COUNT(*)
+= 0

@@ -76,7 +76,9 @@ final class ComparedConstants {
   /** A number that is no date is compared as it is. */
   private static Object date(BigDecimal number, ColumnType column, EvalContext context) {
     TemporalParser.ParsedDate parsed = TemporalParser.date(number);
-    if (parsed == null) {
+    if (parsed == null
+        || !TemporalConversion.isAllowed(parsed.fields(), context.session())
+        || (column.kind() == TypeKind.TIMESTAMP && !parsed.fields().isCalendarDate())) {
       return number;
     }
     DateFields fields = parsed.fields();

@@ -37,10 +37,7 @@ public final class ValueText {
   /** The value in string context, where a BIT is its bytes. */
   static Object string(Object value, ColumnType type) {
     if (type.equals(MySqlTypes.DOUBLE) && value instanceof Double number) {
-      String text = floating(number);
-      return text.length() > MySqlTypes.length(type)
-          ? scientific(BigDecimal.valueOf(number).stripTrailingZeros())
-          : text;
+      return floating(number, MySqlTypes.length(type));
     }
     return type.kind() == TypeKind.BIT
         ? bitBytes(Values.toBits(value), type.length())
