@@ -86,6 +86,7 @@ final class PackageIT {
     builder.environment().clear();
     builder.environment().put("PATH", commands.toString());
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder.environment().put("POLARJ_JAVA_OPTS", "-Xmx1g -XX:TieredStopAtLevel=1");
     return Program.run(builder);
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.server.cluster;
 
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,6 +32,10 @@ public final class JavaCommand {
             "-Djdk.reflect.useNativeAccessorOnly=true",
             "-Dio.netty.jfr.enabled=false"));
     command.addAll(classCache(arguments.contains("chunkserver") ? "chunkserver" : "up"));
+    // Under test or on a small machine, a limit on the JIT compiler is meant for all roles.
+    ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(option -> option.startsWith("-XX:TieredStopAtLevel="))
+        .forEach(command::add);
     command.addAll(jvmOptions);
     command.add("-cp");
     command.add(System.getProperty("java.class.path"));
