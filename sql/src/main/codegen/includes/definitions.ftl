@@ -73,10 +73,10 @@ Statement CreateTable(boolean temporary) :
 {
     ifNotExists = IfNotExists() table = TableName()
     (
-        <LIKE> like = TableName() { return new Statement.CreateTableLike(table, like, ifNotExists); }
+        <LIKE> like = TableName() { return new Statement.CreateTableLike(table, like, ifNotExists, temporary); }
     |
         LOOKAHEAD(2)
-        <LPAREN> <LIKE> like = TableName() <RPAREN> { return new Statement.CreateTableLike(table, like, ifNotExists); }
+        <LPAREN> <LIKE> like = TableName() <RPAREN> { return new Statement.CreateTableLike(table, like, ifNotExists, temporary); }
     |
         [ LOOKAHEAD({ getToken(1).kind == LPAREN && getToken(2).kind != SELECT }) TableElements(elements) ]
         ( LOOKAHEAD(1) [ <COMMA> ] TableOption(options) )*

@@ -174,7 +174,7 @@ CREATE TABLE bad ();
 CREATE TABLE pk2 (a INT, b INT, PRIMARY KEY (b, a), KEY k (a DESC));
 =! error 1235 42000: This version of PolarJ doesn't yet support 'descending index columns'
 CREATE TEMPORARY TABLE tmp (id INT);
-=! error 1235 42000: This version of PolarJ doesn't yet support 'CREATE TEMPORARY TABLE'
+= rows 0
 SELECT COUNT(*) FROM tmp;
 =! error 1146 42S02: Table 'tables.tmp' doesn't exist
 CREATE VIEW v AS SELECT 1;

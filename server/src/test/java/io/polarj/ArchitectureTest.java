@@ -76,6 +76,7 @@ class ArchitectureTest {
           "replay",
           "kernel",
           "codec",
+          "temporary",
           "btree",
           "lock",
           "trx",

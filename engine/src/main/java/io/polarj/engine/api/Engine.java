@@ -15,13 +15,14 @@ import java.util.function.UnaryOperator;
  * and DDL with {@code EngineException.ReadOnly} and reads from snapshots at its applied LSN. Any
  * thread may call. Errors are {@code EngineException}s.
  */
-public interface Engine extends AutoCloseable {
+public interface Engine extends TableStore, AutoCloseable {
   /** For how long who says nothing else waits for a lock. */
   int USUAL_WAIT_SECONDS = 50;
 
   /** Whether writes are refused. */
   boolean readOnly();
 
+  @Override
   Catalog catalog();
 
   Transaction begin(IsolationLevel isolation, boolean readOnly);
@@ -90,14 +91,17 @@ public interface Engine extends AutoCloseable {
    * Creates the table; ids and version in the definition are ignored and assigned. Throws {@code
    * AlreadyExists}.
    */
+  @Override
   TableDef createTable(TableDef definition, int waitSeconds);
 
   default TableDef createTable(TableDef definition) {
     return createTable(definition, USUAL_WAIT_SECONDS);
   }
 
+  @Override
   void dropTable(String schema, String table, int waitSeconds);
 
+  @Override
   void truncateTable(String schema, String table, int waitSeconds);
 
   void renameTable(String schema, String table, String newSchema, String newTable, int waitSeconds);
@@ -119,12 +123,14 @@ public interface Engine extends AutoCloseable {
   /**
    * Locks writers and other DDL out of these tables until the enclosing {@link #runDdl} returns.
    */
+  @Override
   default void blockWriters(List<ObjectName> tables, int waitSeconds) {}
 
   /**
    * Changes several tables atomically. They stay readable while rows are copied, indexed or
    * verified. After an exception, including {@code DuplicateKey}, all tables are unchanged.
    */
+  @Override
   default void alterTables(
       List<TableChange> changes, TableChange.Verifier verifier, int waitSeconds) {
     throw new EngineException.NotSupported("ALTER TABLE");

@@ -93,6 +93,17 @@ public final class KeyCodec {
     return text.toString();
   }
 
+  /** The error for a row whose key is already in this unique index. */
+  public EngineException.DuplicateKey duplicate(Object[] row) {
+    StringJoiner key = new StringJoiner("-");
+    for (KeyPart part : own) {
+      Object value = row[part.column()];
+      key.add(value instanceof byte[] b ? HexFormat.of().formatHex(b) : String.valueOf(value));
+    }
+    return new EngineException.DuplicateKey(
+        table.name(), index.primary() ? "PRIMARY" : index.name(), key.toString());
+  }
+
   public IndexDef index() {
     return index;
   }

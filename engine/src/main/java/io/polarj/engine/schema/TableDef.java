@@ -44,6 +44,11 @@ public record TableDef(
     this(id, version, schema, name, columns, indexes, options, List.of());
   }
 
+  /** Whether the table belongs to one session. Such tables have negative ids. */
+  public boolean temporary() {
+    return id < 0;
+  }
+
   public IndexDef primary() {
     return indexes.get(0);
   }

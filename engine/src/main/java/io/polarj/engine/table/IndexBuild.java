@@ -88,7 +88,7 @@ public final class IndexBuild {
     }
     Object[] row = row(other);
     if (!codec.hasNull(row)) {
-      throw new UniqueCheck(table).duplicate(index, row);
+      throw index.codec().duplicate(row);
     }
   }
 

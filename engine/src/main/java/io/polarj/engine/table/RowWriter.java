@@ -22,7 +22,7 @@ final class RowWriter {
 
   RowWriter(TableData table) {
     this.table = table;
-    this.unique = new UniqueCheck(table);
+    this.unique = new UniqueCheck();
   }
 
   void insert(EngineTransaction transaction, Object[] row, LockMode onDuplicate) {
@@ -105,7 +105,7 @@ final class RowWriter {
       }
       byte[] found = Version.checked(write.found());
       if (!Version.deleted(found)) {
-        throw unique.duplicate(table.clustered(), row);
+        throw table.clustered().codec().duplicate(row);
       }
       // The key's last row is only marked: what is added is a new version of it.
       marked = found;

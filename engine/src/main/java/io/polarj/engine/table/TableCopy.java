@@ -80,6 +80,6 @@ public final class TableCopy {
   }
 
   private RuntimeException duplicate(byte[] version) {
-    return new UniqueCheck(to).duplicate(to.clustered(), to.rows().decode(version, Version.HEADER));
+    return to.clustered().codec().duplicate(to.rows().decode(version, Version.HEADER));
   }
 }

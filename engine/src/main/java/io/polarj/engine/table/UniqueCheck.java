@@ -4,14 +4,10 @@ import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.LockWait;
 import io.polarj.engine.btree.LatchedLeaf;
 import io.polarj.engine.codec.KeyBounds;
-import io.polarj.engine.error.EngineException;
 import io.polarj.engine.lock.LockTarget;
 import io.polarj.engine.lock.RowLockMode;
-import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.trx.EngineTransaction;
 import java.util.Arrays;
-import java.util.HexFormat;
-import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /**
@@ -25,12 +21,7 @@ import java.util.stream.Stream;
 final class UniqueCheck {
   private static final int MUTEXES = 64;
 
-  private final TableData table;
   private final Object[] mutexes = Stream.generate(Object::new).limit(MUTEXES).toArray();
-
-  UniqueCheck(TableData table) {
-    this.table = table;
-  }
 
   /**
    * Throws {@code DuplicateKey}, leaving the other row's entry locked in mode {@code onDuplicate}.
@@ -79,22 +70,12 @@ final class UniqueCheck {
             return false;
           }
           if (!deleted) {
-            throw duplicate(index, row);
+            throw index.codec().duplicate(row);
           }
         }
         position = leaf.highFence();
       }
     }
     return true;
-  }
-
-  EngineException.DuplicateKey duplicate(IndexTree index, Object[] row) {
-    StringJoiner key = new StringJoiner("-");
-    for (IndexColumn part : index.def().columns()) {
-      Object value = row[part.column()];
-      key.add(value instanceof byte[] b ? HexFormat.of().formatHex(b) : String.valueOf(value));
-    }
-    return new EngineException.DuplicateKey(
-        table.def().name(), index.def().primary() ? "PRIMARY" : index.def().name(), key.toString());
   }
 }

@@ -41,6 +41,7 @@ public record Privileges(
   /** Every account can read information_schema, whose rows are filtered instead. */
   public boolean allows(Privilege privilege, Resource resource) {
     return unrestricted
+        || resource.equals(Resource.TEMPORARY_TABLE)
         || (privilege == Privilege.SELECT
             && resource.schema().equalsIgnoreCase("information_schema"))
         || grants.stream()

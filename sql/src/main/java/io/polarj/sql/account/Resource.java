@@ -19,6 +19,9 @@ public record Resource(Level level, String schema, String name, String column) {
 
   public static final Resource GLOBAL = new Resource(Level.GLOBAL, "", "", "");
 
+  /** Any temporary table of the session, or a column of one. Using it needs no privilege. */
+  public static final Resource TEMPORARY_TABLE = new Resource(Level.GLOBAL, "", "temporary", "");
+
   public Resource {
     column = fold(column);
     name = level == Level.PROCEDURE || level == Level.FUNCTION ? fold(name) : name;
@@ -44,7 +47,7 @@ public record Resource(Level level, String schema, String name, String column) {
   }
 
   public static Resource table(TableDef table) {
-    return table(table.schema(), table.name());
+    return table.temporary() ? TEMPORARY_TABLE : table(table.schema(), table.name());
   }
 
   public static Resource routine(boolean function, String schema, String name) {
@@ -52,7 +55,7 @@ public record Resource(Level level, String schema, String name, String column) {
   }
 
   public Resource withColumn(String columnName) {
-    return new Resource(Level.COLUMN, schema, name, columnName);
+    return equals(TEMPORARY_TABLE) ? this : new Resource(Level.COLUMN, schema, name, columnName);
   }
 
   /** The table of a column; any other resource itself. */

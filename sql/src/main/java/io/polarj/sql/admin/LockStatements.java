@@ -19,7 +19,9 @@ final class LockStatements {
     for (SessionCommand.TableLock lock : locks) {
       if (!SystemSchemas.is(lock.table().qualified(session.currentSchema()).schema())) {
         TableDef table = NamedTables.require(lock.table(), session);
-        wanted.merge(new TableId(table.schema(), table.name()), lock.write(), Boolean::logicalOr);
+        if (!table.temporary()) {
+          wanted.merge(new TableId(table.schema(), table.name()), lock.write(), Boolean::logicalOr);
+        }
       }
     }
     if (wanted.containsValue(true) && session.refusesWrites()) {

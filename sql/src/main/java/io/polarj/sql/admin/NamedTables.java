@@ -1,5 +1,6 @@
 package io.polarj.sql.admin;
 
+import io.polarj.engine.api.Table;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
@@ -11,10 +12,22 @@ final class NamedTables {
 
   static TableDef require(TableName written, Session session) {
     TableName name = written.qualified(session.currentSchema());
-    TableDef table = session.services().table(name.schema(), name.name());
+    TableDef table =
+        session
+            .temporaryTables()
+            .resolve(session.services().engine().catalog(), name.schema(), name.name());
     if (table == null) {
       throw SqlError.NO_SUCH_TABLE.with(name.schema(), name.name());
     }
     return table;
+  }
+
+  static Table open(TableDef table, Session session) {
+    return table.temporary()
+        ? session.temporaryTables().open(table)
+        : session
+            .services()
+            .engine()
+            .openTable(session.transaction(), table.schema(), table.name());
   }
 }

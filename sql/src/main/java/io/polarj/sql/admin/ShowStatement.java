@@ -1,7 +1,6 @@
 package io.polarj.sql.admin;
 
 import io.polarj.engine.api.Catalog;
-import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
@@ -151,10 +150,7 @@ public final class ShowStatement {
     if (definition.columns().stream().noneMatch(ColumnDef::autoIncrement)) {
       return 1;
     }
-    Engine tables = session.services().engine();
-    return tables
-        .openTable(session.transaction(), definition.schema(), definition.name())
-        .peekAutoIncrement();
+    return NamedTables.open(definition, session).peekAutoIncrement();
   }
 
   private ShowTable tableStatus() {

@@ -41,7 +41,8 @@ final class TableMaintenance {
     for (TableName written : command.tables()) {
       TableName name = written.qualified(session.currentSchema());
       String full = name.schema() + "." + name.name();
-      TableDef table = engine.catalog().table(name.schema(), name.name());
+      TableDef table =
+          session.temporaryTables().resolve(engine.catalog(), name.schema(), name.name());
       if (table == null) {
         result.row(full, named, "Error", "Table '" + full + "' doesn't exist");
         result.row(full, named, "status", "Operation failed");
@@ -65,7 +66,7 @@ final class TableMaintenance {
                 + index.name()
                 + "' has key version 1. Rebuild it with ALTER TABLE ... FORCE.");
       }
-    } else if (operation.equals("OPTIMIZE")) {
+    } else if (operation.equals("OPTIMIZE") && !table.temporary()) {
       if (session.refusesWrites()) {
         throw EngineErrors.readOnly(null, "");
       }
@@ -82,7 +83,7 @@ final class TableMaintenance {
   /** What is wrong, or null. Pages are verified when they are read. */
   private String check(TableDef definition) {
     Transaction transaction = session.transaction();
-    Table table = engine.openTable(transaction, definition.schema(), definition.name());
+    Table table = NamedTables.open(definition, session);
     long expected = -1;
     for (IndexDef index : table.def().indexes()) {
       long rows = 0;

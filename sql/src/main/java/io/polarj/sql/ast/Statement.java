@@ -18,7 +18,12 @@ public sealed interface Statement {
       permits SessionCommand, AccountCommand, NamedCommand, Show {}
 
   /** A statement that changes definitions. */
-  sealed interface Ddl extends Statement {}
+  sealed interface Ddl extends Statement {
+    /** Whether it has the TEMPORARY keyword, and therefore causes no implicit commit. */
+    default boolean temporary() {
+      return false;
+    }
+  }
 
   /**
    * SELECT, UNION, WITH, VALUES: Calcite's tree with the operators of {@link MySqlOperators}.
@@ -116,7 +121,8 @@ public sealed interface Statement {
     }
   }
 
-  record CreateTableLike(TableName name, TableName like, boolean ifNotExists) implements Ddl {}
+  record CreateTableLike(TableName name, TableName like, boolean ifNotExists, boolean temporary)
+      implements Ddl {}
 
   record DropTable(List<TableName> names, boolean ifExists, boolean temporary) implements Ddl {}
 

@@ -2,14 +2,24 @@ package io.polarj.sql.catalog;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.validate.TableLookup;
 
 /** Tables by name: those of information_schema first, then the engine's. Any thread. */
 public final class CatalogTables implements TableLookup {
+  /** The name of the target in {@link #filling}. */
+  public static final String NEW_TABLE = "#new table";
+
+  private final TableDef newTable;
   private final Catalog catalog;
   private final InformationSchema informationSchema;
 
   public CatalogTables(Catalog catalog, InformationSchema informationSchema) {
+    this(catalog, informationSchema, null);
+  }
+
+  private CatalogTables(Catalog catalog, InformationSchema informationSchema, TableDef newTable) {
+    this.newTable = newTable;
     this.catalog = catalog;
     this.informationSchema = informationSchema;
   }
@@ -27,5 +37,19 @@ public final class CatalogTables implements TableLookup {
   @Override
   public boolean virtual(String schema) {
     return SystemSchemas.is(schema);
+  }
+
+  /** For CREATE TABLE ... SELECT, whose query may read another table with the same name. */
+  public CatalogTables filling(TableDef created) {
+    return new CatalogTables(catalog, informationSchema, created);
+  }
+
+  @Override
+  public TableDef resolve(SessionContext session, String schema, String name) {
+    if (newTable != null && name.equals(NEW_TABLE)) {
+      return newTable;
+    }
+    TableDef temporary = session.temporaryTables().table(schema, name);
+    return temporary == null || temporary.equals(newTable) ? table(schema, name) : temporary;
   }
 }

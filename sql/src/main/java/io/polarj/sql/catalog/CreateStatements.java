@@ -75,7 +75,9 @@ public final class CreateStatements {
       String enforcement = check.enforced() ? "" : " /*!80016 NOT ENFORCED */";
       lines.add("  CONSTRAINT " + name(check.name()) + " CHECK " + check.condition() + enforcement);
     }
-    StringBuilder text = new StringBuilder("CREATE TABLE ").append(name(table.name()));
+    StringBuilder text =
+        new StringBuilder(table.temporary() ? "CREATE TEMPORARY TABLE " : "CREATE TABLE ")
+            .append(name(table.name()));
     text.append(" (\n").append(String.join(",\n", lines)).append("\n) ENGINE=InnoDB");
     if (Long.compareUnsigned(nextAutoIncrement, 1) > 0) {
       text.append(" AUTO_INCREMENT=").append(Long.toUnsignedString(nextAutoIncrement));

@@ -463,6 +463,90 @@ public enum SqlError {
       3572,
       "HY000",
       "Statement aborted because lock(s) could not be acquired immediately and NOWAIT is set."),
+  CANNOT_ADD_FOREIGN(1215, "HY000", "Cannot add foreign key constraint"),
+  GENERATED_DISALLOWED(
+      3102, "HY000", "Expression of generated column '%s' contains a disallowed function."),
+  FK_ACTION_ON_GENERATED_COLUMN(
+      3104, "HY000", "Cannot define foreign key with %s clause on a generated column."),
+  VALUE_FOR_GENERATED_COLUMN(
+      3105, "HY000", "The value specified for generated column '%s' in table '%s' is not allowed."),
+  UNSUPPORTED_FOR_GENERATED_COLUMN(3106, "HY000", "'%s' is not supported for generated columns."),
+  GENERATED_NON_PRIOR(
+      3107, "HY000", "Generated column can refer only to generated columns defined prior to it."),
+  DEPENDENT_BY_GENERATED_COLUMN(3108, "HY000", "Column '%s' has a generated column dependency."),
+  GENERATED_AUTO_INCREMENT(
+      3109, "HY000", "Generated column '%s' cannot refer to auto-increment column."),
+  FK_VIRTUAL_COLUMN(
+      3733, "HY000", "Foreign key '%s' uses virtual column '%s' which is not supported."),
+  FUNCTIONAL_ON_JSON(
+      3753,
+      "42000",
+      "Cannot create a functional index on a function that returns a JSON or GEOMETRY value."),
+  FUNCTIONAL_AUTO_INCREMENT(
+      3754, "HY000", "Functional index '%s' cannot refer to an auto-increment column."),
+  FUNCTIONAL_PRIMARY_KEY(3756, "HY000", "The primary key cannot be a functional index"),
+  FUNCTIONAL_ON_LOB(
+      3757,
+      "HY000",
+      "Cannot create a functional index on an expression that returns a BLOB or TEXT. Please consider using CAST."),
+  FUNCTIONAL_DISALLOWED(
+      3758, "HY000", "Expression of functional index '%s' contains a disallowed function."),
+  FUNCTIONAL_ON_COLUMN(
+      3762,
+      "HY000",
+      "Functional index on a column is not allowed. Consider using a regular index instead."),
+  GENERATED_DISALLOWED_FUNCTION(
+      3763, "HY000", "Expression of generated column '%s' contains a disallowed function: %s."),
+  DEFAULT_NON_PRIOR(
+      3767,
+      "HY000",
+      "Default value expression of column '%s' cannot refer to a column defined after it if that column is a generated column or has an expression as default value."),
+  DEFAULT_AUTO_INCREMENT(
+      3768,
+      "HY000",
+      "Default value expression of column '%s' cannot refer to an auto-increment column."),
+  DEFAULT_DISALLOWED(
+      3769, "HY000", "Default value expression of column '%s' contains a disallowed function."),
+  EXPRESSION_USES_VARIABLES(
+      3772,
+      "HY000",
+      "Default value expression of column '%s' cannot refer user or system variables."),
+  DEFAULT_OF_EXPRESSION(
+      3773, "HY000", "DEFAULT function cannot be used with default value expressions"),
+  DEPENDENT_BY_DEFAULT(
+      3766,
+      "HY000",
+      "Column '%s' of table '%s' has a default value expression dependency and cannot be dropped or renamed."),
+  DEPENDENT_BY_FUNCTIONAL_INDEX(
+      3837,
+      "HY000",
+      "Column '%s' has a functional index dependency and cannot be dropped or renamed."),
+  FILE_NOT_FOUND(29, "HY000", "File '%s' not found (%s)"),
+  ERROR_ON_READ(1024, "HY000", "Error reading file '%s' (%s)"),
+  WRONG_FIELD_TERMINATORS(
+      1083, "42000", "Field separator argument is not what is expected; check the manual"),
+  TOO_FEW_FIELDS(1261, "01000", "Row %d doesn't contain data for all columns"),
+  TOO_MANY_FIELDS(
+      1262, "01000", "Row %d was truncated; it contained more data than there were input columns"),
+  NULL_TO_NOT_NULL(
+      1263,
+      "22004",
+      "Column set to default value; NULL supplied to NOT NULL column '%s' at row %d"),
+  FIELD_ENCODING(
+      1300,
+      "HY000",
+      "Invalid %s character string for column '%s' at row %d: '%s'. Name the file's encoding with CHARACTER SET"),
+  FIELD_TOO_LARGE(
+      1406,
+      "22001",
+      "Data too long for column '%s' at row %d: the field exceeds max_allowed_packet. Check the quotes and terminators"),
+  BYTE_ORDER_MARK(1105, "HY000", "The file's byte order mark was loaded into column '%s' at row 1"),
+  LOCAL_FILES_DISABLED(
+      3948,
+      "42000",
+      "Loading local data is disabled; this must be enabled on both the client and server sides"),
+  FULLTEXT_ON_TEMPORARY_TABLE(
+      1796, "HY000", "Cannot create FULLTEXT index on temporary InnoDB table"),
   CRASHED_TABLE(1194, "HY000", "Table '%s' is marked as crashed and should be repaired"),
   INTERNAL(1815, "HY000", "Internal error: %s"),
   UNKNOWN(1105, "HY000", "%s");

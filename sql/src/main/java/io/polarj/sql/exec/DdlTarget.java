@@ -22,7 +22,8 @@ final class DdlTarget {
       case Statement.DropIndex drop -> requireLock(drop.table(), session);
       case Statement.AlterTable alter -> requireLock(alter.table(), session);
       case Statement.Truncate truncate -> requireLock(truncate.table(), session);
-      case Statement.DropTable drop -> drop.names().forEach(name -> requireLock(name, session));
+      case Statement.DropTable drop ->
+          permanentTables(drop, session).forEach(name -> requireLock(name, session));
       case Statement.CreateTable create -> requireLock(create.name(), session);
       case Statement.CreateTableLike create -> requireLock(create.name(), session);
       case Statement.RenameTable rename -> requireLocks(rename.renames(), session);
@@ -56,6 +57,9 @@ final class DdlTarget {
 
   /** Runs the statement under metadata locks, so that the definitions it reads stay current. */
   static long runLocked(Statement.Ddl ddl, SessionContext session, LongSupplier work) {
+    if (onlyTemporary(ddl, session)) {
+      return work.getAsLong();
+    }
     if (session.tablesLocked()) {
       requireLocks(ddl, session);
     }
@@ -67,9 +71,32 @@ final class DdlTarget {
         switch (ddl) {
           case Statement.CreateDatabase create -> List.of(ObjectName.ofSchema(create.name()));
           case Statement.DropDatabase drop -> List.of(ObjectName.ofSchema(drop.name()));
-          default -> tables(ddl).map(table -> qualified(table, session)).toList();
+          default -> permanentTables(ddl, session).map(table -> qualified(table, session)).toList();
         };
     return session.runDdl(names, exclusive, work);
+  }
+
+  /** Whether the statement needs neither locks nor a writable node. */
+  static boolean onlyTemporary(Statement.Ddl ddl, SessionContext session) {
+    return tables(ddl).findAny().isPresent() && permanentTables(ddl, session).findAny().isEmpty();
+  }
+
+  /** As in MySQL, CREATE TABLE and RENAME TABLE do not see temporary tables. */
+  private static Stream<TableName> permanentTables(Statement.Ddl ddl, SessionContext session) {
+    if (ddl.temporary()) {
+      return Stream.empty();
+    }
+    return switch (ddl) {
+      case Statement.CreateTable _, Statement.CreateTableLike _, Statement.RenameTable _ ->
+          tables(ddl);
+      case Statement.AlterTable alter ->
+          isTemporary(alter.table(), session) ? Stream.empty() : tables(ddl);
+      default -> tables(ddl).filter(name -> !isTemporary(name, session));
+    };
+  }
+
+  private static boolean isTemporary(TableName name, SessionContext session) {
+    return session.temporaryTables().table(qualified(name, session).schema(), name.name()) != null;
   }
 
   private static Stream<TableName> tables(Statement.Ddl ddl) {
@@ -77,7 +104,7 @@ final class DdlTarget {
       case Statement.CreateIndex create -> Stream.of(create.table());
       case Statement.DropIndex drop -> Stream.of(drop.table());
       case Statement.Truncate truncate -> Stream.of(truncate.table());
-      case Statement.DropTable drop when !drop.temporary() -> drop.names().stream();
+      case Statement.DropTable drop -> drop.names().stream();
       case Statement.CreateTable create -> Stream.of(create.name());
       case Statement.CreateTableLike create -> Stream.of(create.name());
       case Statement.RenameTable rename ->

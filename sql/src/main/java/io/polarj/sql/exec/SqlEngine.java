@@ -5,9 +5,11 @@ import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Table;
+import io.polarj.engine.api.TableStore;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.temporary.TemporaryUndo;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.BoundQuery;
@@ -49,6 +51,7 @@ public final class SqlEngine {
 
   private final Engine engine;
   private final ServerInfo server;
+  private final CatalogTables catalogTables;
   private final Binder binder;
   private final StatementPlanner planner;
   private final StatementMemory.Budget memory;
@@ -64,7 +67,8 @@ public final class SqlEngine {
     this.memory = memory;
     this.server = server;
     InformationSchema informationSchema = new InformationSchema(engine, () -> processes(server));
-    this.binder = new Binder(new CatalogTables(engine.catalog(), informationSchema));
+    this.catalogTables = new CatalogTables(engine.catalog(), informationSchema);
+    this.binder = new Binder(catalogTables);
     this.planner = new StatementPlanner(engine, informationSchema, binder);
   }
 
@@ -235,8 +239,17 @@ public final class SqlEngine {
 
   private StatementPlan planned(
       SessionContext session, Statement statement, Object[] parameters, long version) {
+    return planned(
+        session,
+        () -> bind(statement, session, Arrays.asList(PlanKey.types(parameters))),
+        parameters,
+        version);
+  }
+
+  private StatementPlan planned(
+      SessionContext session, Supplier<BoundStatement> binding, Object[] parameters, long version) {
     for (int attempt = 0; attempt < PLAN_ATTEMPTS; attempt++) {
-      BoundStatement bound = bind(statement, session, Arrays.asList(PlanKey.types(parameters)));
+      BoundStatement bound = binding.get();
       if (StatementTables.lock(engine, session, bound)) {
         return planner.plan(bound, session, parameters, version);
       }
@@ -254,6 +267,8 @@ public final class SqlEngine {
     StatementPlan plan = null;
     Savepoint before = null;
     Transaction transaction = null;
+    TemporaryUndo temporary = session.temporaryTables().undo();
+    int temporaryBefore = temporary.savepoint();
     try {
 
       for (int attempt = 0; ; attempt++) {
@@ -281,9 +296,11 @@ public final class SqlEngine {
         }
       }
     } catch (EngineException e) {
+      temporary.rollbackTo(temporaryBefore);
       undo(transaction, before);
       throw EngineErrors.translated(e, written(plan), server.primaryAddress());
     } catch (RuntimeException | StackOverflowError e) {
+      temporary.rollbackTo(temporaryBefore);
       undo(transaction, before);
       throw e;
     }
@@ -301,7 +318,10 @@ public final class SqlEngine {
   }
 
   private void requireWritable(SessionContext session, StatementPlan plan) {
-    boolean changes = !plan.reads() || !plan.basis().tablesForUpdate().isEmpty();
+    boolean changes = false;
+    for (TableDef table : plan.basis().tables()) {
+      changes |= !table.temporary() && plan.locksToWrite(table);
+    }
     if (changes) {
       session.requireNoReadLock();
     }
@@ -360,7 +380,11 @@ public final class SqlEngine {
   }
 
   private void ddl(SessionContext session, Statement.Ddl ddl, ResultSink sink) {
-    beginDdl(session);
+    if (!DdlTarget.onlyTemporary(ddl, session)) {
+      beginDdl(session);
+    } else if (!ddl.temporary()) {
+      session.implicitCommit();
+    }
     if (ddl instanceof Statement.CreateTable create && create.rows() != null) {
       createFromQuery(session, create, sink);
       return;
@@ -383,8 +407,13 @@ public final class SqlEngine {
     String schema = named != null ? named : session.currentSchema();
     Statement.Query query = new Statement.Query(create.rows().query(), List.of());
     BoundQuery bound = (BoundQuery) bind(query, session, List.of());
-    TableFromQuery table = new TableFromQuery(create, bound.columns(), engine.catalog());
-    boolean exists = schema != null && engine.catalog().table(schema, create.name().name()) != null;
+    TableFromQuery table =
+        new TableFromQuery(
+            create,
+            bound.columns(),
+            (database, name) -> catalogTables.resolve(session, database, name));
+    TableStore store = create.temporary() ? session.temporaryTables() : engine;
+    boolean exists = schema != null && store.catalog().table(schema, create.name().name()) != null;
     try {
       DdlTarget.runLocked(create, session, () -> ddlExecutor(session).run(table.definition()));
     } catch (EngineException e) {
@@ -395,16 +424,24 @@ public final class SqlEngine {
       return;
     }
     Statement rows = new Statement.Dml(table.insert(schema));
+    Binder filling =
+        new Binder(catalogTables.filling(store.catalog().table(schema, create.name().name())));
+    Runnable commit = create.temporary() ? () -> {} : session::implicitCommit;
     try {
       run(
           session,
           NO_PARAMETERS,
           sink,
-          fresh -> planned(session, rows, NO_PARAMETERS, engine.catalog().version()));
-      session.implicitCommit();
+          fresh ->
+              planned(
+                  session,
+                  () -> filling.bind(rows, session, List.of()),
+                  NO_PARAMETERS,
+                  engine.catalog().version()));
+      commit.run();
     } catch (RuntimeException e) {
-      session.implicitCommit();
-      engine.dropTable(schema, create.name().name(), 1);
+      commit.run();
+      store.dropTable(schema, create.name().name(), 1);
       throw e;
     }
   }

@@ -79,7 +79,10 @@ final class StatementPlanner {
             parameters != null,
             new ScanLocking(bound, session.readLocking()),
             engine,
-            def -> engine.openTable(transaction, def.schema(), def.name()),
+            def ->
+                def.temporary()
+                    ? session.temporaryTables().open(def)
+                    : engine.openTable(transaction, def.schema(), def.name()),
             this::virtualScan);
     return switch (bound) {
       case BoundQuery query -> query(query, context, catalogVersion);
@@ -278,12 +281,13 @@ final class StatementPlanner {
     PlanNode source = QueryPlanner.changes(context, update.source());
     List<RexNode> values = update.assignments().stream().map(BoundAssignment::value).toList();
     boolean readsItself = TableScans.of(update.table(), update.source(), values) > 1;
+    int movedAhead = def.temporary() ? Integer.MAX_VALUE : MOVED_ROWS_READ_AHEAD;
     return new UpdatePlan(
         basis(update, context, catalogVersion),
         target,
         source,
         change,
-        readsItself ? Integer.MAX_VALUE : moves(source, change, def) ? MOVED_ROWS_READ_AHEAD : 0,
+        readsItself ? Integer.MAX_VALUE : moves(source, change, def) ? movedAhead : 0,
         unkeyed(source, target.ordinal()));
   }
 

@@ -69,17 +69,27 @@ final class StatementTables {
     boolean unchanged = true;
     for (int i : order) {
       TableDef def = defs.get(i);
-      boolean writes = written.test(def);
-      session.requireTable(def.schema(), def.name(), writes);
-      if (writes) {
-        session.requireNoReadLock();
-        tables[i] = engine.openTableToWrite(transaction, def.schema(), def.name());
-      } else {
-        tables[i] = engine.openTable(transaction, def.schema(), def.name());
-      }
+      tables[i] =
+          def.temporary()
+              ? session.temporaryTables().open(def)
+              : openPermanent(engine, session, transaction, def, written.test(def));
       TableDef current = tables[i].def();
       unchanged &= current.id() == def.id() && current.version() == def.version();
     }
     return unchanged ? tables : null;
+  }
+
+  private static Table openPermanent(
+      Engine engine,
+      SessionContext session,
+      Transaction transaction,
+      TableDef def,
+      boolean writes) {
+    session.requireTable(def.schema(), def.name(), writes);
+    if (!writes) {
+      return engine.openTable(transaction, def.schema(), def.name());
+    }
+    session.requireNoReadLock();
+    return engine.openTableToWrite(transaction, def.schema(), def.name());
   }
 }

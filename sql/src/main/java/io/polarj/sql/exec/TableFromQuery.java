@@ -1,16 +1,17 @@
 package io.polarj.sql.exec;
 
-import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.MySqlInsert;
 import io.polarj.sql.ast.Statement.CreateTable;
+import io.polarj.sql.catalog.CatalogTables;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNodeList;
@@ -23,12 +24,15 @@ final class TableFromQuery {
 
   private final CreateTable written;
   private final List<ResultColumn> columns;
-  private final Catalog catalog;
+  private final BiFunction<String, String, TableDef> tables;
 
-  TableFromQuery(CreateTable written, List<ResultColumn> columns, Catalog catalog) {
+  TableFromQuery(
+      CreateTable written,
+      List<ResultColumn> columns,
+      BiFunction<String, String, TableDef> tables) {
     this.written = written;
     this.columns = columns;
-    this.catalog = catalog;
+    this.tables = tables;
   }
 
   /** Columns that the query does not have come first; those that it has are as they are defined. */
@@ -67,7 +71,7 @@ final class TableFromQuery {
     TableDef origin =
         column.schema().isEmpty() || column.originalTable().isEmpty()
             ? null
-            : catalog.table(column.schema(), column.originalTable());
+            : tables.apply(column.schema(), column.originalTable());
     int ordinal = origin == null ? -1 : origin.column(column.originalName());
     if (ordinal < 0) {
       ColumnType type = stored(column.type());
@@ -123,7 +127,7 @@ final class TableFromQuery {
     return new MySqlInsert(
         pos,
         written.rows().mode(),
-        new SqlIdentifier(List.of(schema, written.name().name()), pos),
+        new SqlIdentifier(List.of(schema, CatalogTables.NEW_TABLE), pos),
         written.rows().query(),
         names,
         null,

@@ -77,6 +77,14 @@ final class Authorizer {
     return Resource.table(name.schema(), name.name());
   }
 
+  /** For the statements in which a temporary table hides the permanent one. */
+  private Resource tableOrTemporary(TableName written) {
+    Resource table = table(written);
+    return session.temporaryTables().table(table.schema(), table.name()) == null
+        ? table
+        : Resource.TEMPORARY_TABLE;
+  }
+
   /** Null means the current database. */
   private Resource database(String schema) {
     return Resource.database(table(new TableName(schema, "")).schema());
@@ -95,16 +103,26 @@ final class Authorizer {
       case Statement.DropDatabase drop -> privileges.require(DROP, database(drop.name()));
       case Statement.CreateTable create -> createTable(create);
       case Statement.CreateTableLike create -> {
-        require(create.name(), CREATE);
-        require(create.like(), SELECT);
+        if (create.temporary()) {
+          privileges.require(CREATE_TEMPORARY_TABLES, database(create.name().schema()));
+        } else {
+          require(create.name(), CREATE);
+        }
+        privileges.require(SELECT, tableOrTemporary(create.like()));
       }
       case Statement.DropTable drop when drop.temporary() -> {} // the session owns these tables
-      case Statement.DropTable drop -> drop.names().forEach(name -> require(name, DROP));
-      case Statement.Truncate truncate -> require(truncate.table(), DROP);
-      case Statement.CreateIndex create -> require(create.table(), INDEX);
-      case Statement.DropIndex drop -> require(drop.table(), INDEX);
+      case Statement.DropTable drop ->
+          drop.names().forEach(name -> privileges.require(DROP, tableOrTemporary(name)));
+      case Statement.Truncate truncate ->
+          privileges.require(DROP, tableOrTemporary(truncate.table()));
+      case Statement.CreateIndex create ->
+          privileges.require(INDEX, tableOrTemporary(create.table()));
+      case Statement.DropIndex drop -> privileges.require(INDEX, tableOrTemporary(drop.table()));
       case Statement.RenameTable rename ->
           rename.renames().forEach(step -> rename(step.from(), step.to()));
+      case Statement.AlterTable alter
+          when tableOrTemporary(alter.table()).equals(Resource.TEMPORARY_TABLE) ->
+          alter.actions().forEach(this::alterTemporary);
       case Statement.AlterTable alter -> alterTable(alter);
     }
   }
@@ -119,6 +137,12 @@ final class Authorizer {
       require(create.name(), INSERT);
     }
     create.constraints().forEach(constraint -> references(create.name(), constraint));
+  }
+
+  private void alterTemporary(Statement.AlterAction action) {
+    if (action instanceof Statement.AlterAction.RenameTo rename) {
+      privileges.require(CREATE_TEMPORARY_TABLES, database(rename.name().schema()));
+    }
   }
 
   private void alterTable(Statement.AlterTable alter) {
@@ -207,8 +231,8 @@ final class Authorizer {
               TRIGGERS,
               EVENTS ->
               () -> privileges.requireVisible(database(show.schema()));
-          case COLUMNS, INDEXES -> () -> privileges.requireVisible(table(show.object()));
-          case CREATE_TABLE -> () -> requireAnyOnWholeTable(table(show.object()));
+          case COLUMNS, INDEXES -> () -> privileges.requireVisible(tableOrTemporary(show.object()));
+          case CREATE_TABLE -> () -> requireAnyOnWholeTable(tableOrTemporary(show.object()));
           case ENGINE_INNODB_STATUS -> () -> privileges.requireGlobal(PROCESS);
           case REPLICA_STATUS, SLAVE_STATUS, MASTER_STATUS, BINARY_LOGS ->
               () -> privileges.requireGlobal(SUPER, REPLICATION_CLIENT);

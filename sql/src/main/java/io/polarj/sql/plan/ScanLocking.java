@@ -45,7 +45,7 @@ public final class ScanLocking {
             yield true;
           }
         };
-    withoutClause = shared ? ReadMode.FOR_SHARE : ReadMode.SNAPSHOT;
+    withoutClause = shared && locking != ReadLocking.NONE ? ReadMode.FOR_SHARE : ReadMode.SNAPSHOT;
     updates = statement instanceof BoundUpdate;
   }
 

@@ -8,6 +8,8 @@ import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.engine.schema.Collation;
+import io.polarj.engine.temporary.TemporaryMemory;
+import io.polarj.engine.temporary.TemporaryTables;
 import io.polarj.sql.account.Account;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privilege;
@@ -16,6 +18,7 @@ import io.polarj.sql.account.Resource;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.SystemVariable;
+import io.polarj.sql.variable.TableVariables;
 import io.polarj.sql.variable.VariableReference;
 import io.polarj.sql.variable.VariableValues;
 import io.polarj.sql.variable.Variables;
@@ -42,6 +45,8 @@ public final class Session implements SessionContext, Client {
   private final SessionConsistency consistency;
   private final SessionTracker tracker;
   private final SessionXa xa;
+  private final TemporaryTables temporaryTables;
+  private long planKeyTemporaryVersion;
   private final SessionSecurity security;
   private volatile String user = "";
   private volatile String currentSchema;
@@ -64,10 +69,17 @@ public final class Session implements SessionContext, Client {
     this.warnings = new Warnings(variables);
     this.consistency = new SessionConsistency(services.engine(), this);
     this.tracker = new SessionTracker(this, variables.values());
+    this.temporaryTables =
+        new TemporaryTables(
+            services.engine()::catalog,
+            new TemporaryMemory(
+                services.sessions().temporaryBytes(),
+                () -> variables.get(TableVariables.TEMPORARY_TABLE_MEMORY)));
     TableLocks tableLocks = new TableLocks(services.engine(), this);
     this.locks = new SessionLocks(services.engine(), this, tableLocks);
     this.transaction =
-        new SessionTransaction(services.engine(), this, tableLocks, consistency, variables);
+        new SessionTransaction(
+            services.engine(), this, tableLocks, consistency, variables, temporaryTables.undo());
     this.xa = new SessionXa(this, transaction);
     this.statement = new CurrentStatement(services.clock());
   }
@@ -123,6 +135,11 @@ public final class Session implements SessionContext, Client {
     return security.configuredAccounts();
   }
 
+  @Override
+  public TemporaryTables temporaryTables() {
+    return temporaryTables;
+  }
+
   public SessionXa xa() {
     return xa;
   }
@@ -173,7 +190,9 @@ public final class Session implements SessionContext, Client {
 
   @Override
   public ReadLocking readLocking() {
-    return transaction.readLocking();
+    return refusesWrites() && !temporaryTables.isEmpty()
+        ? ReadLocking.NONE
+        : transaction.readLocking();
   }
 
   @Override
@@ -389,11 +408,19 @@ public final class Session implements SessionContext, Client {
     if (planKey == null
         || !privileges.equals(planKeyPrivileges)
         || planKeyLocking != locking
+        || planKeyTemporaryVersion != temporaryTables.version()
         || planKeyValues != variables.values()) {
       planKeyValues = variables.values();
       planKeyLocking = locking;
+      planKeyTemporaryVersion = temporaryTables.version();
       planKey =
-          privileges.planKey() + "\0" + currentSchema + "\0" + locking + planKeyValues.planKey();
+          privileges.planKey()
+              + "\0"
+              + currentSchema
+              + "\0"
+              + planKeyTemporaryVersion
+              + locking
+              + planKeyValues.planKey();
     }
     planKeyPrivileges = privileges; // keeps the comparison above an identity check
     return planKey;
@@ -486,8 +513,9 @@ public final class Session implements SessionContext, Client {
     return statement.process(connectionId, user, currentSchema);
   }
 
-  /** Rolls back the open transaction and releases all locks. */
+  /** Drops the temporary tables, rolls back the open transaction and releases all locks. */
   public void close() {
+    temporaryTables.dropAll();
     xa.release();
     transaction.rollback();
     locks.releaseAll();

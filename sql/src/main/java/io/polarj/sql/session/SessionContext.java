@@ -6,6 +6,7 @@ import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.engine.schema.Collation;
+import io.polarj.engine.temporary.TemporaryTables;
 import io.polarj.sql.account.Account;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privileges;
@@ -101,6 +102,10 @@ public interface SessionContext {
    */
   default boolean refusesWrites() {
     return false;
+  }
+
+  default TemporaryTables temporaryTables() {
+    return TemporaryTables.none();
   }
 
   /** Whether LOCK TABLES is in force: each table is to be asked for before it is used. */

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 public final class SessionRegistry {
   private final UserLocks userLocks = new UserLocks();
 
+  private final AtomicLong temporaryBytes = new AtomicLong();
+
   private record Entry(Session session, Runnable disconnect) {}
 
   private final AtomicLong nextId = new AtomicLong(1);
@@ -67,5 +69,10 @@ public final class SessionRegistry {
   /** The locks of GET_LOCK. */
   public UserLocks userLocks() {
     return userLocks;
+  }
+
+  /** The heap that the temporary tables of all sessions use. */
+  AtomicLong temporaryBytes() {
+    return temporaryBytes;
   }
 }

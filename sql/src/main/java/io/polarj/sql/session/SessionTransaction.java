@@ -6,6 +6,7 @@ import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionStatus;
+import io.polarj.engine.temporary.TemporaryUndo;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.variable.SystemVariable;
 import io.polarj.sql.variable.VariableValues;
@@ -18,13 +19,14 @@ import java.util.List;
  * commits, named savepoints. One thread, but {@link #interrupt} may come from any.
  */
 public final class SessionTransaction {
-  private record Named(String name, Savepoint savepoint) {}
+  private record Named(String name, Savepoint savepoint, int temporarySavepoint) {}
 
   private final Engine engine;
   private final Client client;
   private final TableLocks tableLocks;
   private final SessionConsistency consistency;
   private final SessionVariables variables;
+  private final TemporaryUndo temporaryUndo;
   private final List<Named> savepoints = new ArrayList<>();
   private volatile Transaction current;
   private volatile boolean used;
@@ -44,7 +46,9 @@ public final class SessionTransaction {
       Client client,
       TableLocks tableLocks,
       SessionConsistency consistency,
-      SessionVariables variables) {
+      SessionVariables variables,
+      TemporaryUndo temporaryUndo) {
+    this.temporaryUndo = temporaryUndo;
     this.engine = engine;
     this.client = client;
     this.tableLocks = tableLocks;
@@ -222,6 +226,7 @@ public final class SessionTransaction {
   void rollback() {
     requireNoSubstatement();
     xaState.require(XaState.NONE);
+    temporaryUndo.rollbackTo(0);
     Transaction transaction = forget();
     if (transaction != null && transaction.active()) {
       transaction.rollback();
@@ -238,6 +243,7 @@ public final class SessionTransaction {
       return;
     }
     if (transaction.rolledBack() || !transaction.active()) {
+      temporaryUndo.rollbackTo(0);
       forget();
       xaState = xaState == XaState.NONE ? XaState.NONE : XaState.ROLLBACK_ONLY;
     } else if (!explicit && autocommit()) {
@@ -254,13 +260,14 @@ public final class SessionTransaction {
       return; // autocommit: MySQL accepts it without effect
     }
     savepoints.removeIf(entry -> entry.name().equalsIgnoreCase(name));
-    savepoints.add(new Named(name, require().savepoint()));
+    savepoints.add(new Named(name, require().savepoint(), temporaryUndo.savepoint()));
   }
 
   public void rollbackTo(String name) {
     xaState.requireEither(XaState.NONE, XaState.ACTIVE);
     int at = indexOf(name);
     current.rollbackTo(savepoints.get(at).savepoint());
+    temporaryUndo.rollbackTo(savepoints.get(at).temporarySavepoint());
     savepoints.subList(at + 1, savepoints.size()).clear();
   }
 
@@ -293,7 +300,10 @@ public final class SessionTransaction {
     xaState = state;
   }
 
-  /** Detaches the transaction from the session without ending it. */
+  /**
+   * Detaches the transaction from the session without ending it. Its changes to temporary tables
+   * become final.
+   */
   Transaction forget() {
     Transaction transaction = current;
     current = null;
@@ -301,6 +311,7 @@ public final class SessionTransaction {
     used = false;
     characteristics = null;
     savepoints.clear();
+    temporaryUndo.commit();
     return transaction;
   }
 }

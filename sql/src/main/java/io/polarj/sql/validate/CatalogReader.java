@@ -124,7 +124,7 @@ final class CatalogReader implements SqlValidatorCatalogReader {
     if (known != null) {
       return known;
     }
-    TableDef def = lookup.table(schema, name);
+    TableDef def = lookup.resolve(session, schema, name);
     if (def == null) {
       return null;
     }
@@ -140,9 +140,10 @@ final class CatalogReader implements SqlValidatorCatalogReader {
     if (schema == null) {
       throw SqlError.NO_DB.with();
     }
-    // First, so that the error does not reveal whether the table exists.
-    privileges().requireVisible(Resource.table(schema, name));
     PolarTable table = find(schema, name);
+    // First, so that the error does not reveal whether the table exists.
+    privileges()
+        .requireVisible(table == null ? Resource.table(schema, name) : Resource.table(table.def()));
     if (table == null) {
       throw lookup.schemaExists(schema)
           ? SqlError.NO_SUCH_TABLE.with(schema, name)

@@ -12,6 +12,11 @@ public interface TableLookup {
   /** The table's definition, or null. */
   TableDef table(String schema, String name);
 
+  /** Like {@link #table}, but includes the session's temporary tables. */
+  default TableDef resolve(SessionContext session, String schema, String name) {
+    return table(schema, name);
+  }
+
   /** Whether that schema's tables are computed (information_schema) and not the engine's. */
   boolean virtual(String schema);
 

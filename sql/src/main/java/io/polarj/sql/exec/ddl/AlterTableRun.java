@@ -1,10 +1,10 @@
 package io.polarj.sql.exec.ddl;
 
 import io.polarj.engine.api.CatalogEdit;
-import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Reference;
 import io.polarj.engine.api.TableChange.Contents;
+import io.polarj.engine.api.TableStore;
 import io.polarj.engine.schema.CheckConstraint;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.Constraint;
@@ -26,7 +26,7 @@ import java.util.function.Function;
  * format or the statement asks for a rebuild. Used once, by one thread.
  */
 final class AlterTableRun {
-  private final Engine engine;
+  private final TableStore store;
   private final SessionContext session;
   private final Defaults defaults;
   private final TableDef old;
@@ -36,15 +36,19 @@ final class AlterTableRun {
   private final ConstraintRules rules;
 
   AlterTableRun(
-      Engine engine, SessionContext session, Defaults defaults, TableDef old, ObjectName newName) {
-    this.engine = engine;
+      TableStore store,
+      SessionContext session,
+      Defaults defaults,
+      TableDef old,
+      ObjectName newName) {
+    this.store = store;
     this.session = session;
     this.defaults = defaults;
     this.old = old;
     this.newName = newName;
     oldName = ObjectName.of(old);
-    edit = new CatalogEdit(engine.catalog());
-    rules = new ConstraintRules(edit, session, defaults);
+    edit = new CatalogEdit(store.catalog());
+    rules = new ConstraintRules(edit, old.temporary(), session, defaults);
   }
 
   void run(List<AlterAction> actions, int waitSeconds) {
@@ -63,7 +67,7 @@ final class AlterTableRun {
       affected.addAll(edit.relatedTables(newName));
     }
     affected.add(oldName);
-    engine.blockWriters(affected, waitSeconds);
+    store.blockWriters(affected, waitSeconds);
 
     List<Constraint> added = constraints.apply(columns);
     if (alteration.rebuildRequested() || !columns.keepsRows()) {
@@ -74,7 +78,7 @@ final class AlterTableRun {
       edit.rename(oldName, newName);
       rules.validate(edit.table(newName.schema(), newName.table()), List.of());
     }
-    engine.alterTables(edit.changes(), tables -> verify(added, tables), waitSeconds);
+    store.alterTables(edit.changes(), tables -> verify(added, tables), waitSeconds);
   }
 
   /** Checks the existing rows against the added constraints, in one pass. */

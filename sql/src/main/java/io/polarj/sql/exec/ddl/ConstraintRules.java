@@ -9,6 +9,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
@@ -24,11 +25,19 @@ import java.util.stream.Collectors;
  * guarantee what the write path relies on: if both tables of a foreign key exist, both have its
  * columns with compatible types and an index on them.
  */
-record ConstraintRules(Catalog catalog, SessionContext session, Defaults expressions) {
+record ConstraintRules(
+    Catalog catalog, boolean temporary, SessionContext session, Defaults expressions) {
   private static final int MAX_NAME_LENGTH = 64;
 
   /** Validates a new or changed table, whose constraints include the {@code added} ones. */
   void validate(TableDef table, List<Constraint> added) {
+    if (temporary && !table.foreignKeys().isEmpty()) {
+      throw SqlError.CANNOT_ADD_FOREIGN.with();
+    }
+    if (temporary
+        && table.indexes().stream().anyMatch(index -> index.kind() == IndexKind.FULLTEXT)) {
+      throw SqlError.FULLTEXT_ON_TEMPORARY_TABLE.with();
+    }
     validateNames(table);
     for (ForeignKey key : table.foreignKeys()) {
       validateChild(table, key, added.contains(key));

@@ -1,15 +1,16 @@
 package io.polarj.sql.exec.ddl;
 
-import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.CatalogEdit;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Reference;
 import io.polarj.engine.api.TableChange;
+import io.polarj.engine.api.TableStore;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.temporary.TemporaryTables;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.Statement.AlterAction;
 import io.polarj.sql.ast.Statement.AlterTable;
@@ -36,7 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Runs one DDL statement. One use, one thread; the session's transaction has been committed. */
+/** Runs one DDL statement. One use, one thread. */
 public final class DdlExecutor {
   private final Engine engine;
   private final SessionContext session;
@@ -71,8 +72,9 @@ public final class DdlExecutor {
       case DropTable drop -> dropTables(drop);
       case Truncate truncate -> {
         TableDef table = existing(truncate.table());
-        rules(engine.catalog()).requireTruncatable(table);
-        engine.truncateTable(table.schema(), table.name(), waitSeconds);
+        TableStore store = store(table.temporary());
+        rules(store).requireTruncatable(table);
+        store.truncateTable(table.schema(), table.name(), waitSeconds);
       }
       case CreateIndex create ->
           alter(create.table(), List.of(new AlterAction.AddIndex(create.index())));
@@ -99,9 +101,13 @@ public final class DdlExecutor {
     return SqlError.DBACCESS_DENIED.with(user[0], user.length > 1 ? user[1] : "", schema);
   }
 
+  private TableStore store(boolean temporary) {
+    return temporary ? session.temporaryTables() : engine;
+  }
+
   private TableDef existing(TableName name) {
     String schema = schema(name);
-    TableDef table = engine.catalog().table(schema, name.name());
+    TableDef table = session.temporaryTables().resolve(engine.catalog(), schema, name.name());
     if (table == null) {
       throw SqlError.NO_SUCH_TABLE.with(schema, name.name());
     }
@@ -155,11 +161,11 @@ public final class DdlExecutor {
   }
 
   /** Whether the table is to be created; false after a note that it is there already. */
-  private boolean absent(String schema, String table, boolean ifNotExists) {
+  private boolean absent(TableStore store, String schema, String table, boolean ifNotExists) {
     if (!engine.catalog().schemaExists(schema)) {
       throw SqlError.BAD_DB.with(schema);
     }
-    if (engine.catalog().table(schema, table) == null) {
+    if (store.catalog().table(schema, table) == null) {
       return true;
     }
     if (!ifNotExists) {
@@ -170,11 +176,9 @@ public final class DdlExecutor {
   }
 
   private void createTable(CreateTable create) {
-    if (create.temporary()) {
-      throw SqlError.NOT_SUPPORTED_YET.with("CREATE TEMPORARY TABLE");
-    }
+
     String schema = schema(create.name());
-    if (!absent(schema, create.name().name(), create.ifNotExists())) {
+    if (!absent(store(create.temporary()), schema, create.name().name(), create.ifNotExists())) {
       return;
     }
     Collation collation = Collations.of(create.options(), engine.catalog().collation(schema));
@@ -198,35 +202,37 @@ public final class DdlExecutor {
                 create.collated(),
                 null),
             schema);
-    create(definition, create.constraints());
+    create(store(create.temporary()), definition, create.constraints());
   }
 
-  private void create(TableDef table, List<Constraint> written) {
+  private void create(TableStore store, TableDef table, List<Constraint> written) {
     List<ObjectName> related = new ArrayList<>(NewConstraints.parents(written, table.schema()));
-    related.addAll(engine.catalog().relatedTables(ObjectName.of(table)));
-    engine.blockWriters(related, waitSeconds);
+    related.addAll(store.catalog().relatedTables(ObjectName.of(table)));
+    store.blockWriters(related, waitSeconds);
     List<Constraint> constraints =
         NewConstraints.complete(written, List.of(), table, engine.catalog());
     TableDef definition = table.withConstraints(constraints);
     defaults.checks(definition, session);
-    rules(engine.catalog()).validate(definition, constraints);
-    engine.createTable(definition, waitSeconds);
+    rules(store).validate(definition, constraints);
+    store.createTable(definition, waitSeconds);
   }
 
-  private ConstraintRules rules(Catalog catalog) {
-    return new ConstraintRules(catalog, session, defaults);
+  private ConstraintRules rules(TableStore store) {
+    return new ConstraintRules(
+        store.catalog(), store instanceof TemporaryTables, session, defaults);
   }
 
   /** As in MySQL, the copy has no foreign keys, and its CHECK constraints get generated names. */
   private void createTableLike(CreateTableLike create) {
     TableDef like = existing(create.like());
     String schema = schema(create.name());
-    if (!absent(schema, create.name().name(), create.ifNotExists())) {
+    if (!absent(store(create.temporary()), schema, create.name().name(), create.ifNotExists())) {
       return;
     }
     Map<String, String> options =
         TableOptions.withCollation(like.options(), TableOptions.collation(like, engine.catalog()));
     create(
+        store(create.temporary()),
         like.withName(schema, create.name().name()).withOptions(options),
         like.checks().stream().<Constraint>map(check -> check.withName(null)).toList());
   }
@@ -236,9 +242,12 @@ public final class DdlExecutor {
     List<String> unknown = new ArrayList<>();
     for (TableName name : drop.names()) {
       String schema = schema(name);
-      TableDef table = drop.temporary() ? null : engine.catalog().table(schema, name.name());
+      TableDef table =
+          session.temporaryTables().resolve(store(drop.temporary()).catalog(), schema, name.name());
       if (table == null) {
         unknown.add(schema + "." + name.name());
+      } else if (tables.contains(table)) {
+        throw SqlError.NONUNIQ_TABLE.with(name.name());
       } else {
         tables.add(table);
       }
@@ -246,14 +255,17 @@ public final class DdlExecutor {
     if (!unknown.isEmpty() && !drop.ifExists()) {
       throw SqlError.BAD_TABLE.with(String.join(",", unknown));
     }
-    prepareToDrop(tables);
+    List<TableDef> permanent = tables.stream().filter(table -> !table.temporary()).toList();
+    if (!permanent.isEmpty()) {
+      prepareToDrop(permanent);
+    }
     unknown.forEach(name -> session.note(SqlError.BAD_TABLE, name));
-    tables.forEach(t -> engine.dropTable(t.schema(), t.name(), waitSeconds));
+    tables.forEach(t -> store(t.temporary()).dropTable(t.schema(), t.name(), waitSeconds));
   }
 
   /** Refuses to drop referenced tables, and locks the parents that lose a child. */
   private void prepareToDrop(List<TableDef> tables) {
-    rules(engine.catalog()).requireDroppable(tables);
+    rules(engine).requireDroppable(tables);
     engine.blockWriters(
         Reference.declaredBy(tables.stream()).stream().map(Reference::parent).toList(),
         waitSeconds);
@@ -268,7 +280,10 @@ public final class DdlExecutor {
     engine.blockWriters(related, waitSeconds);
     CatalogEdit edit = new CatalogEdit(engine.catalog());
     statement.renames().forEach(step -> edit.rename(qualified(step.from()), qualified(step.to())));
-    edit.changes().forEach(change -> rules(edit).validate(change.definition(), List.of()));
+    edit.changes()
+        .forEach(change ->
+            new ConstraintRules(edit, false, session, defaults)
+                .validate(change.definition(), List.of()));
     engine.alterTables(edit.changes(), TableChange.Verifier.NONE, waitSeconds);
   }
 
@@ -285,7 +300,8 @@ public final class DdlExecutor {
       }
     }
     if (!actions.isEmpty()) {
-      new AlterTableRun(engine, session, defaults, table, newName).run(actions, waitSeconds);
+      new AlterTableRun(store(table.temporary()), session, defaults, table, newName)
+          .run(actions, waitSeconds);
     }
   }
 }

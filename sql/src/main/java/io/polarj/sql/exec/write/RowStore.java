@@ -65,7 +65,8 @@ final class RowStore {
     this.cause = cause;
     depth = cause == null ? 1 : cause.depth + 1;
     transaction = execution.transaction();
-    enforced = execution.session().variable(Variables.FOREIGN_KEY_CHECKS);
+    enforced =
+        !table.def().temporary() && execution.session().variable(Variables.FOREIGN_KEY_CHECKS);
     if (enforced) {
       for (ForeignKey key : table.def().foreignKeys()) {
         parents.add(new ParentCheck(engine, transaction, new Reference(table.def(), key)));
