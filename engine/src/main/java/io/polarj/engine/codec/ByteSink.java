@@ -44,6 +44,12 @@ final class ByteSink {
     length += count;
   }
 
+  void invertFrom(int start) {
+    for (int i = start; i < length; i++) {
+      bytes[i] = (byte) ~bytes[i];
+    }
+  }
+
   byte[] toArray() {
     return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
   }

@@ -242,10 +242,22 @@ public final class KeyCodec {
   }
 
   /** The keys of a range; over a column prefix at least these, for the key holds less. */
-  public KeyBounds bounds(KeyRange range) {
+  public KeyBounds bounds(KeyRange values) {
+    KeyRange range = inKeyOrder(values);
     byte[] low = range.low() == null ? null : bound(range.low(), range.lowInclusive(), true);
     byte[] high = range.high() == null ? null : bound(range.high(), range.highInclusive(), false);
     return new KeyBounds(low, high);
+  }
+
+  /** Exchanges the ends of a range whose last bounded part is descending. */
+  public KeyRange inKeyOrder(KeyRange range) {
+    int parts =
+        Math.max(
+            range.low() == null ? 0 : range.low().length,
+            range.high() == null ? 0 : range.high().length);
+    return parts > 0 && own[parts - 1].descending()
+        ? new KeyRange(range.high(), range.highInclusive(), range.low(), range.lowInclusive())
+        : range;
   }
 
   private byte[] bound(Object[] values, boolean inclusive, boolean low) {
@@ -253,8 +265,9 @@ public final class KeyCodec {
     boolean whole = inclusive;
     for (int i = 0; i < values.length; i++) {
       if (values[i] == null && !own[i].nullable()) {
-        // NULL sorts before every value of this column: all that begins so far is above it.
-        return sink.toArray();
+        // NULL is less than every value of this column.
+        whole = low != own[i].descending();
+        break;
       }
       own[i].write(sink, values[i]);
       if (own[i].cut(values[i])) {

@@ -13,7 +13,8 @@ import java.nio.charset.StandardCharsets;
  * concatenated. Nullable columns begin with 0 for NULL and 1 for a value. Stateless.
  *
  * <p>Numbers are big-endian with the sign flipped; bytes and characters are escaped (0 becomes 1 1,
- * 1 becomes 1 2) and end with 0, except for sort keys that end themselves.
+ * 1 becomes 1 2) and end with 0, except for sort keys that end themselves. A descending part has
+ * all bits inverted.
  */
 final class KeyPart {
   private static final int END = 0;
@@ -22,10 +23,12 @@ final class KeyPart {
   private final int column;
   private final int prefixLength;
   private final boolean nullable;
+  private final boolean descending;
   private final ColumnForm form;
 
   KeyPart(ColumnDef definition, IndexColumn part) {
     this.column = part.column();
+    this.descending = part.descending();
     this.nullable = definition.nullable();
     this.form = new ColumnForm(definition.type());
     int length = definition.type().length();
@@ -61,7 +64,30 @@ final class KeyPart {
         : value instanceof String s && s.codePointCount(0, s.length()) >= prefixLength;
   }
 
+  boolean descending() {
+    return descending;
+  }
+
   void write(ByteSink sink, Object value) {
+    int start = sink.length();
+    writeAscending(sink, value);
+    if (descending) {
+      sink.invertFrom(start);
+    }
+  }
+
+  /** The key with this part in its ascending form. The later parts are not valid in the result. */
+  private byte[] ascending(byte[] key, int offset) {
+    if (!descending) {
+      return key;
+    }
+    ByteSink copy = new ByteSink(key.length);
+    copy.putAll(key);
+    copy.invertFrom(offset);
+    return copy.toArray();
+  }
+
+  private void writeAscending(ByteSink sink, Object value) {
     if (value == null) {
       if (!nullable) {
         throw new IllegalArgumentException("column " + column + " can not be NULL");
@@ -153,7 +179,8 @@ final class KeyPart {
   }
 
   /** The offset behind this part, which begins at {@code offset} of the key. */
-  int skip(byte[] key, int offset) {
+  int skip(byte[] stored, int offset) {
+    byte[] key = ascending(stored, offset);
     int at = offset;
     if (nullable) {
       require(key, at, 1);
@@ -184,14 +211,15 @@ final class KeyPart {
   }
 
   boolean isNull(byte[] key, int offset) {
-    return nullable && key[offset] == 0;
+    return nullable && key[offset] == (descending ? ~0 : 0);
   }
 
   /** The value of a decodable part that begins at {@code offset}. */
-  Object read(byte[] key, int offset) {
-    if (isNull(key, offset)) {
+  Object read(byte[] stored, int offset) {
+    if (isNull(stored, offset)) {
       return null;
     }
+    byte[] key = ascending(stored, offset);
     int at = nullable ? offset + 1 : offset;
     return switch (form.shape()) {
       case NUMBER -> form.fromNumber(readNumber(key, at));
@@ -205,7 +233,7 @@ final class KeyPart {
   }
 
   long readLong(byte[] key, int offset) {
-    return readNumber(key, nullable ? offset + 1 : offset);
+    return readNumber(ascending(key, offset), nullable ? offset + 1 : offset);
   }
 
   byte[] readBytes(byte[] key, int offset) {

@@ -7,6 +7,7 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.ForeignKey;
+import io.polarj.engine.schema.Generation;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
@@ -88,6 +89,11 @@ final class TableCodec {
     string(out, column.comment());
     out.writeBoolean(type.zerofill());
     out.writeBoolean(column.explicitCollation());
+    out.writeBoolean(column.generated());
+    if (column.generated()) {
+      string(out, column.generation().sql());
+      string(out, column.generation().kind().name());
+    }
   }
 
   private static void index(DataOutputStream out, IndexDef index, StoredTable.StoredIndex stored)
@@ -100,6 +106,7 @@ final class TableCodec {
     for (IndexColumn part : index.columns()) {
       out.writeInt(part.column());
       out.writeInt(part.prefixLength());
+      out.writeBoolean(part.descending());
     }
     out.writeInt(stored.rootPageNo());
     out.writeLong(stored.builtLsn());
@@ -202,7 +209,11 @@ final class TableCodec {
     }
     return column
         .withType(in.readBoolean() ? type.withZerofill() : type)
-        .withExplicitCollation(in.readBoolean());
+        .withExplicitCollation(in.readBoolean())
+        .withGeneration(
+            in.readBoolean()
+                ? new Generation(string(in), Generation.Kind.valueOf(string(in)))
+                : null);
   }
 
   private static Collation withKeyVersion1(Collation collation) {
@@ -230,7 +241,7 @@ final class TableCodec {
       if (column < 0 || column >= columns) {
         throw new IOException("index " + name + " of column " + column);
       }
-      parts.add(new IndexColumn(column, in.readInt()));
+      parts.add(new IndexColumn(column, in.readInt(), format > 1 && in.readBoolean()));
     }
 
     stored.add(new StoredTable.StoredIndex(id, in.readInt(), in.readLong()));

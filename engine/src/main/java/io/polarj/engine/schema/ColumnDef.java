@@ -4,6 +4,7 @@ package io.polarj.engine.schema;
  * A column. {@code defaultSql} is the SQL text of the DEFAULT clause ({@code CURRENT_TIMESTAMP(3)},
  * {@code 'abc'}, {@code 0}), null when there is none; {@code onUpdateNow} for ON UPDATE
  * CURRENT_TIMESTAMP. {@code explicitCollation}: the definition named a character set or collation.
+ * {@code generation} is null unless the column is generated.
  */
 public record ColumnDef(
     String name,
@@ -13,7 +14,29 @@ public record ColumnDef(
     boolean autoIncrement,
     boolean onUpdateNow,
     String comment,
-    boolean explicitCollation) {
+    boolean explicitCollation,
+    Generation generation) {
+  public ColumnDef(
+      String name,
+      ColumnType type,
+      boolean nullable,
+      String defaultSql,
+      boolean autoIncrement,
+      boolean onUpdateNow,
+      String comment,
+      boolean explicitCollation) {
+    this(
+        name,
+        type,
+        nullable,
+        defaultSql,
+        autoIncrement,
+        onUpdateNow,
+        comment,
+        explicitCollation,
+        null);
+  }
+
   public ColumnDef(
       String name,
       ColumnType type,
@@ -31,26 +54,87 @@ public record ColumnDef(
 
   public ColumnDef withName(String value) {
     return new ColumnDef(
-        value, type, nullable, defaultSql, autoIncrement, onUpdateNow, comment, explicitCollation);
+        value,
+        type,
+        nullable,
+        defaultSql,
+        autoIncrement,
+        onUpdateNow,
+        comment,
+        explicitCollation,
+        generation);
   }
 
   public ColumnDef withType(ColumnType value) {
     return new ColumnDef(
-        name, value, nullable, defaultSql, autoIncrement, onUpdateNow, comment, explicitCollation);
+        name,
+        value,
+        nullable,
+        defaultSql,
+        autoIncrement,
+        onUpdateNow,
+        comment,
+        explicitCollation,
+        generation);
   }
 
   public ColumnDef withNullable(boolean value) {
     return new ColumnDef(
-        name, type, value, defaultSql, autoIncrement, onUpdateNow, comment, explicitCollation);
+        name,
+        type,
+        value,
+        defaultSql,
+        autoIncrement,
+        onUpdateNow,
+        comment,
+        explicitCollation,
+        generation);
   }
 
   public ColumnDef withDefault(String value) {
     return new ColumnDef(
-        name, type, nullable, value, autoIncrement, onUpdateNow, comment, explicitCollation);
+        name,
+        type,
+        nullable,
+        value,
+        autoIncrement,
+        onUpdateNow,
+        comment,
+        explicitCollation,
+        generation);
   }
 
   public ColumnDef withExplicitCollation(boolean value) {
     return new ColumnDef(
-        name, type, nullable, defaultSql, autoIncrement, onUpdateNow, comment, value);
+        name, type, nullable, defaultSql, autoIncrement, onUpdateNow, comment, value, generation);
+  }
+
+  public ColumnDef withGeneration(Generation value) {
+    return new ColumnDef(
+        name,
+        type,
+        nullable,
+        defaultSql,
+        autoIncrement,
+        onUpdateNow,
+        comment,
+        explicitCollation,
+        value);
+  }
+
+  public boolean generated() {
+    return generation != null;
+  }
+
+  public boolean virtual() {
+    return generated() && generation.kind() != Generation.Kind.STORED;
+  }
+
+  public boolean hidden() {
+    return generated() && generation.kind() == Generation.Kind.KEY_PART;
+  }
+
+  public boolean hasExpressionDefault() {
+    return defaultSql != null && defaultSql.startsWith("(");
   }
 }

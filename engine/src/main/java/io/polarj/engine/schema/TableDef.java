@@ -63,6 +63,11 @@ public record TableDef(
     return -1;
   }
 
+  /** The columns without the hidden ones of functional indexes. The ordinals are the same. */
+  public List<ColumnDef> declaredColumns() {
+    return columns.stream().takeWhile(column -> !column.hidden()).toList();
+  }
+
   public int[] ordinals(List<String> columnNames) {
     int[] ordinals = new int[columnNames.size()];
     Arrays.setAll(ordinals, i -> column(columnNames.get(i)));
@@ -112,7 +117,8 @@ public record TableDef(
   private static boolean startsWith(IndexDef index, int[] ordinals) {
     for (int i = 0; i < ordinals.length; i++) {
       if (i == index.columns().size()
-          || !index.columns().get(i).equals(new IndexColumn(ordinals[i], 0))) {
+          || index.columns().get(i).column() != ordinals[i]
+          || index.columns().get(i).prefixLength() > 0) {
         return false;
       }
     }

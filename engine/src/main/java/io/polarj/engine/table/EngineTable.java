@@ -149,7 +149,9 @@ public final class EngineTable implements Table {
       return new EmptyCursor();
     }
     if (mode.lock() != LockMode.NONE) {
-      ScanLocks rules = new ScanLocks(tree, range, bounds, reverse, mode.lock(), own.isolation());
+      ScanLocks rules =
+          new ScanLocks(
+              tree, tree.codec().inKeyOrder(range), bounds, reverse, mode.lock(), own.isolation());
       return new LockingCursor(table, tree, reader, own, rules, mode, indexOnly, counts.read);
     }
     TreeCursor cursor = tree.tree().scan(bounds, reverse);

@@ -38,7 +38,10 @@ public record TableContents(TableData table) implements TableChange.Contents {
   public void resetAutoIncrement(long next) {
     int column = def().autoIncrementColumn();
     IndexDef index = column < 0 ? null : def().indexStartingWith(column);
-    byte[] key = index == null ? null : firstKey(table.index(index), KeyRange.ALL, true);
+    byte[] key =
+        index == null
+            ? null
+            : firstKey(table.index(index), KeyRange.ALL, !index.columns().getFirst().descending());
     AutoIncrement counter = table.counters().autoIncrement;
     long lowest = 1;
     if (key != null) {

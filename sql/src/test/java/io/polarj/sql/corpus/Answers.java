@@ -3,6 +3,8 @@ package io.polarj.sql.corpus;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.type.NumericTypes;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -16,6 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * What a server answers, as text: names of the columns and rows, or the number of changed rows and
@@ -23,6 +27,9 @@ import java.util.StringJoiner;
  * database made anew.
  */
 final class Answers implements AutoCloseable {
+  /** A comment with the bytes to send for LOAD DATA LOCAL. */
+  private static final Pattern FILE = Pattern.compile("/\\* file:(.*)\\*/");
+
   private final String url;
   private final String database;
   private final boolean prepared;
@@ -73,13 +80,22 @@ final class Answers implements AutoCloseable {
   /** The statement when it has run; null when the error stands in {@code lines}. */
   private Statement run(Connection connection, String sql, List<String> lines) throws SQLException {
     Statement statement = null;
+    Matcher file = FILE.matcher(sql);
+    boolean sendsFile = file.find();
     try {
-      if (prepared) {
+      if (prepared && !sendsFile) {
         PreparedStatement p = connection.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS);
         statement = p;
         p.execute();
       } else {
         statement = connection.createStatement();
+        if (sendsFile) {
+          statement
+              .unwrap(org.mariadb.jdbc.Statement.class)
+              .setLocalInfileInputStream(
+                  new ByteArrayInputStream(
+                      file.group(1).translateEscapes().getBytes(StandardCharsets.ISO_8859_1)));
+        }
         statement.execute(sql, Statement.RETURN_GENERATED_KEYS);
       }
       return statement;
