@@ -2,6 +2,9 @@ package io.polarj.server;
 
 import io.polarj.bench.BenchCommand;
 import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.server.backup.command.BackupCommand;
+import io.polarj.server.backup.command.RestoreCommand;
+import io.polarj.server.branch.BranchCommand;
 import io.polarj.server.command.CheckCommand;
 import io.polarj.server.command.DownCommand;
 import io.polarj.server.command.ReaderCommand;
@@ -45,6 +48,9 @@ import picocli.CommandLine.Command;
       StandbyCommand.class,
       SwitchoverCommand.class,
       ReaderCommand.class,
+      BackupCommand.class,
+      RestoreCommand.class,
+      BranchCommand.class,
       SqlCommand.class,
       CtlCommand.class,
       CheckCommand.class,

@@ -7,11 +7,11 @@ import io.polarj.engine.btree.Modifier;
 import io.polarj.engine.btree.TreeCursor;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.schema.Collation;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -216,12 +216,7 @@ public final class Dictionary {
     public void also(Mtr mtr) {
       version++;
       mtr.logical(
-          LogicalType.DICTIONARY,
-          ByteBuffer.allocate(16)
-              .order(ByteOrder.LITTLE_ENDIAN)
-              .putLong(tableId)
-              .putLong(version)
-              .array());
+          LogicalType.DICTIONARY, LogicalPayload.of(tableId, version, System.currentTimeMillis()));
     }
   }
 

@@ -30,6 +30,11 @@ public final class LogicalPayload {
     return (int) field(payload, 0);
   }
 
+  /** The time of a DICTIONARY record in epoch milliseconds; 0 for a record of redo format 1. */
+  public static long dictionaryMillis(byte[] payload) {
+    return payload.length > 2 * Long.BYTES ? field(payload, 2) : 0;
+  }
+
   /** The time of a TRX_COMMIT record in epoch milliseconds; 0 for a record of redo format 1. */
   public static long commitMillis(byte[] payload) {
     return payload.length > Long.BYTES ? field(payload, 1) : 0;

@@ -10,7 +10,7 @@ public enum LogicalType {
   TRX_ROLLBACK(2),
   /** State of the transaction table, so that a replica can start here: next id, active ids. */
   TRX_STATE(3),
-  /** u64 table id, u64 catalog version: the dictionary changed. */
+  /** u64 table id, u64 catalog version, u64 Unix milliseconds: the dictionary changed. */
   DICTIONARY(4),
   /** Room for other engines: their WAL travels in the same redo. */
   FOREIGN(5),

@@ -77,7 +77,7 @@ public final class RedoFormat {
     return lsn / BLOCK_BYTES * PAYLOAD_BYTES + inBlock - BLOCK_HEADER;
   }
 
-  static String fileName(long number) {
+  public static String fileName(long number) {
     return path("redo-%012d".formatted(number));
   }
 

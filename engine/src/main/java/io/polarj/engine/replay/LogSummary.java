@@ -19,7 +19,7 @@ import java.io.IOException;
  */
 public record LogSummary(
     long endLsn, Timelines timelines, long stateLsn, long nextTrxId, long commitMillis) {
-  static LogSummary at(Checkpoint checkpoint) {
+  public static LogSummary at(Checkpoint checkpoint) {
     return new LogSummary(
         checkpoint.lsn(), checkpoint.timelines().upTo(checkpoint.lsn()), checkpoint.lsn(), 0, 0);
   }
@@ -38,7 +38,7 @@ public record LogSummary(
   }
 
   /** Throws {@code Corruption} if the group is malformed or has an unknown record. */
-  LogSummary after(RedoGroup group) {
+  public LogSummary after(RedoGroup group) {
     var visitor =
         new RedoGroup.Visitor() {
           LogSummary summary =

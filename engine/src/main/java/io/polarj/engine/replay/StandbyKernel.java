@@ -113,6 +113,11 @@ public final class StandbyKernel implements AutoCloseable {
     listeners.add(listener);
   }
 
+  /** Makes an append fail instead of waiting for free space. */
+  public void failWhenOutOfSpace() {
+    log.writer().shortage().close();
+  }
+
   public LogSummary received() {
     return log.summary();
   }

@@ -55,6 +55,22 @@ public final class StandbyRoles {
     StandbyMarker.remove(fileSystem);
   }
 
+  /**
+   * Makes a clone independent: it follows no source, and the original's standbys are not its own.
+   */
+  public static void detachClone(FileSystem fileSystem) throws IOException {
+    if (StandbyMarker.read(fileSystem).isPresent()) {
+      promote(fileSystem, false);
+    }
+    if (hasStandbys(fileSystem)) {
+      HoldFile.write(fileSystem, List.of());
+    }
+  }
+
+  public static boolean hasStandbys(FileSystem fileSystem) throws IOException {
+    return !HoldFile.read(fileSystem).isEmpty();
+  }
+
   private static boolean usable(FileSystem fileSystem) throws IOException {
     return PrimaryEngine.exists(fileSystem)
         && StandbyMarker.read(fileSystem).map(StandbyMarker::consistent).orElse(true);

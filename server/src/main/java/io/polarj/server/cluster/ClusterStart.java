@@ -1,6 +1,8 @@
 package io.polarj.server.cluster;
 
 import io.polarj.platform.net.Address;
+import io.polarj.server.backup.RedoArchiver;
+import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Keys;
@@ -8,6 +10,7 @@ import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.SupportedPlatform;
 import io.polarj.server.role.Networks;
+import io.polarj.server.role.VolumeAccess;
 import io.polarj.server.standby.StandbySetup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +19,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +50,10 @@ public record ClusterStart(
     try {
       Settings settings = Settings.read(data);
       settings.warnings().forEach(LOG::warn);
+      RedoArchiver.target(settings)
+          .ifPresent(store -> progress.accept("redo archive " + store.location()));
+      RestoredDatabase restored = new RestoredDatabase(data);
+      List<Branch> branches = Branch.list(data);
       Ports ports = new Ports(settings.get(Keys.MYSQL_HOST), port, readers);
       ports.checkFree();
       ClusterIdentity known = ClusterIdentity.read(data);
@@ -59,23 +67,50 @@ public record ClusterStart(
                   + data.resolve(ClusterIdentity.FILE)
                   + "): stop what uses it");
       if (known == null) {
-        checkSpace(settings.newClusterBytes());
+        checkSpace(
+            settings.newClusterBytes()
+                + (restored.pending() ? 3 * restored.requireFits(settings.volumeBytes()) : 0));
         standby.ifPresent(setup -> setup.checkSource(settings));
         create(directory, identity);
       }
       directory.writeSqlAddress(new Address(ports.host(), port));
       Consumer<Networks> prepareVolume =
-          networks ->
-              standby.ifPresent(setup ->
-                  setup.prepare(identity, settings, networks, new Address(ports.host(), port)));
+          networks -> {
+            if (restored.pending()) {
+              importRestored(identity, settings, networks, progress);
+            }
+            standby.ifPresent(setup ->
+                setup.prepare(identity, settings, networks, new Address(ports.host(), port)));
+          };
       Cluster cluster =
           processes
               ? ProcessCluster.start(data, identity, settings, ports, prepareVolume, progress)
               : EmbeddedCluster.start(data, identity, settings, ports, prepareVolume, progress);
-      return new Locked(cluster, directory);
+      return new Locked(cluster, Branch.startAll(branches, progress), directory);
     } catch (RuntimeException e) {
       directory.close();
       throw e;
+    }
+  }
+
+  private void importRestored(
+      ClusterIdentity identity, Settings settings, Networks networks, Consumer<String> progress) {
+    try (VolumeAccess access =
+        VolumeAccess.readWrite(
+            "restore",
+            identity,
+            networks,
+            null,
+            settings.volumeBytes(),
+            settings.chunkBytes(),
+            () -> {})) {
+      new RestoredDatabase(data).importInto(access.fileSystem(), progress);
+    } catch (IOException e) {
+      throw new StartException(
+          "cannot copy the restored database into the volume: "
+              + e.getMessage()
+              + "; check the free space, volume.size and disk.size",
+          e);
     }
   }
 
@@ -122,18 +157,18 @@ public record ClusterStart(
   }
 
   /** A cluster that holds its directory until it is closed. */
-  private record Locked(Cluster cluster, DataDirectory directory) implements Cluster {
+  private record Locked(Cluster cluster, List<String> branches, DataDirectory directory)
+      implements Cluster {
     @Override
     public List<String> endpoints() {
-      return cluster.endpoints();
+      return Stream.concat(cluster.endpoints().stream(), branches.stream()).toList();
     }
 
     @Override
     public void close() {
-      try {
-        cluster.close();
-      } finally {
-        directory.close();
+      try (directory;
+          cluster) {
+        Branch.stopAll(directory.path());
       }
     }
   }

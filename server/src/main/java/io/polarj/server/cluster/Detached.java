@@ -5,7 +5,6 @@ import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,12 +42,7 @@ public final class Detached {
   }
 
   private static List<String> command(ClusterStart start) {
-    List<String> options = new ArrayList<>();
-    for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
-      if (option.startsWith("-X") || option.startsWith("-D")) {
-        options.add(option);
-      }
-    }
+
     List<String> arguments =
         new ArrayList<>(
             List.of(
@@ -70,7 +64,7 @@ public final class Detached {
             arguments.add("--reseed");
           }
         });
-    return JavaCommand.of(options, arguments);
+    return JavaCommand.of(JavaCommand.inheritedOptions(), arguments);
   }
 
   private static int await(Process process, Path output, long before)

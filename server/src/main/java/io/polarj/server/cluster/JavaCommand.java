@@ -13,6 +13,13 @@ public final class JavaCommand {
 
   private JavaCommand() {}
 
+  /** This JVM's -X and -D options. */
+  static List<String> inheritedOptions() {
+    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(option -> option.startsWith("-X") || option.startsWith("-D"))
+        .toList();
+  }
+
   /**
    * {@code jvmOptions} before, {@code arguments} after the main class; JDK and class path are this
    * process's.

@@ -5,11 +5,13 @@ import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.page.PageId;
+import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.replay.BaseCopy;
 import io.polarj.engine.replay.StandbyKernel;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.replication.standby.StandbyRoles;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
@@ -72,8 +74,15 @@ public final class OfflineEngine {
       if (!PrimaryEngine.exists(access.fileSystem())) {
         return List.of();
       }
-      PrimaryEngine engine = PrimaryEngine.open(access.fileSystem(), settings.primaryEngine());
+      PrimaryEngine engine = PrimaryEngine.openHeld(access.fileSystem(), settings.primaryEngine());
       running.push(engine);
+      engine.flushBound(FlushBound.NONE);
+      engine.purgeBound(() -> Long.MAX_VALUE);
+      // Only a running primary knows how much redo the archive and the standbys still need.
+      if (settings.get(Keys.BACKUP_ARCHIVE).isEmpty()
+          && !StandbyRoles.hasStandbys(access.fileSystem())) {
+        engine.redoRetention(RedoRetention.NONE);
+      }
       engine.awaitRollbackOfLosers();
       inspection.accept(engine.catalog());
       return engine.check();

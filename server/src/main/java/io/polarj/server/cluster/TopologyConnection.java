@@ -34,7 +34,7 @@ public final class TopologyConnection implements AutoCloseable {
             loop,
             network,
             cluster.polarCtrl(),
-            ClusterIdentity.VOLUME,
+            cluster.volume(),
             new SecureRandom().nextLong(),
             this::received);
   }

@@ -1,13 +1,16 @@
 package io.polarj.server.command;
 
 import io.polarj.engine.api.Catalog;
+import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.volume.fsck.FsckReport;
 import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.disk.BlockDevices;
 import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.cluster.OfflineEngine;
 import io.polarj.server.cluster.OfflineVolumes;
 import io.polarj.server.config.ClusterIdentity;
@@ -57,6 +60,9 @@ public final class CheckCommand implements Callable<Integer> {
   public Integer call() {
     Path path = data.path();
     ClusterIdentity cluster = ClusterIdentity.read(path);
+    if (new RestoredDatabase(path).pending()) {
+      return checkRestored(path);
+    }
     if (cluster == null) {
       throw new StartException("there is no cluster in " + path);
     }
@@ -84,6 +90,23 @@ public final class CheckCommand implements Callable<Integer> {
       }
       System.out.println(wrong == 0 ? "all is well: " + checked : wrong + " findings");
       return wrong == 0 ? 0 : 1;
+    }
+  }
+
+  /** Checks a restored database before its first start, when it has no disks or volume yet. */
+  private static int checkRestored(Path path) {
+    try (DataDirectory _ = DataDirectory.open(path);
+        FileSystem files = new RestoredDatabase(path).open();
+        PrimaryEngine engine = PrimaryEngine.open(files, Settings.read(path).primaryEngine())) {
+      engine.awaitRollbackOfLosers();
+      int wrong = print(engine.check());
+      System.out.println(
+          wrong == 0
+              ? "all is well: the restored pages, trees and indexes are valid"
+              : wrong + " findings");
+      return wrong == 0 ? 0 : 1;
+    } catch (IOException e) {
+      throw new StartException("checking the restored database: " + e.getMessage(), e);
     }
   }
 

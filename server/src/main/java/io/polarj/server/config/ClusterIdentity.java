@@ -14,10 +14,24 @@ import java.util.Properties;
  * What stays the same for a cluster's life, in {@code DIR/cluster.properties}: its number, and the
  * ports of its roles, which the ChunkServers remember of each other.
  */
-public record ClusterIdentity(long clusterId, String host, int basePort, int chunkServers) {
+public record ClusterIdentity(
+    long clusterId, String host, int basePort, int chunkServers, String volume) {
   public static final String FILE = "cluster.properties";
   public static final String VOLUME = "db";
   private static final int FORMAT = 1;
+
+  public ClusterIdentity(long clusterId, String host, int basePort, int chunkServers) {
+    this(clusterId, host, basePort, chunkServers, VOLUME);
+  }
+
+  /** The cluster as a branch sees it: the same storage, with the database on another volume. */
+  public ClusterIdentity onVolume(String name) {
+    return new ClusterIdentity(clusterId, host, basePort, chunkServers, name);
+  }
+
+  public boolean isBranch() {
+    return !volume.equals(VOLUME);
+  }
 
   /** The identity in the directory, or null when no cluster was made there yet. */
   public static ClusterIdentity read(Path dataDirectory) {

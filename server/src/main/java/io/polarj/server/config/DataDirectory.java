@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public final class DataDirectory implements AutoCloseable {
   public static final String PID_FILE = "polarj.pid";
-  private static final String ADDRESS_FILE = "polarj.address";
+  public static final String ADDRESS_FILE = "polarj.address";
   private final Path path;
   private final FileChannel channel;
   private final FileLock lock;

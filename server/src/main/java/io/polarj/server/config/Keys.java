@@ -184,6 +184,56 @@ public final class Keys {
           "How long purge waits for such a snapshot under the policy expire: the default of"
               + " polarj_purge_replica_timeout.");
 
+  // Backup
+  public static final Setting<String> BACKUP_TARGET =
+      declare(
+          "backup.target",
+          backupTarget(),
+          "",
+          "Default target of the backup and restore commands. If empty, they use backup.archive.");
+  public static final Setting<String> BACKUP_ARCHIVE =
+      declare(
+          "backup.archive",
+          backupTarget(),
+          "",
+          "Backup target to which the primary archives its redo, for point-in-time restore. If empty, redo is not archived.");
+  public static final Setting<Duration> BACKUP_ARCHIVE_INTERVAL =
+      declare(
+          "backup.archive.interval",
+          duration(SECONDS, "100ms", "1h"),
+          "1s",
+          "Pause between uploads of new redo. Losing the cluster loses the commits since the last upload.");
+  public static final Setting<Long> BACKUP_REDO_MAX =
+      declare(
+          "backup.redo.max",
+          size("1M"),
+          "2G",
+          "Unarchived redo that is kept before the checkpoint, capped at a quarter of the volume. A longer backlog leaves a gap in the archive.");
+  public static final Setting<String> BACKUP_S3_ENDPOINT =
+      declare(
+          "backup.s3.endpoint",
+          plainText("an http:// or https:// URL"),
+          "",
+          "Server for s3:// targets. If empty, AWS_ENDPOINT_URL is used.");
+  public static final Setting<String> BACKUP_S3_REGION =
+      declare(
+          "backup.s3.region",
+          plainText("a region name"),
+          "",
+          "Region of the bucket. If empty, AWS_REGION or us-east-1 is used.");
+  public static final Setting<String> BACKUP_S3_ACCESS_KEY =
+      declare(
+          "backup.s3.access.key",
+          plainText("an access key ID"),
+          "",
+          "Access key for s3:// targets. If empty, AWS_ACCESS_KEY_ID is used.");
+  public static final Setting<String> BACKUP_S3_SECRET_KEY =
+      declare(
+          "backup.s3.secret.key",
+          text("a secret key"),
+          "",
+          "Secret of backup.s3.access.key. If both are empty, AWS_SECRET_ACCESS_KEY is used.");
+
   // Volume and disks
 
   public static final Setting<Long> VOLUME_SIZE =
@@ -441,6 +491,18 @@ public final class Keys {
           "Use Unix domain sockets instead of TCP between the processes of one host.");
 
   private Keys() {}
+
+  /** Text from which quotes and a trailing comment are always removed. */
+  private static ValueType<String> plainText(String allowed) {
+    return new ValueType<>(allowed, text -> text, _ -> false);
+  }
+
+  private static ValueType<String> backupTarget() {
+    return plainText("a backup target")
+        .where(
+            target -> target.isEmpty() || target.startsWith("/") || target.startsWith("s3://"),
+            "an absolute path or s3://BUCKET/PREFIX");
+  }
 
   private static <T> Setting<T> declare(
       String name, ValueType<T> type, String defaultText, String description) {

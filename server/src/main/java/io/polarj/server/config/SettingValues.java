@@ -103,6 +103,7 @@ final class SettingValues {
   }
 
   static boolean isSecret(String key, String value) {
-    return (key + "=" + value).toLowerCase(Locale.ROOT).contains("password=");
+    return (key + "=" + value).toLowerCase(Locale.ROOT).contains("password=")
+        || key.endsWith(".secret.key");
   }
 }

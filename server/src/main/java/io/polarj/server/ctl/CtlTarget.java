@@ -40,24 +40,25 @@ final class CtlTarget {
   }
 
   CtlClient open() {
-    if (address != null) {
-      return new CtlClient(address);
-    }
-    ClusterIdentity cluster = ClusterIdentity.read(data());
+    return address != null ? new CtlClient(address) : local(data());
+  }
+
+  static CtlClient local(Path data) {
+    ClusterIdentity cluster = ClusterIdentity.read(data);
     if (cluster == null) {
       throw new StartException(
-          "there is no cluster in " + data() + "; name it with --data DIR or --ctrl HOST:PORT");
+          "there is no cluster in " + data + "; name it with --data DIR or --ctrl HOST:PORT");
     }
-    Settings settings = Settings.read(data());
+    Settings settings = Settings.read(data);
     if (!settings.adminApi()) {
       throw new StartException("the setting ctrl.http.host is off: PolarCtrl has no admin API");
     }
     String host = settings.get(Keys.CTRL_HTTP_HOST);
     String reachable = host.equals("0.0.0.0") ? "127.0.0.1" : host;
     String admin = reachable + ":" + cluster.adminPort();
-    return DataDirectory.inUse(data())
+    return DataDirectory.inUse(data)
         ? new CtlClient(admin)
         : new CtlClient(
-            admin, "nothing runs in %1$s: `polarj up --data %1$s` starts it".formatted(data()));
+            admin, "nothing runs in %1$s: `polarj up --data %1$s` starts it".formatted(data));
   }
 }

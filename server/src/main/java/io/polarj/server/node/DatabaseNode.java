@@ -72,9 +72,16 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
             node.loop(), network, cluster.polarCtrl(), new SecureRandom().nextLong() >>> 1);
     volumeId =
         VolumeAccess.findOrCreate(
-                polarCtrl, node.spec().number() == 0, settings.volumeBytes(), settings.chunkBytes())
+                polarCtrl,
+                cluster,
+                node.spec().number() == 0,
+                settings.volumeBytes(),
+                settings.chunkBytes())
             .id();
-    port = new ReplicationPort(network, node.replicationAddress());
+    port = new ReplicationPort(network);
+    if (!cluster.isBranch()) {
+      port.listen(node.replicationAddress());
+    }
     front = new SqlFront(node);
     replica = new LocalReplica(node, front);
     Member self =
@@ -91,7 +98,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
             network,
             cluster.polarCtrl(),
             new NodeAgent.Candidacy(
-                ClusterIdentity.VOLUME,
+                cluster.volume(),
                 self,
                 node.spec().promotable(),
                 settings.get(Keys.FAILOVER_TIMEOUT).toMillis()),
@@ -153,6 +160,10 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   }
 
   private List<ServiceInfo> report() {
+    if (node.cluster().isBranch()) {
+      return List
+          .of(); // PolarCtrl keys reports by node name, which a branch shares with its parent.
+    }
     WriterTerm now = term;
     if (now == null) {
       return List.of(replica.report().of(agent.self(), volumeId));

@@ -96,7 +96,7 @@ public final class NodeRole implements Role {
                     spec.name(), port == spec.port() ? own : Endpoint.PRIMARY_READ_ONLY)),
         false);
     router.listen(spec.port());
-    if (spec.number() == 0) {
+    if (spec.number() == 0 && readOnlyPort != 0) {
       router.listen(readOnlyPort);
     }
   }

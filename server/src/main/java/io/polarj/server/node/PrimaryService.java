@@ -10,10 +10,12 @@ import io.polarj.pfs.file.FileSystem;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.replication.primary.PrimaryReplication;
 import io.polarj.replication.standby.RedoSource;
+import io.polarj.server.backup.RedoArchiver;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -23,6 +25,7 @@ final class PrimaryService implements WriterService {
 
   private final PrimaryEngine engine;
   private final RedoSource shipper;
+  private final Optional<RedoArchiver> archiver;
   private final StandbyRequests standbyRequests;
   private final PrimaryReplication replication;
   private final long epoch;
@@ -34,6 +37,14 @@ final class PrimaryService implements WriterService {
     engine = openEngine(context, fresh);
     try {
       shipper = RedoSource.start(engine, context.access().fileSystem(), context.shipping());
+      archiver =
+          node.cluster().isBranch()
+              ? Optional.empty()
+              : RedoArchiver.start(
+                  engine.kernel(),
+                  context.access().fileSystem(),
+                  context.access().volume().sizeBytes(),
+                  node.settings());
     } catch (IOException | RuntimeException e) {
       engine.abandon();
       throw e;
@@ -106,6 +117,7 @@ final class PrimaryService implements WriterService {
     if (prepared > 0) {
       details.put("xa_prepared", String.valueOf(prepared));
     }
+    archiver.map(RedoArchiver::details).ifPresent(details::putAll);
     return details;
   }
 
@@ -120,6 +132,7 @@ final class PrimaryService implements WriterService {
 
   @Override
   public void abandon() {
+    archiver.ifPresent(RedoArchiver::stop);
     shipper.close();
     engine.abandon();
   }
@@ -130,7 +143,9 @@ final class PrimaryService implements WriterService {
       engine.close();
       // With the complete log, a standby can be promoted and this cluster can then follow it.
       shipper.awaitShipped(engine.kernel().log().durableLsn(), FINAL_SHIPPING_LIMIT);
+      archiver.ifPresent(RedoArchiver::finish);
     } finally {
+      archiver.ifPresent(RedoArchiver::stop);
       replication.close();
     }
   }

@@ -17,8 +17,11 @@ final class ReplicationPort {
   private final Network network;
   private volatile MessageHandler handler = (_, _) -> {};
 
-  ReplicationPort(Network network, Address address) {
+  ReplicationPort(Network network) {
     this.network = network;
+  }
+
+  void listen(Address address) {
     try {
       network.listen(address, (from, message) -> handler.onMessage(from, message));
     } catch (UncheckedIOException e) {

@@ -69,7 +69,14 @@ public final class VolumeAccess implements AutoCloseable {
   /** The cluster's volume mounted for reading alone. */
   public static VolumeAccess readOnly(
       String name, ClusterIdentity cluster, Networks networks, ThreadLoop shared) {
-    return open(name, cluster, networks, shared, VolumeAccess::find, (_, _, _) -> null, () -> {});
+    return open(
+        name,
+        cluster,
+        networks,
+        shared,
+        client -> find(client, cluster),
+        (_, _, _) -> null,
+        () -> {});
   }
 
   /**
@@ -89,7 +96,7 @@ public final class VolumeAccess implements AutoCloseable {
         cluster,
         networks,
         shared,
-        client -> findOrCreate(client, true, volumeBytes, chunkBytes),
+        client -> findOrCreate(client, cluster, true, volumeBytes, chunkBytes),
         (loop, client, volume) ->
             Await.done(
                 "becoming the writer of volume " + volume.name(),
@@ -101,7 +108,14 @@ public final class VolumeAccess implements AutoCloseable {
   /** Mounts the volume read-write under an epoch that the caller has just been granted. */
   public static VolumeAccess readWrite(
       String name, ClusterIdentity cluster, Networks networks, ThreadLoop loop, WriterLease lease) {
-    return open(name, cluster, networks, loop, VolumeAccess::find, (_, _, _) -> lease, () -> {});
+    return open(
+        name,
+        cluster,
+        networks,
+        loop,
+        client -> find(client, cluster),
+        (_, _, _) -> lease,
+        () -> {});
   }
 
   /** Supplies the writer's lease, or null for a read-only mount. */
@@ -150,8 +164,7 @@ public final class VolumeAccess implements AutoCloseable {
       }
       throw e instanceof StartException refusal
           ? refusal
-          : new StartException(
-              "mounting volume " + ClusterIdentity.VOLUME + ": " + e.getMessage(), e);
+          : new StartException("mounting volume " + cluster.volume() + ": " + e.getMessage(), e);
     }
   }
 
@@ -199,25 +212,29 @@ public final class VolumeAccess implements AutoCloseable {
         LIMIT);
   }
 
-  private static VolumeInfo find(PolarCtrlClient client) {
-    return findOrCreate(client, false, 0, 0);
+  private static VolumeInfo find(PolarCtrlClient client, ClusterIdentity cluster) {
+    return findOrCreate(client, cluster, false, 0, 0);
   }
 
   /** Looks up the cluster's volume; with {@code create}, creates it if it is missing. */
   public static VolumeInfo findOrCreate(
-      PolarCtrlClient client, boolean create, long volumeBytes, long chunkBytes) {
+      PolarCtrlClient client,
+      ClusterIdentity cluster,
+      boolean create,
+      long volumeBytes,
+      long chunkBytes) {
     BlockingPolarCtrl blocking = new BlockingPolarCtrl(client);
     try {
-      return blocking.findVolume(ClusterIdentity.VOLUME);
+      return blocking.findVolume(cluster.volume());
     } catch (CtrlException e) {
-      if (e.status() != CtrlStatus.NOT_FOUND || !create) {
-        throw new StartException("volume " + ClusterIdentity.VOLUME + ": " + e.getMessage(), e);
+      if (e.status() != CtrlStatus.NOT_FOUND || !create || cluster.isBranch()) {
+        throw new StartException("volume " + cluster.volume() + ": " + e.getMessage(), e);
       }
     } catch (IOException e) {
       throw new StartException("polarctrl does not answer: " + e.getMessage(), e);
     }
     try {
-      return blocking.createVolume(ClusterIdentity.VOLUME, volumeBytes, chunkBytes, 3).volume();
+      return blocking.createVolume(cluster.volume(), volumeBytes, chunkBytes, 3).volume();
     } catch (IOException e) {
       throw new StartException("creating the volume: " + e.getMessage(), e);
     }

@@ -1,0 +1,123 @@
+package io.polarj.server.backup;
+
+import io.polarj.engine.kernel.Kernel;
+import io.polarj.pfs.file.FileSystem;
+import io.polarj.server.backup.store.ObjectStore;
+import io.polarj.server.config.Keys;
+import io.polarj.server.config.Settings;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs a primary's {@link RedoArchive} in the background. Commits never wait for it. */
+public final class RedoArchiver {
+  private static final Logger LOG = LoggerFactory.getLogger(RedoArchiver.class);
+  private static final Duration FINAL_PASS_LIMIT = Duration.ofSeconds(10);
+  private static final int IDLE_INTERVALS = 10;
+  private static final int MAX_STATUS_CHARS = 400;
+
+  private final Kernel kernel;
+  private final RedoArchive archive;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("redo-archiver").factory());
+  private volatile String error = "";
+  private int idleIntervals;
+
+  private RedoArchiver(Kernel kernel, RedoArchive archive, Duration interval) {
+    this.kernel = kernel;
+    this.archive = archive;
+    var _ =
+        thread.scheduleWithFixedDelay(this::poll, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** The target of {@code backup.archive}, if set. Refuses an incomplete S3 configuration. */
+  public static Optional<ObjectStore> target(Settings settings) {
+    return Optional.of(settings.get(Keys.BACKUP_ARCHIVE))
+        .filter(target -> !target.isEmpty())
+        .map(target -> ObjectStore.open(target, settings));
+  }
+
+  /** Starts archiving if it is configured. Call this while the engine still holds all redo. */
+  public static Optional<RedoArchiver> start(
+      Kernel kernel, FileSystem volume, long volumeBytes, Settings settings) {
+    long maxHeldBytes = Math.min(settings.get(Keys.BACKUP_REDO_MAX), volumeBytes / 4);
+    return target(settings)
+        .map(store ->
+            new RedoArchiver(
+                kernel,
+                new RedoArchive(kernel, volume, new Repository(store), maxHeldBytes),
+                settings.get(Keys.BACKUP_ARCHIVE_INTERVAL)));
+  }
+
+  private void poll() {
+    if (kernel.healthy()
+        && (lagBytes() > 0 || !error.isEmpty() || ++idleIntervals >= IDLE_INTERVALS)) {
+      idleIntervals = 0;
+      catchUp();
+    }
+  }
+
+  private void catchUp() {
+    try {
+      archive.catchUp();
+      error = "";
+    } catch (IOException | RuntimeException | LinkageError e) {
+      // A LinkageError means that the native compression library cannot be loaded.
+      String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
+      if (error.isEmpty() && !thread.isShutdown()) {
+        LOG.error("archiving redo failed and will be retried: {}", reason);
+      }
+      error = reason.substring(0, Math.min(reason.length(), MAX_STATUS_CHARS));
+    }
+  }
+
+  private long lagBytes() {
+    return Math.max(0, kernel.durableLsn() - archive.archivedLsn());
+  }
+
+  /** The figures for {@code polarj status}. */
+  public Map<String, String> details() {
+    Map<String, String> details = new TreeMap<>();
+    details.put("archived_lsn", String.valueOf(archive.archivedLsn()));
+    if (!error.isEmpty()) {
+      details.put("archive_error", error);
+    } else if (archive.gapEndLsn() != 0) {
+      details.put(
+          "archive_error", "gap before LSN " + archive.gapEndLsn() + "; create a new backup");
+    }
+    return details;
+  }
+
+  /** Archives the rest of a closed engine's log, within a time limit. */
+  public void finish() {
+    try {
+      thread.submit(this::catchUp).get(FINAL_PASS_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      error = e.toString();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    if (!error.isEmpty()) {
+      LOG.warn(
+          "the redo after LSN {} will be archived at the next start: {}",
+          archive.archivedLsn(),
+          error);
+    }
+  }
+
+  public void stop() {
+    thread.shutdown();
+    archive.detach();
+  }
+}

@@ -1,0 +1,91 @@
+package io.polarj.server.backup;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The backups that a prune keeps.
+ *
+ * @param count the minimum number of newest backups, at least 1
+ * @param sinceMillis every point from this time on stays restorable
+ */
+public record Retention(int count, long sinceMillis) {
+  /** The IDs of the removed backups, and the number of other removed objects. */
+  public record Pruned(List<String> backups, int objects) {}
+
+  /** Removes manifests first, so an interrupted prune leaves only complete backups. */
+  public Pruned prune(Repository repository, boolean dryRun) throws IOException {
+    repository.requireExists();
+    try (RepositoryLock lock = RepositoryLock.acquire(repository, "prune")) {
+      List<String> manifests = Manifest.keys(repository);
+      if (manifests.isEmpty()) {
+        throw new IOException(
+            repository.location() + " has no complete backup, so nothing was pruned");
+      }
+      String cutoff = Manifest.PREFIX + Manifest.idAt(sinceMillis);
+      long older = manifests.stream().filter(key -> key.compareTo(cutoff) <= 0).count();
+      int firstKept = (int) Math.max(0, Math.min(manifests.size() - count, older - 1));
+      List<String> expired = manifests.subList(0, firstKept);
+      List<List<String>> unused =
+          unused(repository, manifests.subList(firstKept, manifests.size()));
+      if (!dryRun) {
+        Workers.Task<String> delete =
+            key -> {
+              lock.renew();
+              repository.store().delete(key);
+            };
+        Workers.forEach(expired, delete);
+        for (List<String> keys : unused) {
+          Workers.forEach(keys, delete);
+        }
+        repository.store().removePartialWrites();
+      }
+      return new Pruned(
+          expired.stream().map(key -> key.substring(Manifest.PREFIX.length())).toList(),
+          unused.stream().mapToInt(List::size).sum());
+    }
+  }
+
+  /**
+   * Returns blocks, segments and timelines, in that order. Fails if a kept backup is incomplete.
+   */
+  private static List<List<String>> unused(Repository repository, List<String> kept)
+      throws IOException {
+    Set<String> blocks = new HashSet<>(repository.store().list(Repository.BLOCKS));
+    Set<String> needed = new HashSet<>();
+    List<Long> ends = new ArrayList<>();
+    for (String key : kept) {
+      Manifest backup = repository.readJson(key, Manifest.class);
+      needed.addAll(backup.blockKeys(repository));
+      ends.add(backup.endLsn());
+    }
+    for (String key : needed) {
+      if (!blocks.remove(key)) {
+        throw new DamagedObjectException(
+            repository,
+            key,
+            "is missing from a backup to keep, so nothing was pruned; create a new backup");
+      }
+    }
+    long oldestLsn = Collections.min(ends);
+    Inventory inventory = new Inventory(repository);
+    return List.of(
+        blocks.stream().filter(key -> key.matches(Repository.BLOCKS + "../[0-9a-f]{64}")).toList(),
+        inventory.segments().stream()
+            .filter(segment -> segment.endLsn() <= oldestLsn)
+            .map(Segment::key)
+            .toList(),
+        inventory.heads().stream()
+            .filter(head -> head.endLsn() < oldestLsn)
+            .map(TimelineHead::key)
+            .filter(
+                inventory.archives().stream().map(TimelineHead::key).collect(Collectors.toSet())
+                    ::contains)
+            .toList());
+  }
+}

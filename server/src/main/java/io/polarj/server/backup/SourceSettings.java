@@ -1,0 +1,63 @@
+package io.polarj.server.backup;
+
+import io.polarj.server.config.ByteSize;
+import io.polarj.server.config.Keys;
+import io.polarj.server.config.Setting;
+import io.polarj.server.config.Settings;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The settings that a backup carries: sizes only, and no secrets, paths or addresses. */
+public final class SourceSettings {
+  private static final List<Setting<?>> KEPT =
+      List.of(
+          Keys.CHUNK_SIZE,
+          Keys.CHUNKSERVERS,
+          Keys.DISK_SIZE,
+          Keys.DISK_WAL_SIZE,
+          Keys.REDO_FILE_SIZE,
+          Keys.REDO_AGE_MAX,
+          Keys.BUFFER_POOL_SIZE,
+          Keys.REPLICA_BUFFER_POOL_SIZE);
+
+  private SourceSettings() {}
+
+  /** {@code volumeBytes} is the volume's current size, which may exceed its initial one. */
+  public static Map<String, String> of(Settings settings, long volumeBytes) {
+    Map<String, String> values = new TreeMap<>();
+    KEPT.forEach(setting -> values.put(setting.name(), settings.text(setting.name())));
+    values.put(Keys.VOLUME_SIZE.name(), String.valueOf(volumeBytes));
+    return values;
+  }
+
+  /** Adds a margin for the file system's journal and partly used blocks. */
+  static long volumeBytesFor(long fileBytes) {
+    return fileBytes + fileBytes / 4;
+  }
+
+  /**
+   * The text of a settings file, with a larger volume if the database has outgrown the backup's.
+   */
+  static String file(Map<String, String> stored, long fileBytes) {
+
+    long chunk = ByteSize.parse(stored.get(Keys.CHUNK_SIZE.name()));
+    long volume =
+        Math.max(ByteSize.parse(stored.get(Keys.VOLUME_SIZE.name())), volumeBytesFor(fileBytes));
+    long disk =
+        Math.max(
+            ByteSize.parse(stored.get(Keys.DISK_SIZE.name())),
+            volumeBytesFor(fileBytes) + ByteSize.parse(stored.get(Keys.DISK_WAL_SIZE.name())));
+    Map<String, String> values = new TreeMap<>(stored);
+    values.put(Keys.VOLUME_SIZE.name(), mebibytes(Math.ceilDiv(volume, chunk) * chunk));
+    values.put(Keys.DISK_SIZE.name(), mebibytes(disk));
+    StringBuilder text =
+        new StringBuilder("# Sizes of the cluster that the backup was taken from.\n");
+    values.forEach((name, value) -> text.append(name).append(" = ").append(value).append('\n'));
+    return text.toString();
+  }
+
+  private static String mebibytes(long bytes) {
+    return Math.ceilDiv(bytes, 1 << 20) + "M";
+  }
+}

@@ -1,0 +1,50 @@
+package io.polarj.server.backup;
+
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+
+/** Overlaps the latency of a few transfers. */
+final class Workers {
+  private static final int THREADS = 4;
+
+  interface Task<T> {
+    void run(T item) throws IOException;
+  }
+
+  private Workers() {}
+
+  /** After a failure, lets the running tasks finish, skips the others and throws. */
+  static <T> void forEach(Collection<T> items, Task<T> task) throws IOException {
+    Queue<T> queue = new ConcurrentLinkedQueue<>(items);
+    Callable<Void> worker =
+        () -> {
+          try {
+            for (T item; (item = queue.poll()) != null; ) {
+              task.run(item);
+            }
+            return null;
+          } finally {
+            queue.clear();
+          }
+        };
+    List<Future<Void>> results;
+    try (ExecutorService threads =
+        Executors.newThreadPerTaskExecutor(
+            Thread.ofPlatform().daemon().name("backup-", 1).factory())) {
+      results = IntStream.range(0, THREADS).mapToObj(_ -> threads.submit(worker)).toList();
+    }
+    for (Future<Void> result : results) {
+      if (result.state() == Future.State.FAILED) {
+        throw new IOException(result.exceptionNow().getMessage(), result.exceptionNow());
+      }
+    }
+  }
+}

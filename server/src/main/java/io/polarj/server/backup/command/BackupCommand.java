@@ -1,0 +1,158 @@
+package io.polarj.server.backup.command;
+
+import io.polarj.server.backup.BackupWriter;
+import io.polarj.server.backup.Inventory;
+import io.polarj.server.backup.Manifest;
+import io.polarj.server.backup.Retention;
+import io.polarj.server.backup.SchemaChange;
+import io.polarj.server.backup.Verification;
+import io.polarj.server.command.SizeArgument;
+import io.polarj.server.config.ByteSize;
+import io.polarj.server.config.StartException;
+import io.polarj.server.ctl.TextTable;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code polarj backup}. */
+@Command(
+    name = "backup",
+    mixinStandardHelpOptions = true,
+    description = "Create, list, verify and prune backups in a directory or in S3.")
+public final class BackupCommand {
+  private static final long MIN_RATE = 64 << 10;
+
+  @Command(
+      name = "create",
+      mixinStandardHelpOptions = true,
+      description =
+          "Back up the running database. Stores only changes, and resumes an interrupted backup.")
+  void create(
+      @Mixin TargetOptions target,
+      @Option(
+              names = "--rate",
+              paramLabel = "SIZE",
+              defaultValue = "64M",
+              converter = SizeArgument.class,
+              description = "Maximum bytes read per second; 0 means no limit (default: 64M).")
+          long rate,
+      @Option(
+              names = "--quick",
+              description = "Reuse the target's unchanged blocks without reading them back.")
+          boolean quick) {
+    if (rate != 0 && rate < MIN_RATE) {
+      throw new StartException("--rate must be 0 or at least 64K");
+    }
+    target.run(repository -> {
+      Manifest backup =
+          SnapshotBackup.create(target.data(), repository, new BackupWriter.Options(rate, !quick));
+      System.out.printf(
+          "backup %s is complete at LSN %d: %s of data, %s added to the target%n",
+          backup.id(),
+          backup.endLsn(),
+          ByteSize.format(backup.dataBytes()),
+          ByteSize.format(backup.storedBytes()));
+    });
+  }
+
+  @Command(
+      name = "list",
+      mixinStandardHelpOptions = true,
+      description = "Show the backups and the points that can be restored.")
+  void list(
+      @Mixin TargetOptions target,
+      @Option(
+              names = "--ddl",
+              description = "Also read the archive and show the LSN before each DDL statement.")
+          boolean ddl) {
+    target.run(repository -> {
+      Inventory inventory = new Inventory(repository);
+      TextTable table = new TextTable("BACKUP", "TIME", "LSN", "DATA", "ADDED");
+      for (Manifest backup : inventory.backups()) {
+        table.row(
+            backup.id(),
+            Instant.ofEpochMilli(backup.millis()),
+            backup.endLsn(),
+            ByteSize.format(backup.dataBytes()),
+            ByteSize.format(backup.storedBytes()));
+      }
+      System.out.print(inventory.backups().isEmpty() ? "no complete backup\n" : table.toString());
+      for (Inventory.Window window : inventory.windows()) {
+        System.out.printf(
+            "restorable from %s (LSN %d) to %s (LSN %d) on timeline %s%n",
+            Instant.ofEpochMilli(window.fromMillis()),
+            window.fromLsn(),
+            Instant.ofEpochMilli(window.toMillis()),
+            window.toLsn(),
+            window.timeline());
+      }
+      if (ddl) {
+        TextTable changes = new TextTable("TIMELINE", "DDL TIME", "LSN BEFORE", "OBJECTS");
+        for (SchemaChange change : SchemaChange.find(inventory)) {
+          changes.row(
+              change.timeline(),
+              Instant.ofEpochMilli(change.millis()),
+              change.lsnBefore(),
+              String.join(", ", change.objects()).replaceAll("\\p{Cc}", "?"));
+        }
+        System.out.print(changes);
+      }
+      requireNone(inventory.damage());
+    });
+  }
+
+  @Command(
+      name = "verify",
+      mixinStandardHelpOptions = true,
+      description =
+          "Read all backups and archived redo. Exits with 1 and names each damaged or missing object.")
+  void verify(@Mixin TargetOptions target) {
+    target.run(repository -> {
+      Inventory inventory = new Inventory(repository);
+      requireNone(Verification.run(inventory, System.out::println));
+      inventory
+          .backups()
+          .forEach(backup -> System.out.println("backup " + backup.id() + " is intact"));
+    });
+  }
+
+  @Command(
+      name = "prune",
+      mixinStandardHelpOptions = true,
+      description = "Remove old backups, and the blocks and redo that only they need.")
+  void prune(
+      @Mixin TargetOptions target,
+      @Option(names = "--keep", paramLabel = "N", description = "Keep the newest N backups.")
+          Optional<Integer> keep,
+      @Option(
+              names = "--keep-days",
+              paramLabel = "DAYS",
+              description = "Keep every point of the last DAYS days restorable.")
+          Optional<Integer> days,
+      @Option(names = "--dry-run", description = "Only report what would be removed.")
+          boolean dryRun) {
+    if ((keep.isEmpty() && days.isEmpty()) || keep.orElse(1) < 1 || days.orElse(1) < 1) {
+      throw new StartException("prune needs --keep N or --keep-days DAYS, each at least 1");
+    }
+    long since = Math.max(0, System.currentTimeMillis() - TimeUnit.DAYS.toMillis(days.orElse(0)));
+    target.run(repository -> {
+      Retention.Pruned pruned = new Retention(keep.orElse(1), since).prune(repository, dryRun);
+      String verb = dryRun ? "would remove" : "removed";
+      pruned.backups().forEach(id -> System.out.println(verb + " backup " + id));
+      System.out.println(verb + " " + pruned.objects() + " unused objects");
+    });
+  }
+
+  private static void requireNone(List<String> findings) throws IOException {
+    if (!findings.isEmpty()) {
+      throw new IOException(
+          "the target is damaged or incomplete; create a new backup\n  "
+              + String.join("\n  ", findings));
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.polarj.server.backup.command;
+
+import io.polarj.engine.replay.LogSummary;
+import io.polarj.server.backup.Inventory;
+import io.polarj.server.backup.RestorePlan;
+import io.polarj.server.backup.RestorePoint;
+import io.polarj.server.backup.RestoredDatabase;
+import io.polarj.server.config.Settings;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code polarj restore}. */
+@Command(
+    name = "restore",
+    mixinStandardHelpOptions = true,
+    description = "Prepare a new cluster in --data from a backup and its archived redo.")
+public final class RestoreCommand implements Runnable {
+  @Mixin private TargetOptions target;
+
+  @Option(
+      names = "--until",
+      paramLabel = "TIME|LSN",
+      description =
+          "The last point to include: an LSN, a time (local unless it has an offset), or latest (default).")
+  private String until;
+
+  @Option(
+      names = "--backup",
+      paramLabel = "ID",
+      description =
+          "The backup to start from. On its own, restores that backup without the archive.")
+  private String backup;
+
+  @Option(
+      names = "--timeline",
+      paramLabel = "ID",
+      description = "The history to follow, if a restored cluster has written to the same target.")
+  private String timeline;
+
+  @Override
+  public void run() {
+    RestorePoint point =
+        until == null
+            ? new RestorePoint.Latest()
+            : RestorePoint.parse(until, ZoneId.systemDefault());
+    target.run(repository -> {
+      RestoredDatabase database = new RestoredDatabase(target.data());
+      database.requireUnused();
+      Inventory inventory = new Inventory(repository);
+      RestorePlan plan =
+          backup != null && until == null && timeline == null
+              ? RestorePlan.of(inventory, backup)
+              : RestorePlan.of(
+                  inventory, point, Optional.ofNullable(backup), Optional.ofNullable(timeline));
+      System.out.println("restoring backup " + plan.backup().id());
+      LogSummary end = database.create(plan, System.out::println);
+      System.out.println(
+          "restored to LSN "
+              + end.endLsn()
+              + (end.commitMillis() == 0
+                  ? ""
+                  : "; the last commit is from " + Instant.ofEpochMilli(end.commitMillis())));
+      System.out.printf(
+          "A backup omits the passwords, TLS and archive settings of polarj.conf. Review %s,%nthen run `polarj up --data %s`.%n",
+          target.data().resolve(Settings.FILE), target.data());
+    });
+  }
+}

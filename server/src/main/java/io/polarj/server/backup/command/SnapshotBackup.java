@@ -1,0 +1,72 @@
+package io.polarj.server.backup.command;
+
+import io.polarj.pfs.mount.ClusterAddress;
+import io.polarj.pfs.mount.RemoteVolume;
+import io.polarj.polarctrl.view.SnapshotView;
+import io.polarj.server.backup.BackupWriter;
+import io.polarj.server.backup.Manifest;
+import io.polarj.server.backup.Repository;
+import io.polarj.server.backup.SourceSettings;
+import io.polarj.server.command.RemoteCtrl;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
+import io.polarj.server.ctl.VolumeAdmin;
+import io.polarj.server.role.Networks;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Backs up a running cluster from a temporary snapshot. */
+final class SnapshotBackup {
+  private static final String LABEL = "temporary: backup by process ";
+  private static final Pattern OWNER = Pattern.compile(LABEL + "(\\d{1,18})");
+
+  private SnapshotBackup() {}
+
+  static Manifest create(Path data, Repository repository, BackupWriter.Options options)
+      throws IOException {
+    ClusterIdentity cluster = RemoteCtrl.running(data);
+    Settings settings = Settings.read(data);
+    String label = LABEL + ProcessHandle.current().pid();
+    Thread onInterrupt = new Thread(() -> deleteSnapshot(data, label), "backup-cleanup");
+    try (VolumeAdmin admin = new VolumeAdmin(data)) {
+      admin.deleteSnapshots(SnapshotBackup::abandoned);
+      Runtime.getRuntime().addShutdownHook(onInterrupt);
+      try {
+        SnapshotView snapshot = admin.takeSnapshot(label);
+        long millis = System.currentTimeMillis();
+        System.out.printf(
+            "backing up snapshot %d to %s%n", snapshot.number(), repository.location());
+        try (RemoteVolume volume =
+            RemoteVolume.snapshot(
+                ClusterIdentity.VOLUME,
+                new ClusterAddress(cluster.clusterId(), cluster.polarCtrl()),
+                Networks.separate(cluster, settings)::forNode,
+                snapshot.number())) {
+          return new BackupWriter(repository, volume.fileSystem(), options, System.out::println)
+              .write(millis, SourceSettings.of(settings, snapshot.sizeBytes()));
+        }
+      } finally {
+        if (onInterrupt.getState() == Thread.State.NEW) {
+          Runtime.getRuntime().removeShutdownHook(onInterrupt);
+          deleteSnapshot(data, label);
+        }
+      }
+    }
+  }
+
+  private static boolean abandoned(String label) {
+    Matcher owner = OWNER.matcher(label);
+    return owner.matches() && ProcessHandle.of(Long.parseLong(owner.group(1))).isEmpty();
+  }
+
+  private static void deleteSnapshot(Path data, String label) {
+    try (VolumeAdmin admin = new VolumeAdmin(data)) {
+      admin.deleteSnapshots(label::equals);
+    } catch (StartException e) {
+      System.err.println("warning: the snapshot remains until the next backup: " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package io.polarj.server.backup.command;
+
+import io.polarj.engine.error.EngineException;
+import io.polarj.server.backup.Repository;
+import io.polarj.server.backup.store.ObjectStore;
+import io.polarj.server.command.DataOption;
+import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The backup target, and the data directory whose settings give access to it. */
+final class TargetOptions {
+  @Mixin private DataOption data;
+
+  @Option(
+      names = {"--to", "--from"},
+      paramLabel = "TARGET",
+      description =
+          "A directory or s3://BUCKET/PREFIX (default: the setting backup.target or backup.archive).")
+  private String target;
+
+  interface Action {
+    void run(Repository repository) throws IOException;
+  }
+
+  Path data() {
+    return data.path();
+  }
+
+  void run(Action action) {
+    Settings settings = Settings.read(data());
+    String location = target != null ? target : Repository.defaultTarget(settings);
+    if (location.isEmpty()) {
+      throw new StartException("name the backup target with --to or --from, or set backup.target");
+    }
+    ObjectStore store = ObjectStore.open(location, settings);
+    try {
+      action.run(new Repository(store));
+    } catch (FileSystemException e) {
+      throw new StartException("cannot access a file: " + e, e);
+    } catch (IOException | EngineException e) {
+      throw new StartException(e.getMessage(), e);
+    }
+  }
+}

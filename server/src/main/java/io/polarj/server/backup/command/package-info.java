@@ -1,0 +1,2 @@
+/** {@code polarj backup} and {@code polarj restore}. */
+package io.polarj.server.backup.command;

@@ -1,0 +1,107 @@
+package io.polarj.server.ctl;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.polarj.polarctrl.view.SnapshotView;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.StartException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/** Blocking snapshot and clone operations on the database's volume, through the admin API. */
+public final class VolumeAdmin implements AutoCloseable {
+  private static final String VOLUMES = "/v1/volumes";
+  private static final String SNAPSHOTS = VOLUMES + "/" + ClusterIdentity.VOLUME + "/snapshots";
+  private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final long POLL_NANOS = 50_000_000L;
+
+  private final CtlClient ctrl;
+
+  public VolumeAdmin(Path data) {
+    ctrl = CtlTarget.local(data);
+  }
+
+  public List<SnapshotView> snapshots() {
+    return List.of(CtlClient.JSON.convertValue(ctrl.get(SNAPSHOTS), SnapshotView[].class));
+  }
+
+  /** Takes a snapshot and waits until it can be read. */
+  public SnapshotView takeSnapshot(String label) {
+    SnapshotView taken =
+        CtlClient.JSON.convertValue(change(SNAPSHOTS, Map.of("name", label)), SnapshotView.class);
+    await("taking a snapshot", this::idle);
+    return taken;
+  }
+
+  /** Deletes the snapshots with a matching label that have no clone. */
+  public synchronized void deleteSnapshots(Predicate<String> label) {
+    for (SnapshotView snapshot : snapshots()) {
+      if (label.test(snapshot.name())
+          && snapshot.clones().isEmpty()
+          && !snapshot.state().equals("DELETING")) {
+        change(SNAPSHOTS + "/" + snapshot.number() + "/delete", Map.of());
+        await("deleting a snapshot", this::idle);
+      }
+    }
+  }
+
+  /** PolarCtrl runs one snapshot operation per volume at a time, and refuses a second one. */
+  private JsonNode change(String path, Map<String, String> body) {
+    while (true) {
+      await("an earlier snapshot operation", this::idle);
+      try {
+        return ctrl.post(path, body);
+      } catch (StartException e) {
+        if (!e.getMessage().contains("try again")) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private boolean idle() {
+    return snapshots().stream().allMatch(snapshot -> snapshot.state().equals("READY"));
+  }
+
+  public void cloneSnapshot(int number, String name) {
+    ctrl.post(SNAPSHOTS + "/" + number + "/clone", Map.of("name", name));
+    await(
+        "creating volume " + name,
+        () -> {
+          JsonNode volume = CtlVolume.OfVolume.find(ctrl, name).path(0);
+          return volume.path("sizeBytes").equals(volume.path("targetBytes"));
+        });
+  }
+
+  public boolean hasVolume(String name) {
+    return !CtlVolume.OfVolume.find(ctrl, name).isEmpty();
+  }
+
+  /** Deletes the volume if it exists, even if a writer's lease has not expired yet. */
+  public void deleteVolume(String name) {
+    if (hasVolume(name)) {
+      ctrl.post(VOLUMES + "/" + name + "/delete", Map.of("force", true));
+    }
+  }
+
+  private static void await(String operation, BooleanSupplier done) {
+    long deadline = System.nanoTime() + LIMIT.toNanos();
+    while (!done.getAsBoolean()) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new StartException(
+            "%s did not finish within %d s; check the storage with `polarj ctl chunks`"
+                .formatted(operation, LIMIT.toSeconds()));
+      }
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+  }
+
+  @Override
+  public void close() {
+    ctrl.close();
+  }
+}
