@@ -121,7 +121,5 @@ CREATE TABLE wrong (a INT) PARTITION BY HASH (a) PARTITIONS 4;
 =! error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
 CREATE TABLE wrong (a TEXT, FULLTEXT KEY words (a));
 =! error 1235 42000: This version of PolarJ doesn't yet support 'FULLTEXT indexes'
-CREATE OR REPLACE VIEW v AS SELECT 1;
-=! error 1235 42000: This version of PolarJ doesn't yet support 'CREATE VIEW'
 ALTER DATABASE definitions CHARACTER SET utf8mb4;
 = rows 1

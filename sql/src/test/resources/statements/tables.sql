@@ -177,8 +177,6 @@ CREATE TEMPORARY TABLE tmp (id INT);
 = rows 0
 SELECT COUNT(*) FROM tmp;
 =! error 1146 42S02: Table 'tables.tmp' doesn't exist
-CREATE VIEW v AS SELECT 1;
-=! error 1235 42000: This version of PolarJ doesn't yet support 'CREATE VIEW'
 CREATE DATABASE tables;
 = error 1007 HY000: Can't create database 'tables'; database exists
 CREATE DATABASE IF NOT EXISTS tables;
@@ -269,7 +267,7 @@ SELECT CONSTRAINT_NAME, COLUMN_NAME, ORDINAL_POSITION FROM information_schema.KE
 SELECT SCHEMA_NAME FROM information_schema.SCHEMATA WHERE SCHEMA_NAME = 'tables';
 = SCHEMA_NAME
 = tables
-SELECT COUNT(*) FROM information_schema.VIEWS;
+SELECT COUNT(*) FROM information_schema.VIEWS WHERE TABLE_SCHEMA = DATABASE();
 =! COUNT(*)
 =! 0
 SELECT COUNT(*) FROM information_schema.TRIGGERS;

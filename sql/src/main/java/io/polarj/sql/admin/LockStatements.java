@@ -1,9 +1,14 @@
 package io.polarj.sql.admin;
 
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.account.Privilege;
+import io.polarj.sql.account.Privileges;
+import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.SessionCommand;
+import io.polarj.sql.catalog.StoredViews;
 import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.error.EngineErrors;
+import io.polarj.sql.object.ViewDefinition;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionLocks.TableId;
 import java.util.LinkedHashMap;
@@ -14,10 +19,23 @@ import java.util.Map;
 final class LockStatements {
   private LockStatements() {}
 
-  static void lock(List<SessionCommand.TableLock> locks, Session session) {
+  static void lock(List<SessionCommand.TableLock> locks, Session session, StoredViews views) {
     Map<TableId, Boolean> wanted = new LinkedHashMap<>();
     for (SessionCommand.TableLock lock : locks) {
-      if (!SystemSchemas.is(lock.table().qualified(session.currentSchema()).schema())) {
+      if (views.find(lock.table(), session) instanceof ViewDefinition view) {
+        Privileges owner =
+            view.security() == ViewDefinition.Security.INVOKER
+                ? session.privileges()
+                : session.privilegesOf(view.definer());
+        for (TableDef table : views.query(view, session).tables()) {
+          if (!session
+              .privileges()
+              .allows(Privilege.LOCK_TABLES, Resource.database(table.schema()))) {
+            owner.require(Privilege.LOCK_TABLES, Resource.database(table.schema()));
+          }
+          wanted.merge(new TableId(table.schema(), table.name()), lock.write(), Boolean::logicalOr);
+        }
+      } else if (!SystemSchemas.is(lock.table().qualified(session.currentSchema()).schema())) {
         TableDef table = NamedTables.require(lock.table(), session);
         if (!table.temporary()) {
           wanted.merge(new TableId(table.schema(), table.name()), lock.write(), Boolean::logicalOr);
@@ -31,13 +49,14 @@ final class LockStatements {
   }
 
   /** Tables and accounts are always current, so FLUSH has only its locks to take. */
-  static void flush(SessionCommand.Flush flush, Session session) {
+  static void flush(SessionCommand.Flush flush, Session session, StoredViews views) {
     if (flush.withReadLock() && flush.tables().isEmpty()) {
       session.locks().lockAllTables();
     } else if (flush.withReadLock()) {
       lock(
           flush.tables().stream().map(table -> new SessionCommand.TableLock(table, false)).toList(),
-          session);
+          session,
+          views);
     }
   }
 }

@@ -29,7 +29,7 @@ public final class SessionStatements {
     switch (command) {
       case SessionCommand.Diagnostics show -> diagnostics(show).send(sink);
       case SessionCommand.Maintain maintain ->
-          new TableMaintenance(session, engine.engine()).run(maintain, sink);
+          new TableMaintenance(session, engine.engine(), engine.views()).run(maintain, sink);
       case SessionCommand.Standby request -> StandbyStatement.run(request, engine.server(), sink);
       case SessionCommand.XaRecover recover ->
           XaStatements.list(session.xa().recover(), recover.hex(), sink);
@@ -54,9 +54,10 @@ public final class SessionStatements {
       case SessionCommand.Use use -> session.currentSchema(use.schema());
       case SessionCommand.Kill kill -> kill(kill);
       case SessionCommand.Do effects -> effects.expressions().forEach(this::evaluate);
-      case SessionCommand.LockTables lock -> LockStatements.lock(lock.locks(), session);
+      case SessionCommand.LockTables lock ->
+          LockStatements.lock(lock.locks(), session, engine.views());
       case SessionCommand.UnlockTables _ -> session.locks().unlockTables();
-      case SessionCommand.Flush flush -> LockStatements.flush(flush, session);
+      case SessionCommand.Flush flush -> LockStatements.flush(flush, session, engine.views());
       default -> throw new IllegalArgumentException("returns rows: " + command);
     }
   }

@@ -9,10 +9,12 @@ import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.Show;
 import io.polarj.sql.catalog.CharsetListing;
 import io.polarj.sql.catalog.CreateStatements;
+import io.polarj.sql.catalog.StoredViews;
 import io.polarj.sql.catalog.TableDescription;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.object.ViewDefinition;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.ReportedVariables;
@@ -20,6 +22,7 @@ import io.polarj.sql.session.Session;
 import io.polarj.sql.temporal.TimestampDefaults;
 import io.polarj.sql.variable.VariableScope;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -51,12 +54,13 @@ public final class ShowStatement {
   private ShowTable table() {
     return switch (show.kind()) {
       case DATABASES -> databases();
-      case TABLES -> tables(show.full());
-      case TABLE_STATUS -> tableStatus();
+      case TABLES -> withViews(tables(show.full()), schemaClause());
+      case TABLE_STATUS -> withViews(tableStatus(), schemaClause());
       case OPEN_TABLES -> new ShowTable().text("Database", "Table").number("In_use", "Name_locked");
       case CREATE_DATABASE -> createDatabase(false);
       case CREATE_DATABASE_IF_NOT_EXISTS -> createDatabase(true);
-      case CREATE_TABLE -> createTable();
+      case CREATE_TABLE -> view() == null ? createTable() : createView();
+      case CREATE_VIEW -> createView();
       case COLUMNS -> columns(show.full());
       case INDEXES -> indexes();
       case TRIGGERS -> triggers();
@@ -97,6 +101,50 @@ public final class ShowStatement {
         .row(
             table.name(),
             new CreateStatements(catalog, session).createTable(table, nextAutoIncrement(table)));
+  }
+
+  private ViewDefinition view() {
+    return engine.views().find(show.object(), session);
+  }
+
+  private TableDef tableOrView() {
+    ViewDefinition view = view();
+    return view == null
+        ? NamedTables.require(show.object(), session)
+        : engine.views().asTable(view, engine.views().query(view, session));
+  }
+
+  private ShowTable createView() {
+    ViewDefinition view = view();
+    if (view == null) {
+      TableDef table = NamedTables.require(show.object(), session);
+      throw SqlError.WRONG_OBJECT.with(table.schema(), table.name(), "VIEW");
+    }
+    // SHOW CREATE TABLE also leads here, under a weaker rule.
+    session.privileges().require(Privilege.SELECT, view.resource());
+    session.privileges().require(Privilege.SHOW_VIEW, view.resource());
+    return new ShowTable()
+        .text("View")
+        .longText("Create View")
+        .text("character_set_client", "collation_connection")
+        .row(
+            view.name(),
+            StoredViews.createStatement(view, session.currentSchema()),
+            view.clientCharset(),
+            view.collation());
+  }
+
+  /** Adds the visible views to a list of tables, in name order. */
+  private ShowTable withViews(ShowTable table, String schema) {
+    int width = table.columns().size();
+    for (ViewDefinition view : engine.views().list(schema)) {
+      if (session.privileges().sees(view.resource())) {
+        table.row(
+            width == 1 ? new Object[] {view.name()} : StoredViews.statusRow(width, view.name()));
+      }
+    }
+    table.rows().sort(Comparator.comparing(row -> (String) row[0]));
+    return table;
   }
 
   private ShowTable databases() {
@@ -196,7 +244,7 @@ public final class ShowStatement {
   }
 
   private ShowTable columns(boolean full) {
-    TableDef definition = NamedTables.require(show.object(), session);
+    TableDef definition = tableOrView();
     ShowTable table = new ShowTable().text("Field").longText("Type");
     if (full) {
       table.text("Collation");
@@ -216,7 +264,7 @@ public final class ShowStatement {
 
   private ShowTable indexes() {
 
-    TableDef definition = NamedTables.require(show.object(), session);
+    TableDef definition = tableOrView();
     ShowTable table =
         new ShowTable()
             .text("Table")

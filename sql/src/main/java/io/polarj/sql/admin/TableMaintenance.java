@@ -12,7 +12,11 @@ import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.ast.TableName;
+import io.polarj.sql.catalog.StoredViews;
 import io.polarj.sql.error.EngineErrors;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.object.ViewDefinition;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
 import java.util.Locale;
@@ -27,8 +31,10 @@ final class TableMaintenance {
 
   private final Session session;
   private final Engine engine;
+  private final StoredViews views;
 
-  TableMaintenance(Session session, Engine engine) {
+  TableMaintenance(Session session, Engine engine, StoredViews views) {
+    this.views = views;
 
     this.session = session;
     this.engine = engine;
@@ -43,7 +49,16 @@ final class TableMaintenance {
       String full = name.schema() + "." + name.name();
       TableDef table =
           session.temporaryTables().resolve(engine.catalog(), name.schema(), name.name());
-      if (table == null) {
+      if (table == null && views.find(name, session) instanceof ViewDefinition view) {
+        String problem =
+            operation.equals("CHECK")
+                ? check(view)
+                : SqlError.WRONG_OBJECT.with(name.schema(), name.name(), "BASE TABLE").getMessage();
+        if (problem != null) {
+          result.row(full, named, "Error", problem);
+        }
+        result.row(full, named, "status", problem == null ? "OK" : "Operation failed");
+      } else if (table == null) {
         result.row(full, named, "Error", "Table '" + full + "' doesn't exist");
         result.row(full, named, "status", "Operation failed");
       } else {
@@ -103,5 +118,14 @@ final class TableMaintenance {
       expected = rows;
     }
     return null;
+  }
+
+  private String check(ViewDefinition view) {
+    try {
+      views.query(view, session);
+      return null;
+    } catch (SqlException e) {
+      return e.getMessage();
+    }
   }
 }

@@ -15,7 +15,7 @@ import org.apache.calcite.sql.SqlNode;
 public sealed interface Statement {
   /** A statement other than a query, DML, EXPLAIN or table DDL. It runs without a plan. */
   sealed interface Command extends Statement
-      permits SessionCommand, AccountCommand, NamedCommand, Show {}
+      permits SessionCommand, ViewCommand, AccountCommand, NamedCommand, Show {}
 
   /** A statement that changes definitions. */
   sealed interface Ddl extends Statement {

@@ -66,6 +66,17 @@ public final class Binder {
     };
   }
 
+  /** Checks the query of a view and derives its columns. */
+  public ViewQuery bindView(SqlNode query, SessionContext session) {
+    BindSession bind = new BindSession(tables, session, List.of());
+    SqlNode validated = bind.validator.viewQuery(query);
+    return new ViewQuery(
+        bind.validator,
+        validated,
+        new QueryBinder(bind)
+            .bind(validated, null, true).fields().stream().map(Binder::column).toList());
+  }
+
   /** Binds an expression over no table, as in SET and in column defaults. */
   public RexNode bindScalar(SqlNode expression, SessionContext session) {
     BindSession bind = new BindSession(tables, session, List.of());

@@ -1,13 +1,14 @@
 package io.polarj.sql.bind;
 
-import com.google.common.collect.ImmutableSet;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.account.Privilege;
 import io.polarj.sql.ast.MySqlDelete;
 import io.polarj.sql.ast.MySqlInsert;
 import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.ast.MySqlUpdate;
+import io.polarj.sql.ast.TableReference;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.temporal.TimestampDefaults;
@@ -23,7 +24,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalValues;
 import org.apache.calcite.rex.RexNode;
@@ -45,23 +45,32 @@ final class DmlBinder {
   private final BindSession bind;
   private final QueryBinder queries;
 
+  /** The route to the table of a single-table statement. */
+  private ChangeTarget route;
+
   DmlBinder(BindSession bind, QueryBinder queries) {
     this.bind = bind;
     this.queries = queries;
   }
 
   BoundInsert insert(MySqlInsert statement) {
-    PolarTable table =
-        writable(bind.validator.table(TableNames.of((SqlIdentifier) statement.getTargetTable())));
-    TableDef def = table.def();
+
     List<String> columns =
         statement.getTargetColumnList() == null
             ? List.of()
             : TableNames.simple(statement.getTargetColumnList().getList());
-    List<Integer> targets = targets(def, columns);
+    PolarTable table =
+        target(
+                insertTarget((SqlIdentifier) statement.getTargetTable()),
+                columns.isEmpty() ? null : columns.getFirst(),
+                "INSERT")
+            .table();
+    TableDef def = table.def();
+    List<Integer> targets =
+        targets(def, route.views().isEmpty() ? columns : route.insertedColumns(statement, columns));
     List<List<RexNode>> rows = null;
     RelNode source = null;
-    InsertSource input = new InsertSource(statement, def, targets.size());
+    InsertSource input = new InsertSource(statement, route.visibleDefinition(), targets.size());
     if (statement.getSource().getKind() == SqlKind.VALUES) {
       rows = rows((SqlCall) statement.getSource(), columns.isEmpty(), def, targets);
     } else {
@@ -83,6 +92,14 @@ final class DmlBinder {
         bind.parameterCount(),
         bind.tables(),
         bind.cacheable());
+  }
+
+  private FromResult insertTarget(SqlIdentifier name) {
+    FromBinder binder = new FromBinder(bind, queries, null);
+    return bind.validator.views().find(name) == null
+        ? binder.scan(bind.validator.table(TableNames.of(name)), name.names.getLast())
+        : binder.bind(
+            bind.validator.feed(List.of(), new TableReference(name), null, null, null).getFrom());
   }
 
   static PolarTable writable(PolarTable table) {
@@ -165,7 +182,7 @@ final class DmlBinder {
   private ExpressionBinder.Hook defaultsHook(TableDef def) {
     return expression -> {
       if (expression instanceof SqlCall call && call.getOperator() == MySqlOperators.DEFAULT_OF) {
-        int column = column(def, call.operand(0));
+        int column = column(call.operand(0));
         RexNode value = defaultOf(def.columns().get(column));
         if (value == null) {
           throw SqlError.NO_DEFAULT_FOR_FIELD.with(def.columns().get(column).name());
@@ -176,13 +193,8 @@ final class DmlBinder {
     };
   }
 
-  private static int column(TableDef def, SqlIdentifier written) {
-    ColumnName name = ColumnName.of(written);
-    int column = def.column(name.name());
-    if (column < 0) {
-      throw SqlError.BAD_FIELD.with(name.toString(), "field list");
-    }
-    return column;
+  private int column(SqlIdentifier written) {
+    return route.column(written.names.getLast());
   }
 
   /** Of a new row's columns: an ENUM that has none and may not be NULL gets its first member. */
@@ -226,16 +238,13 @@ final class DmlBinder {
     }
     TableDef def = table.def();
     int columns = def.columns().size();
-    FromBinder binder = new FromBinder(bind, queries, null);
-    FromResult existing = binder.scan(table, def.name());
-    SqlNode from = statement.getTargetTable();
-    List<Source> sources = new ArrayList<>(existing.sources());
+    SqlNode from = new TableReference((SqlIdentifier) statement.getTargetTable());
+    List<Source> sources = new ArrayList<>(List.of(route.named()));
     if (statement.rowAlias() != null) {
       SqlParserPos pos = SqlParserPos.ZERO;
       SqlNode inserted = SqlStdOperatorTable.AS.createCall(pos, from, statement.rowAlias());
       from = join(from, inserted);
-      sources.add(
-          binder.scan(table, statement.rowAlias().getSimple()).sources().get(0).shifted(columns));
+      sources.add(route.named().renamed(statement.rowAlias().getSimple()).shifted(columns));
     }
     var rowType = bind.types.builder().addAll(bothRows(table).getFieldList());
     if (input.hasExtraColumns()) {
@@ -253,7 +262,7 @@ final class DmlBinder {
         expression -> {
           if (expression instanceof SqlCall call
               && call.getOperator() == MySqlOperators.INSERTED_VALUE) {
-            int column = column(def, call.operand(0));
+            int column = column(call.operand(0));
             return bind.rex.makeInputRef(
                 scope.rowType().getFieldList().get(columns + column).getType(), columns + column);
           }
@@ -263,7 +272,6 @@ final class DmlBinder {
     written.addAll(input.updateValues());
     return assignments(
         bind.validator.expressions(written, from),
-        def,
         scope,
         new ExpressionBinder(bind, queries, scope, hook));
   }
@@ -293,16 +301,16 @@ final class DmlBinder {
   }
 
   /** {@code validated}: the assigned columns and then the values, as many. */
-  private static List<BoundAssignment> assignments(
-      List<SqlNode> validated, TableDef def, RowScope scope, ExpressionBinder binder) {
+  private List<BoundAssignment> assignments(
+      List<SqlNode> validated, RowScope scope, ExpressionBinder binder) {
     List<BoundAssignment> bound = new ArrayList<>();
     int count = validated.size() / 2;
     for (int i = 0; i < count; i++) {
       ColumnName target = ColumnName.of((SqlIdentifier) validated.get(i));
-      int column = scope.find(target);
-      if (column < 0 || column >= def.columns().size()) {
+      if (scope.find(target) < 0 || scope.sourceOf(target).offset() != 0) {
         throw SqlError.BAD_FIELD.with(target.toString(), "field list");
       }
+      int column = route.column(target.name(), Privilege.UPDATE);
       bound.add(new BoundAssignment(column, value(validated.get(count + i), binder)));
     }
     return bound;
@@ -322,14 +330,18 @@ final class DmlBinder {
             statement.getCondition(),
             statement.orderBy(),
             statement.limit());
-    Target target = target(feed.getFrom());
+    FromResult from = new FromBinder(bind, queries, null).bind(feed.getFrom());
+    if (from.sources().getFirst().view() instanceof MergedView view && view.isJoin()) {
+      return new JoinChangeBinder(bind, queries, this).update(statement);
+    }
+    Target target = target(from, null, "UPDATE");
     RelNode source = rows(target, feed);
     RowScope scope = RowScope.over(bind, null, target.from());
     TableDef def = target.table().def();
     ExpressionBinder binder = new ExpressionBinder(bind, queries, scope, defaultsHook(def));
     List<SqlNode> validated =
         feed.getSelectList().stream().map(i -> ((SqlCall) i).<SqlNode>operand(0)).toList();
-    List<BoundAssignment> assignments = assignments(validated, def, scope, binder);
+    List<BoundAssignment> assignments = assignments(validated, scope, binder);
     return new BoundUpdate(
         statement.ignore(),
         target.table(),
@@ -353,7 +365,9 @@ final class DmlBinder {
             statement.getCondition(),
             statement.orderBy(),
             statement.limit());
-    Target target = target(feed.getFrom());
+    Target target =
+        target(new FromBinder(bind, queries, null).bind(feed.getFrom()), null, "DELETE");
+    route.requireDelete();
     RelNode source = rows(target, feed);
     return new BoundDelete(
         statement.ignore(),
@@ -371,13 +385,9 @@ final class DmlBinder {
     return item instanceof SqlIdentifier;
   }
 
-  private Target target(SqlNode item) {
-    PolarTable table = bind.validator.table((SqlIdentifier) ((SqlCall) item).operand(0));
-    if (table == null) {
-      throw SqlError.NON_UPDATABLE_TABLE.with(
-          ((SqlCall) item).<SqlIdentifier>operand(1).getSimple(), "statement");
-    }
-    return new Target(writable(table), new FromBinder(bind, queries, null).bind(item));
+  private Target target(FromResult from, String column, String verb) {
+    route = ChangeTarget.of(from.sources().getFirst(), column, verb);
+    return new Target(route.table(RowScope.over(bind, null, from)), from);
   }
 
   private RelNode rows(Target target, SqlSelect feed) {
@@ -386,7 +396,7 @@ final class DmlBinder {
     RowScope scope = RowScope.over(bind, null, target.from());
     if (feed.getWhere() != null) {
       RexNode condition = new ExpressionBinder(bind, queries, scope).condition(feed.getWhere());
-      rel = LogicalFilter.create(rel, condition, ImmutableSet.copyOf(scope.correlations()));
+      rel = SelectBinder.filter(rel, condition, scope);
     }
     Ordering ordering = Ordering.of(feed);
     List<RexNode> projected = new ArrayList<>();

@@ -5,6 +5,7 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.LateralAlias;
+import io.polarj.sql.object.ViewDefinition;
 import io.polarj.sql.rel.JsonTableRel;
 import io.polarj.sql.rel.LateralJoin;
 import io.polarj.sql.rel.RecursiveUnion;
@@ -15,6 +16,8 @@ import io.polarj.sql.validate.OrderedRows;
 import io.polarj.sql.validate.PolarTable;
 import io.polarj.sql.validate.RecursiveQuery;
 import io.polarj.sql.validate.TableNames;
+import io.polarj.sql.validate.Updatability;
+import io.polarj.sql.validate.ViewAlias;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +28,7 @@ import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalTableScan;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
@@ -38,6 +42,8 @@ final class FromBinder {
   private final QueryBinder queries;
   private RowScope outer;
   private boolean rowIds;
+  private boolean mergesViews;
+  private boolean nullExtended;
   private final SqlSelect select;
 
   /** Whether the query returns its rows in the order of its only table. */
@@ -46,6 +52,7 @@ final class FromBinder {
   /** For the tables of a DML statement. */
   FromBinder(BindSession bind, QueryBinder queries, RowScope outer) {
     this(bind, queries, outer, null, false);
+    mergesViews = true;
   }
 
   FromBinder(
@@ -73,6 +80,9 @@ final class FromBinder {
     }
     List<SqlNode> operands = ((SqlCall) item).getOperandList();
     String alias = ((SqlIdentifier) operands.get(1)).getSimple();
+    if (operands.get(1) instanceof ViewAlias view) {
+      return view((SqlCall) item, view);
+    }
     if (operands.get(1) instanceof LateralAlias lateral && lateral.jsonTable() != null) {
       return computed(
           new JsonTableRel(
@@ -86,7 +96,12 @@ final class FromBinder {
     }
     PolarTable table = bind.validator.table(name);
     if (table != null) {
-      return scan(bind.reference(rowIds ? table.withRowId(bind.types) : table, name), alias);
+      FromResult scan =
+          scan(bind.reference(rowIds ? table.withRowId(bind.types) : table, name), alias);
+      return FromResult.of(
+          scan.rel(),
+          new Source(
+              table.def().schema(), alias, 0, scan.sources().getFirst().fields(), table, null));
     }
     SqlWithItem common = bind.validator.commonTable(name);
     if (common instanceof RecursiveQuery.Seed) {
@@ -96,6 +111,70 @@ final class FromBinder {
       return computed(recursion(query, bind.validator.declaredType((SqlCall) item)), alias);
     }
     return derived(common.query, alias, common.columnList == null ? List.of() : common.columnList);
+  }
+
+  /**
+   * In a query, a view is a derived table that the planner merges. DML needs the rows of its
+   * tables.
+   */
+  private FromResult view(SqlCall item, ViewAlias alias) {
+    ViewDefinition view = alias.view();
+    FromResult derived =
+        derived(
+            item.operand(0),
+            alias.getSimple(),
+            item.getOperandList().subList(2, item.operandCount()));
+    List<Field> fields =
+        derived.sources().getFirst().fields().stream()
+            .map(field ->
+                new Field(
+                    field.name(),
+                    field.type(),
+                    new ResultColumn(
+                        view.schema(),
+                        alias.getSimple(),
+                        view.name(),
+                        field.name(),
+                        field.name(),
+                        field.origin().type(),
+                        field.origin().flags())))
+            .toList();
+    if (mergesViews
+        && new Updatability(bind.validator).updatable(item.operand(0), view.algorithm())) {
+      FromResult tables = filteredTables(item.operand(0));
+      MergedView merged = new MergedView(alias, item.operand(0), tables.sources());
+      // Above an outer join, a computed column would not be NULL for unmatched rows.
+      if (!nullExtended || merged.hasOnlyBaseColumns()) {
+        return FromResult.of(
+            tables.rel(), new Source(view.schema(), alias.getSimple(), 0, fields, null, merged));
+      }
+    }
+    return FromResult.of(derived.rel(), new Source(view.schema(), alias.getSimple(), 0, fields));
+  }
+
+  private FromResult filteredTables(SqlSelect view) {
+    FromBinder binder = new FromBinder(bind, queries, null, view, false);
+    binder.mergesViews = true;
+    binder.rowIds = rowIds;
+    FromResult tables = binder.bind(view.getFrom());
+    if (view.getWhere() == null) {
+      return tables;
+    }
+    RowScope scope = new RowScope(bind, null, view, tables, null);
+    return new FromResult(
+        SelectBinder.filter(
+            tables.rel(),
+            new ExpressionBinder(bind, queries, scope).condition(view.getWhere()),
+            scope),
+        tables.sources());
+  }
+
+  private FromResult side(SqlNode item, boolean optional) {
+    boolean before = nullExtended;
+    nullExtended |= optional;
+    FromResult result = bind(item);
+    nullExtended = before;
+    return result;
   }
 
   private RelNode recursion(RecursiveQuery query, RelDataType rowType) {
@@ -139,7 +218,7 @@ final class FromBinder {
       fields.add(new Field(column.name(), MySqlTypes.of(column.type(), column.nullable()), origin));
     }
     RelNode rel = LogicalTableScan.create(bind.cluster, table, List.of());
-    return FromResult.of(rel, new Source(def.schema(), alias, 0, fields));
+    return FromResult.of(rel, new Source(def.schema(), alias, 0, fields, table, null));
   }
 
   private static int keyFlags(TableDef def, int column) {
@@ -205,11 +284,11 @@ final class FromBinder {
   }
 
   private FromResult join(SqlJoin item) {
-    FromResult left = bind(item.getLeft());
+    FromResult left = side(item.getLeft(), item.getJoinType() == JoinType.RIGHT);
     RowScope enclosing = outer;
     RowScope leftRow = new RowScope(bind, enclosing, select, left, null);
     outer = leftRow;
-    FromResult right = bind(item.getRight());
+    FromResult right = side(item.getRight(), item.getJoinType() == JoinType.LEFT);
     outer = enclosing;
     FromResult joined = join(item, left, right);
     return leftRow.correlations().isEmpty()

@@ -1,21 +1,20 @@
 package io.polarj.sql.bind;
 
-import com.google.common.collect.ImmutableSet;
+import io.polarj.sql.account.Privilege;
 import io.polarj.sql.ast.MySqlDelete;
 import io.polarj.sql.ast.MySqlUpdate;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.validate.ColumnName;
 import io.polarj.sql.validate.PolarTable;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
@@ -28,7 +27,6 @@ final class JoinChangeBinder {
   private SqlSelect feed;
   private FromResult from;
   private RowScope scope;
-  private final List<PolarTable> tables = new ArrayList<>();
 
   JoinChangeBinder(BindSession bind, QueryBinder queries, DmlBinder single) {
     this.bind = bind;
@@ -49,20 +47,6 @@ final class JoinChangeBinder {
     feed = bind.validator.feed(expressions, joined, where, order, null);
     from = new FromBinder(bind, queries, null).withRowIds().bind(feed.getFrom());
     scope = RowScope.over(bind, null, from);
-    tables(feed.getFrom());
-  }
-
-  /** The joined tables in the order of their sources; null for one that is no table. */
-  private void tables(SqlNode item) {
-    if (item instanceof SqlJoin join) {
-      tables(join.getLeft());
-      tables(join.getRight());
-    } else {
-      tables.add(
-          ((SqlCall) item).operand(0) instanceof SqlIdentifier name
-              ? bind.validator.table(name)
-              : null);
-    }
   }
 
   private RelNode rows() {
@@ -70,15 +54,7 @@ final class JoinChangeBinder {
       return from.rel();
     }
     RexNode condition = new ExpressionBinder(bind, queries, scope).condition(feed.getWhere());
-    return LogicalFilter.create(from.rel(), condition, ImmutableSet.copyOf(scope.correlations()));
-  }
-
-  private PolarTable target(int source, String what) {
-    PolarTable table = tables.get(source);
-    if (table == null) {
-      throw SqlError.NON_UPDATABLE_TABLE.with(from.sources().get(source).alias(), what);
-    }
-    return DmlBinder.writable(table);
+    return SelectBinder.filter(from.rel(), condition, scope);
   }
 
   private BoundJoinChange bound(boolean ignore, List<BoundJoinChange.Target> targets) {
@@ -100,37 +76,32 @@ final class JoinChangeBinder {
         feed.getSelectList().stream().map(i -> ((SqlCall) i).<SqlNode>operand(0)).toList();
     ExpressionBinder binder = new ExpressionBinder(bind, queries, scope);
     Map<Integer, List<BoundAssignment>> assignments = new TreeMap<>();
+    Map<Integer, ChangeTarget> routes = new HashMap<>();
     int count = validated.size() / 2;
     for (int i = 0; i < count; i++) {
-      int field = scope.find(ColumnName.of((SqlIdentifier) validated.get(i)));
-      int source = sourceOf(field);
+      ColumnName column = ColumnName.of((SqlIdentifier) validated.get(i));
+      Source named = scope.sourceOf(column);
+      int source = named.offset();
+      ChangeTarget route =
+          routes.computeIfAbsent(source, _ -> ChangeTarget.of(named, column.name(), "UPDATE"));
       assignments
           .computeIfAbsent(source, s -> new ArrayList<>())
           .add(
               new BoundAssignment(
-                  field - from.sources().get(source).offset(),
+                  route.column(column.name(), Privilege.UPDATE),
                   DmlBinder.value(validated.get(count + i), binder)));
     }
     List<BoundJoinChange.Target> targets = new ArrayList<>();
     assignments.forEach((source, own) -> {
-      PolarTable table = target(source, "UPDATE");
+      PolarTable table = routes.get(source).table(scope);
       targets.add(
           new BoundJoinChange.Target(
               table,
-              from.sources().get(source).offset(),
+              routes.get(source).base().offset(),
               own,
               single.usedDefaults(table.def(), own)));
     });
     return bound(statement.ignore(), targets);
-  }
-
-  private int sourceOf(int field) {
-    for (int i = from.sources().size() - 1; i > 0; i--) {
-      if (field >= from.sources().get(i).offset()) {
-        return i;
-      }
-    }
-    return 0;
   }
 
   BoundJoinChange delete(MySqlDelete statement) {
@@ -143,10 +114,11 @@ final class JoinChangeBinder {
         statement.limit());
     List<BoundJoinChange.Target> targets = new ArrayList<>();
     for (SqlNode name : statement.targets()) {
-      int source = named((SqlIdentifier) name);
+      ChangeTarget route =
+          ChangeTarget.of(from.sources().get(named((SqlIdentifier) name)), null, "DELETE");
+      route.requireDelete();
       targets.add(
-          new BoundJoinChange.Target(
-              target(source, "DELETE"), from.sources().get(source).offset(), null, null));
+          new BoundJoinChange.Target(route.table(scope), route.base().offset(), null, null));
     }
     return bound(statement.ignore(), targets);
   }

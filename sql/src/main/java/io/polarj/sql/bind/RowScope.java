@@ -25,6 +25,9 @@ final class RowScope {
   private final AggregateScope grouping;
   private CorrelationId correlation;
 
+  /** The scope that declares the correlation variable of this row. */
+  private RowScope root = this;
+
   /**
    * {@code query} is null for the rows of a DML statement, {@code from} without tables, and {@code
    * grouping} for ungrouped rows.
@@ -58,6 +61,10 @@ final class RowScope {
     if (field < 0) {
       throw SqlError.NOT_SUPPORTED_YET.with("reference to the column " + column + " from here");
     }
+    Source source = sourceOf(column);
+    if (source.view() != null) {
+      return inside(source.view()).bind(source.view().column(source.ordinal(column.name())));
+    }
     return grouping == null ? bind.rex.makeInputRef(from.rel(), field) : grouping.map(field);
   }
 
@@ -72,7 +79,7 @@ final class RowScope {
     RexNode value =
         new ExpressionBinder(bind, new QueryBinder(bind), owner, owner.grouping)
             .bind(reference.expression());
-    return owner == this ? value : owner.correlated(value);
+    return owner == this ? value : owner.root.correlated(value);
   }
 
   /** A lateral table sees several rows of its query: one for each join that has it on the right. */
@@ -100,5 +107,17 @@ final class RowScope {
   /** The field of FROM, or -1. */
   int find(ColumnName column) {
     return from == null ? -1 : from.find(column);
+  }
+
+  Source sourceOf(ColumnName column) {
+    return Source.owning(column, from.sources());
+  }
+
+  /** Binds the expressions of a merged view over this row. */
+  ExpressionBinder inside(MergedView view) {
+    RowScope scope =
+        new RowScope(bind, null, view.select(), new FromResult(from.rel(), view.sources()), null);
+    scope.root = root;
+    return new ExpressionBinder(bind, new QueryBinder(bind), scope);
   }
 }

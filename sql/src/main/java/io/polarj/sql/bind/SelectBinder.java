@@ -167,7 +167,7 @@ final class SelectBinder {
         : !(key instanceof RexInputRef);
   }
 
-  private static RelNode filter(RelNode rel, RexNode condition, RowScope scope) {
+  static RelNode filter(RelNode rel, RexNode condition, RowScope scope) {
     // Calcite wants no AND within an AND
     RexNode flat = RexUtil.flatten(rel.getCluster().getRexBuilder(), condition);
     return LogicalFilter.create(rel, flat, ImmutableSet.copyOf(scope.correlations()));

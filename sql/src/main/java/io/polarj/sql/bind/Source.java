@@ -1,10 +1,50 @@
 package io.polarj.sql.bind;
 
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.validate.ColumnName;
+import io.polarj.sql.validate.PolarTable;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
 
-/** An item of FROM under its alias; its fields are those of the row from {@code offset} on. */
-record Source(String schema, String alias, int offset, List<Field> fields) {
+/**
+ * An item of FROM under its alias. Its fields are those of the row from {@code offset} on, unless
+ * it is a merged {@code view}. Only a base table has a {@code table}.
+ */
+record Source(
+    String schema,
+    String alias,
+    int offset,
+    List<Field> fields,
+    PolarTable table,
+    MergedView view) {
+  Source(String schema, String alias, int offset, List<Field> fields) {
+    this(schema, alias, offset, fields, null, null);
+  }
+
+  /** The source that the full name of a validated column refers to. */
+  static Source owning(ColumnName column, List<Source> sources) {
+    return sources.stream()
+        .filter(source ->
+            source.alias.equals(column.table())
+                && source.schema.equals(Objects.requireNonNullElse(column.schema(), "")))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  int ordinal(String column) {
+    return IntStream.range(0, fields.size())
+        .filter(i -> fields.get(i).name().equalsIgnoreCase(column))
+        .findFirst()
+        .orElseThrow(() -> SqlError.BAD_FIELD.with(column, "field list"));
+  }
+
+  Source renamed(String newAlias) {
+    return new Source(schema, newAlias, offset, fields, table, view);
+  }
+
   Source shifted(int by) {
-    return new Source(schema, alias, offset + by, fields);
+    return new Source(
+        schema, alias, offset + by, fields, table, view == null ? null : view.shifted(by));
   }
 }

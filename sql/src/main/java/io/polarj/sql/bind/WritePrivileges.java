@@ -19,26 +19,26 @@ final class WritePrivileges {
   private WritePrivileges() {}
 
   static void check(BoundStatement statement, Privileges privileges) {
-    if (privileges.unrestricted()) {
-      return;
-    }
+
     switch (statement) {
       case BoundQuery _ -> {}
       case BoundInsert insert -> {
         TableDef table = insert.table().def();
         insert
             .targetColumns()
-            .forEach(column -> privileges.require(Privilege.INSERT, column(table, column)));
+            .forEach(column ->
+                writer(insert.table(), privileges)
+                    .require(Privilege.INSERT, column(table, column)));
         change(
-            table,
+            insert.table(),
             insert.mode() == Statement.InsertMode.REPLACE ? null : insert.onDuplicate(),
             privileges);
       }
-      case BoundUpdate update -> change(update.table().def(), update.assignments(), privileges);
-      case BoundDelete delete -> change(delete.table().def(), null, privileges);
+      case BoundUpdate update -> change(update.table(), update.assignments(), privileges);
+      case BoundDelete delete -> change(delete.table(), null, privileges);
       case BoundJoinChange join ->
           join.targets()
-              .forEach(target -> change(target.table().def(), target.assignments(), privileges));
+              .forEach(target -> change(target.table(), target.assignments(), privileges));
     }
     Set<Long> locked = statement.tablesForUpdate();
     for (PolarTable table : statement.tables()) {
@@ -54,7 +54,9 @@ final class WritePrivileges {
 
   /** {@code assignments} is null if rows are deleted. */
   private static void change(
-      TableDef table, List<BoundAssignment> assignments, Privileges privileges) {
+      PolarTable target, List<BoundAssignment> assignments, Privileges session) {
+    TableDef table = target.def();
+    Privileges privileges = writer(target, session);
     if (assignments == null) {
       privileges.require(Privilege.DELETE, Resource.table(table));
     } else {
@@ -65,5 +67,10 @@ final class WritePrivileges {
 
   private static Resource column(TableDef table, int column) {
     return Resource.table(table).withColumn(table.columns().get(column).name());
+  }
+
+  /** Through a view, the table is written with the privileges of that view. */
+  private static Privileges writer(PolarTable target, Privileges session) {
+    return target.viewAccess() == null ? session : target.viewAccess().privileges();
   }
 }

@@ -2,6 +2,7 @@ package io.polarj.sql.catalog;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.object.ViewDefinition;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.validate.TableLookup;
 
@@ -51,5 +52,10 @@ public final class CatalogTables implements TableLookup {
     }
     TableDef temporary = session.temporaryTables().table(schema, name);
     return temporary == null || temporary.equals(newTable) ? table(schema, name) : temporary;
+  }
+
+  @Override
+  public ViewDefinition view(String schema, String name) {
+    return ViewDefinition.TYPE.find(catalog.objects(), schema, name);
   }
 }

@@ -10,10 +10,10 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.temporal.TimestampDefaults;
 import io.polarj.sql.type.Collations;
 import io.polarj.sql.type.MySqlTypes;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,10 +27,12 @@ final class CatalogViews {
 
   private final Engine engine;
   private final Catalog catalog;
+  private final StoredViews views;
   private final Supplier<List<TableDef>> virtualTables;
 
-  CatalogViews(Engine engine, Supplier<List<TableDef>> virtualTables) {
+  CatalogViews(Engine engine, StoredViews views, Supplier<List<TableDef>> virtualTables) {
     this.engine = engine;
+    this.views = views;
     this.catalog = engine.catalog();
     this.virtualTables = virtualTables;
   }
@@ -92,7 +94,7 @@ final class CatalogViews {
         .text("COLUMN_KEY", "EXTRA", "PRIVILEGES", "COLUMN_COMMENT")
         .longText("GENERATION_EXPRESSION")
         .number("SRS_ID")
-        .rows(s -> columnRows(s.timeZone()));
+        .rows(this::columnRows);
   }
 
   private VirtualTable statisticsTable() {
@@ -116,17 +118,6 @@ final class CatalogViews {
 
   private static List<VirtualTable> emptyTables() {
     return List.of(
-        VirtualTable.named("VIEWS")
-            .text("TABLE_CATALOG", "TABLE_SCHEMA", "TABLE_NAME")
-            .longText("VIEW_DEFINITION")
-            .text(
-                "CHECK_OPTION",
-                "IS_UPDATABLE",
-                "DEFINER",
-                "SECURITY_TYPE",
-                "CHARACTER_SET_CLIENT",
-                "COLLATION_CONNECTION")
-            .empty(),
         VirtualTable.named("COLUMN_STATISTICS")
             .text("SCHEMA_NAME", "TABLE_NAME", "COLUMN_NAME")
             .longText("HISTOGRAM")
@@ -266,13 +257,21 @@ final class CatalogViews {
             options.getOrDefault("COMMENT", "")
           });
     });
+    int width = rows.getFirst().length;
+    views
+        .all()
+        .forEach(view ->
+            rows.add(StoredViews.statusRow(width, CATALOG, view.schema(), view.name(), "VIEW")));
     return rows;
   }
 
-  private List<Object[]> columnRows(ZoneId zone) {
+  private List<Object[]> columnRows(SessionContext session) {
     List<Object[]> rows = new ArrayList<>();
-    eachTable((table, virtual) -> {
-      TableDef shown = TimestampDefaults.inZone(table, zone);
+    List<TableDef> tables = new ArrayList<>();
+    eachTable((table, virtual) -> tables.add(table));
+    views.asTables(session).forEach(tables::add);
+    tables.forEach(table -> {
+      TableDef shown = TimestampDefaults.inZone(table, session.timeZone());
       for (int i = 0; i < table.columns().size(); i++) {
         rows.add(columnRow(shown, i));
       }

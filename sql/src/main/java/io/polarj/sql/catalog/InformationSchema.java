@@ -12,13 +12,16 @@ import java.util.function.Supplier;
 /** The tables of information_schema and the other system schemas. Any thread. */
 public final class InformationSchema {
   private final Map<String, VirtualTable> tables = new TreeMap<>();
+  private final StoredViews views;
 
   /**
    * {@code processes} gives the rows of PROCESSLIST: ID, USER, HOST, DB, COMMAND, TIME, STATE,
    * INFO.
    */
   public InformationSchema(Engine engine, Supplier<List<Object[]>> processes) {
-    for (VirtualTable table : new CatalogViews(engine, this::definitions).tables()) {
+    views = new StoredViews(engine.catalog(), new CatalogTables(engine.catalog(), this));
+    add(views.table());
+    for (VirtualTable table : new CatalogViews(engine, views, this::definitions).tables()) {
       add(table);
     }
     for (VirtualTable table : ServerViews.tables(processes)) {
@@ -49,5 +52,9 @@ public final class InformationSchema {
   public List<Object[]> rows(TableDef table, SessionContext session) {
     List<Object[]> rows = tables.get(key(table.schema(), table.name())).rows().apply(session);
     return RowVisibility.filter(table, rows, session.privileges());
+  }
+
+  public StoredViews views() {
+    return views;
   }
 }

@@ -2,6 +2,7 @@ package io.polarj.sql.exec;
 
 import io.polarj.engine.api.Row;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.exec.write.RowChecks;
 import io.polarj.sql.exec.write.TableWriter;
 import io.polarj.sql.exec.write.WriteTarget;
 import io.polarj.sql.operator.Execution;
@@ -27,11 +28,11 @@ record JoinChangePlan(
     implements StatementPlan {
   /**
    * A table to change: {@code key} are the places of its row key in the joined row, {@code change}
-   * is null when its rows are deleted.
+   * is null when its rows are deleted. {@code viewChecks} apply to the updated joined row.
    */
-  record Target(WriteTarget rows, int[] key, RowChange change) {}
+  record Target(WriteTarget rows, int[] key, RowChange change, RowChecks viewChecks) {}
 
-  /** A row to change: its row key, and a value for each assignment. */
+  /** A row to change: its row key, and a value for each assignment, or null if IGNORE skips it. */
   private record Found(Object[] key, Object[] values) {}
 
   @Override
@@ -106,9 +107,10 @@ record JoinChangePlan(
     if (target.change() == null) {
       return new Found(key, Execution.NO_ROW);
     }
-    Object[] values = target.change().values(joined.clone(), execution, number, ignore);
+    Object[] updated = joined.clone();
+    Object[] values = target.change().values(updated, execution, number, ignore);
     execution.keep(values);
-    return new Found(key, values);
+    return new Found(key, target.viewChecks().admit(updated, execution, ignore) ? values : null);
   }
 
   private static List<Object> key(Target target, Object[] row) {
@@ -122,7 +124,7 @@ record JoinChangePlan(
   private static boolean changed(
       TableWriter writer, RowChange change, Found found, Execution execution) {
     Row current = writer.find(found.key());
-    if (current == null) {
+    if (current == null || found.values() == null) {
       return false;
     }
     if (change == null) {

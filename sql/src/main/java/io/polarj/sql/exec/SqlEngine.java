@@ -14,8 +14,10 @@ import io.polarj.sql.ast.Statement;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.BoundQuery;
 import io.polarj.sql.bind.BoundStatement;
+import io.polarj.sql.bind.ViewQuery;
 import io.polarj.sql.catalog.CatalogTables;
 import io.polarj.sql.catalog.InformationSchema;
+import io.polarj.sql.catalog.StoredViews;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -37,6 +39,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.apache.calcite.sql.SqlNode;
 
 /**
  * Plans and runs queries, DML, EXPLAIN and table DDL for the executor. A statement that fails has
@@ -53,6 +56,7 @@ public final class SqlEngine {
   private final ServerInfo server;
   private final CatalogTables catalogTables;
   private final Binder binder;
+  private final StoredViews views;
   private final StatementPlanner planner;
   private final StatementMemory.Budget memory;
   private final PlanCache cache = new PlanCache(CACHED_PLANS);
@@ -68,6 +72,7 @@ public final class SqlEngine {
     this.server = server;
     InformationSchema informationSchema = new InformationSchema(engine, () -> processes(server));
     this.catalogTables = new CatalogTables(engine.catalog(), informationSchema);
+    this.views = informationSchema.views();
     this.binder = new Binder(catalogTables);
     this.planner = new StatementPlanner(engine, informationSchema, binder);
   }
@@ -413,7 +418,10 @@ public final class SqlEngine {
             bound.columns(),
             (database, name) -> catalogTables.resolve(session, database, name));
     TableStore store = create.temporary() ? session.temporaryTables() : engine;
-    boolean exists = schema != null && store.catalog().table(schema, create.name().name()) != null;
+    boolean exists =
+        schema != null
+            && (store.catalog().table(schema, create.name().name()) != null
+                || store.catalog().objects().hasView(schema, create.name().name()));
     try {
       DdlTarget.runLocked(create, session, () -> ddlExecutor(session).run(table.definition()));
     } catch (EngineException e) {
@@ -478,6 +486,15 @@ public final class SqlEngine {
 
   public long planCacheMisses() {
     return cache.misses();
+  }
+
+  public StoredViews views() {
+    return views;
+  }
+
+  /** Checks the query of a new view with the privileges of the session. */
+  public ViewQuery bindView(SqlNode query, SessionContext session) {
+    return binder.bindView(query, session);
   }
 
   public Engine engine() {

@@ -35,6 +35,7 @@ import io.polarj.sql.plan.ScanLocking;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.PolarTable;
+import io.polarj.sql.validate.ViewAccess;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -175,7 +176,9 @@ final class StatementPlanner {
   private StatementPlan insert(BoundInsert insert, PlanContext context, long catalogVersion) {
     requireStored(insert.table());
     TableDef def = insert.table().def();
-    WriteTarget table = target(def, insert.mode() == InsertMode.IGNORE, context);
+    WriteTarget table =
+        target(
+            def, viewChecks(insert.table(), context), insert.mode() == InsertMode.IGNORE, context);
     Expr[] defaults = expressions(insert.defaults(), context);
     InsertTarget target =
         new InsertTarget(
@@ -239,8 +242,18 @@ final class StatementPlanner {
     };
   }
 
-  private WriteTarget target(TableDef def, boolean ignore, PlanContext context) {
-    RowChecks checks = RowChecks.of(def, binder, context.peek().session());
+  private static RowChecks viewChecks(PolarTable table, PlanContext context) {
+    ViewAccess access = table.viewAccess();
+    return access == null
+        ? RowChecks.NONE
+        : RowChecks.ofView(
+            access.view(),
+            access.checks().stream().map(check -> expression(check, context)).toList());
+  }
+
+  private WriteTarget target(
+      TableDef def, RowChecks viewChecks, boolean ignore, PlanContext context) {
+    RowChecks checks = viewChecks.andThen(RowChecks.of(def, binder, context.peek().session()));
     return new WriteTarget(engine, def, context.ordinal(def), checks, ignore);
   }
 
@@ -274,7 +287,7 @@ final class StatementPlanner {
   private StatementPlan update(BoundUpdate update, PlanContext context, long catalogVersion) {
     requireStored(update.table());
     TableDef def = update.table().def();
-    WriteTarget target = target(def, update.ignore(), context);
+    WriteTarget target = target(def, viewChecks(update.table(), context), update.ignore(), context);
     RowChange change =
         change(def, 0, update.assignments(), expressions(update.defaults(), context), context);
     context.keysFirst(context.peek().session().safeUpdates());
@@ -306,7 +319,7 @@ final class StatementPlanner {
 
   private StatementPlan delete(BoundDelete delete, PlanContext context, long catalogVersion) {
     requireStored(delete.table());
-    WriteTarget target = target(delete.table().def(), delete.ignore(), context);
+    WriteTarget target = target(delete.table().def(), RowChecks.NONE, delete.ignore(), context);
     context.keysFirst(context.peek().session().safeUpdates());
     PlanNode source = QueryPlanner.changes(context, delete.source());
     return new DeletePlan(
@@ -334,7 +347,12 @@ final class StatementPlanner {
                   context);
       int[] key =
           Arrays.stream(def.rowKeyColumns()).map(column -> target.offset() + column).toArray();
-      targets.add(new JoinChangePlan.Target(target(def, change.ignore(), context), key, row));
+      targets.add(
+          new JoinChangePlan.Target(
+              target(def, RowChecks.NONE, change.ignore(), context),
+              key,
+              row,
+              viewChecks(target.table(), context)));
     }
     context.keysFirst(context.peek().session().safeUpdates());
     PlanNode source = QueryPlanner.query(context, change.source(), false);

@@ -1,14 +1,12 @@
 package io.polarj.sql.exec;
 
 import io.polarj.engine.schema.ColumnDef;
-import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.MySqlInsert;
 import io.polarj.sql.ast.Statement.CreateTable;
 import io.polarj.sql.catalog.CatalogTables;
+import io.polarj.sql.catalog.ResultDefinitions;
 import io.polarj.sql.result.ResultColumn;
-import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -19,8 +17,6 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** CREATE TABLE ... SELECT as the two statements that it is short for. One use. */
 final class TableFromQuery {
-  private static final int MAX_VARCHAR = 16383;
-  private static final int MAX_VARBINARY = 65532;
 
   private final CreateTable written;
   private final List<ResultColumn> columns;
@@ -44,7 +40,7 @@ final class TableFromQuery {
           written.columns().stream()
               .filter(declared -> same(column, declared))
               .findFirst()
-              .orElseGet(() -> definition(column)));
+              .orElseGet(() -> new ResultDefinitions(tables).definition(column)));
     }
     return new CreateTable(
         written.name(),
@@ -64,59 +60,6 @@ final class TableFromQuery {
 
   private static boolean same(ResultColumn column, ColumnDef declared) {
     return declared.name().equalsIgnoreCase(column.name());
-  }
-
-  private ColumnDef definition(ResultColumn column) {
-    boolean nullable = (column.flags() & ResultColumn.NOT_NULL) == 0;
-    TableDef origin =
-        column.schema().isEmpty() || column.originalTable().isEmpty()
-            ? null
-            : tables.apply(column.schema(), column.originalTable());
-    int ordinal = origin == null ? -1 : origin.column(column.originalName());
-    if (ordinal < 0) {
-      ColumnType type = stored(column.type());
-      return new ColumnDef(
-          column.name(), type, nullable, nullable ? null : zero(type), false, false, "");
-    }
-    ColumnDef c = origin.columns().get(ordinal);
-    String defaultSql = c.autoIncrement() && !nullable ? "'0'" : c.defaultSql();
-    return new ColumnDef(
-        column.name(),
-        c.type(),
-        nullable,
-        defaultSql,
-        false,
-        c.onUpdateNow(),
-        c.comment(),
-        c.explicitCollation());
-  }
-
-  /** The type of a column that can hold values of an expression. */
-  private static ColumnType stored(ColumnType type) {
-    if (type == MySqlTypes.NULL) {
-      return new ColumnType(
-          TypeKind.BINARY, false, 0, 0, io.polarj.engine.schema.Collation.BINARY, List.of());
-    }
-    if (type == MySqlTypes.TRUTH) {
-      return MySqlTypes.INT;
-    }
-    return switch (type.kind()) {
-      case DECIMAL -> MySqlTypes.decimal(type.length(), type.scale());
-      case VARCHAR, CHAR -> type.length() <= MAX_VARCHAR ? type : sized(type, TypeKind.LONGTEXT);
-      case VARBINARY, BINARY ->
-          type.length() <= MAX_VARBINARY ? type : sized(type, TypeKind.LONGBLOB);
-      default -> type;
-    };
-  }
-
-  private static ColumnType sized(ColumnType type, TypeKind kind) {
-    return new ColumnType(kind, false, 0, 0, type.collation(), List.of());
-  }
-
-  private static String zero(ColumnType type) {
-    return MySqlTypes.isNumeric(type)
-        ? "'0'"
-        : type.kind() == TypeKind.VARCHAR || type.kind() == TypeKind.CHAR ? "''" : null;
   }
 
   /** The statement that fills the table. */

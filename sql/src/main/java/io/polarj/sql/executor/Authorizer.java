@@ -38,6 +38,7 @@ import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.ast.Show;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
+import io.polarj.sql.ast.ViewCommand;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.VariableScope;
@@ -69,6 +70,10 @@ final class Authorizer {
       case SessionCommand command -> sessionCommand(command);
       case AccountCommand command -> account(command);
       case Show show -> show(show);
+      case ViewCommand.Define define when define.mode() == ViewCommand.Mode.CREATE ->
+          require(define.name(), Privilege.CREATE_VIEW);
+      case ViewCommand.Define define -> require(define.name(), Privilege.CREATE_VIEW, DROP);
+      case ViewCommand.Drop drop -> drop.names().forEach(name -> require(name, DROP));
     }
   }
 
@@ -233,6 +238,7 @@ final class Authorizer {
               () -> privileges.requireVisible(database(show.schema()));
           case COLUMNS, INDEXES -> () -> privileges.requireVisible(tableOrTemporary(show.object()));
           case CREATE_TABLE -> () -> requireAnyOnWholeTable(tableOrTemporary(show.object()));
+          case CREATE_VIEW -> () -> require(show.object(), SELECT, Privilege.SHOW_VIEW);
           case ENGINE_INNODB_STATUS -> () -> privileges.requireGlobal(PROCESS);
           case REPLICA_STATUS, SLAVE_STATUS, MASTER_STATUS, BINARY_LOGS ->
               () -> privileges.requireGlobal(SUPER, REPLICATION_CLIENT);

@@ -5,11 +5,13 @@ import io.polarj.sql.account.Passwords;
 import io.polarj.sql.admin.AccountStatements;
 import io.polarj.sql.admin.SessionStatements;
 import io.polarj.sql.admin.ShowStatement;
+import io.polarj.sql.admin.ViewStatements;
 import io.polarj.sql.ast.AccountCommand;
 import io.polarj.sql.ast.NamedCommand;
 import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.ast.Show;
 import io.polarj.sql.ast.Statement;
+import io.polarj.sql.ast.ViewCommand;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -41,6 +43,7 @@ public final class StatementExecutor {
   private final StrandedWriter stranded;
   private final SessionStatements sessionStatements;
   private final NamedStatements named;
+  private final ViewStatements views;
 
   /** Keeps an error that passes through several nested statements from being recorded twice. */
   private SqlException lastError;
@@ -50,6 +53,7 @@ public final class StatementExecutor {
     this.session = session;
     this.stranded = new StrandedWriter(engine.server(), session);
     this.sessionStatements = new SessionStatements(engine, session);
+    this.views = new ViewStatements(engine, session);
     this.named = new NamedStatements(this, session);
   }
 
@@ -129,6 +133,9 @@ public final class StatementExecutor {
     switch (statement) {
       case AccountCommand command -> new AccountStatements(engine, session).run(command, sink);
       case SessionCommand command -> sessionStatements.run(command, sink);
+      case ViewCommand command -> views.run(command, sink);
+      case Statement.RenameTable rename when views.renamesViews(rename) ->
+          views.rename(rename, sink);
       case NamedCommand command -> named.run(command, sink);
       case Show show -> new ShowStatement(show, session, engine).run(sink);
       case Statement.Query _, Statement.Dml _, Statement.Explain _, Statement.Ddl _ ->

@@ -86,6 +86,9 @@ public final class JsonExtraction {
     }
     JsonNode node =
         found.size() == 1 ? found.getFirst() : JsonNodeFactory.instance.arrayNode().addAll(found);
+    if (node.isNull()) {
+      return null;
+    }
     try {
       if (node.isContainerNode() && column.type().kind() != TypeKind.JSON) {
         throw SqlError.WRONG_JSON_TABLE_VALUE.with(column.name());

@@ -7,6 +7,8 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.type.MySqlTypes;
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.UUID;
@@ -29,7 +31,14 @@ final class NetworkFunctions {
         always(MySqlTypes.binary(16)),
         (a, c) -> {
           InetAddress address = address(Values.toText(a[0]));
-          return address == null ? null : address.getAddress();
+          if (address == null) {
+            return null;
+          }
+          byte[] bytes = address.getAddress();
+          // Java shortens an IPv4-mapped address to four bytes.
+          return bytes.length == 4 && !isIpv4(Values.toText(a[0]))
+              ? ByteBuffer.allocate(16).putLong(0).putInt(0xffff).put(bytes).array()
+              : bytes;
         });
     strict(
         "INET6_NTOA",
@@ -148,6 +157,9 @@ final class NetworkFunctions {
         bestStart = i;
         bestLength = end - i;
       }
+    }
+    if (bestStart == 0 && (bestLength == 6 || (bestLength == 5 && group(bytes, 5) == 0xffff))) {
+      return (bestLength == 5 ? "::ffff:" : "::") + inet6(Arrays.copyOfRange(bytes, 12, 16));
     }
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < 8; i++) {

@@ -53,6 +53,10 @@ final class CommandParser {
     if (account != null) {
       return account;
     }
+    Supplier<Statement.Command> view = new ViewParser(tokens).production(first);
+    if (view != null) {
+      return view;
+    }
     return switch (first) {
       case "BEGIN" -> () -> TransactionParser.begin(tokens);
       case "START" -> () -> TransactionParser.start(tokens);

@@ -25,12 +25,13 @@ final class GeneratedParser {
   private final SqlParserImpl parser;
 
   GeneratedParser(String sql, ParserOptions options) {
+    this(sql, lex(sql, options), options);
+  }
+
+  /** {@code tokens} may be a part of the text, followed by an END token. */
+  GeneratedParser(String sql, List<Token> tokens, ParserOptions options) {
     this.sql = sql;
-    try {
-      this.tokens = Lexer.tokens(sql, options.lexer());
-    } catch (UnterminatedException e) {
-      throw SqlError.syntax(sql, e.offset());
-    }
+    this.tokens = tokens;
     checkNesting(tokens);
     this.source = new MySqlTokenSource(tokens, options);
     this.parser = new SqlParserImpl(source);
@@ -39,6 +40,14 @@ final class GeneratedParser {
     parser.setIdentifierMaxLength(NAME_LENGTH);
     parser.setConformance(SqlConformanceEnum.LENIENT);
     parser.setOriginalSql(sql);
+  }
+
+  private static List<Token> lex(String sql, ParserOptions options) {
+    try {
+      return Lexer.tokens(sql, options.lexer());
+    } catch (UnterminatedException e) {
+      throw SqlError.syntax(sql, e.offset());
+    }
   }
 
   private static void checkNesting(List<Token> tokens) {

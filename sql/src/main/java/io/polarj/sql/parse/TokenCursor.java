@@ -1,6 +1,7 @@
 package io.polarj.sql.parse;
 
 import io.polarj.sql.ast.Expression;
+import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A position in the tokens of a statement, for recursive-descent parsers. Any word may be a name.
@@ -177,5 +179,12 @@ final class TokenCursor {
 
   SqlException syntaxError() {
     return SqlError.syntax(sql, peek().start());
+  }
+
+  /** Parses tokens that were read from this cursor as a statement of the generated grammar. */
+  Statement parseConsumed(List<Token> part) {
+    return new GeneratedParser(
+            sql, Stream.concat(part.stream(), Stream.of(tokens.getLast())).toList(), options)
+        .statement();
   }
 }

@@ -51,7 +51,7 @@ final class ProjectAboveJoin extends RelOptRule {
   }
 
   private static boolean readsTables(RelNode rel) {
-    return rel instanceof Project || rel instanceof Filter
+    return (rel instanceof Project || rel instanceof Filter)
         ? readsTables(rel.getInput(0).stripped())
         : rel instanceof TableScan || rel instanceof Join;
   }

@@ -34,9 +34,11 @@ final class CatalogReader implements SqlValidatorCatalogReader {
   private final RelDataTypeFactory types;
   private final Map<List<String>, PolarTable> tables = new LinkedHashMap<>();
   private final CalciteSchema root;
+  final ViewExpansion views;
 
   CatalogReader(TableLookup lookup, SessionContext session, RelDataTypeFactory types) {
     this.lookup = lookup;
+    this.views = new ViewExpansion(lookup, session);
     this.session = session;
     this.types = types;
     this.root = CalciteSchema.createRootSchema(false, false, "", new Databases());
@@ -114,21 +116,21 @@ final class CatalogReader implements SqlValidatorCatalogReader {
   }
 
   Privileges privileges() {
-    return lookup.privileges(session);
+    return views.privileges();
   }
 
   /** The table, or null. */
   private PolarTable find(String schema, String name) {
-    List<String> key = List.of(schema, name);
+    List<String> key = List.of(schema, name, views.current() == null ? "statement" : "view");
     PolarTable known = tables.get(key);
     if (known != null) {
       return known;
     }
-    TableDef def = lookup.resolve(session, schema, name);
+    TableDef def = views.table(schema, name);
     if (def == null) {
       return null;
     }
-    PolarTable table = new PolarTable(def, lookup.virtual(schema), types, key);
+    PolarTable table = new PolarTable(def, lookup.virtual(schema), types, List.of(schema, name));
     tables.put(key, table);
     return table;
   }

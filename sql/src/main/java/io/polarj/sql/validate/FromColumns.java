@@ -1,6 +1,8 @@
 package io.polarj.sql.validate;
 
+import io.polarj.sql.account.Resource;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.object.ViewDefinition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -38,10 +40,20 @@ record FromColumns(
    * is a set operation.
    */
   record Item(
-      String schema, String alias, RelDataType rowType, PolarTable table, SelectValidation query) {
+      String schema,
+      String alias,
+      RelDataType rowType,
+      PolarTable table,
+      SelectValidation query,
+      ViewDefinition view) {
+    /** The object on which privileges are needed; null for a derived table. */
+    Resource resource() {
+      return table != null ? Resource.table(table.def()) : view != null ? view.resource() : null;
+    }
+
     boolean named(ColumnName column) {
       return alias.equals(column.table())
-          && (column.schema() == null || table == null || column.schema().equals(schema));
+          && (column.schema() == null || schema.isEmpty() || column.schema().equals(schema));
     }
   }
 
@@ -54,7 +66,7 @@ record FromColumns(
     /** Its full name. */
     SqlIdentifier identifier(SqlParserPos pos) {
       return new SqlIdentifier(
-          item.table() == null
+          item.schema().isEmpty()
               ? List.of(item.alias(), name())
               : List.of(item.schema(), item.alias(), name()),
           pos);

@@ -1,12 +1,16 @@
 package io.polarj.sql.validate;
 
+import io.polarj.engine.schema.Coercibility;
+import io.polarj.engine.schema.Collation;
 import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.LateralAlias;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.object.ViewDefinition;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.type.Collations;
 import io.polarj.sql.type.Derivation;
 import io.polarj.sql.type.MySqlTypeFactory;
 import io.polarj.sql.type.MySqlTypes;
@@ -28,6 +32,7 @@ import org.apache.calcite.runtime.Resources;
 import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
@@ -71,6 +76,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
   private final Map<SqlNode, Boolean> feeds = new IdentityHashMap<>();
   private final IdentityHashMap<SqlNode, SelectValidation> selects = new IdentityHashMap<>();
   private SelectValidation current;
+  private boolean definesView;
   private List<SqlNode> commonTables = List.of();
 
   /** {@code parameterTypes}: as many as are known. */
@@ -98,7 +104,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
 
   /** A validated copy of a query. */
   public SqlNode query(SqlNode query) {
-    return validate(Rewriter.requireQuery(query.accept(new Rewriter())));
+    return validate(Rewriter.requireQuery(query.accept(new Rewriter(views()))));
   }
 
   /**
@@ -138,7 +144,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
         (commonTables.isEmpty()
                 ? written
                 : new SqlWith(pos, new SqlNodeList(commonTables, pos), written))
-            .accept(new Rewriter());
+            .accept(new Rewriter(views()));
     SqlSelect select = (SqlSelect) (query instanceof SqlWith with ? with.body : query);
     feeds.put(select, preferFirst);
     validate(query);
@@ -158,8 +164,36 @@ public final class MySqlValidator extends SqlValidatorImpl {
     return feeds.getOrDefault(select, false);
   }
 
+  /**
+   * Validates the query of a view. As in MySQL, ONLY_FULL_GROUP_BY applies only when the view is
+   * used.
+   */
+  public SqlNode viewQuery(SqlNode query) {
+    definesView = true;
+    return query(query);
+  }
+
+  public ViewExpansion views() {
+    return catalog.views;
+  }
+
+  /** Gives a literal in a view the collation under which the view was created. */
+  void typeInView(SqlCharStringLiteral literal) {
+    if (views().current() != null
+        && Collations.byName(views().current().collation()) instanceof Collation collation
+        && collation != Collation.BINARY) {
+      setValidatedNodeType(
+          literal,
+          MySqlTypes.of(
+              MySqlTypes.columnType(typeOf(literal))
+                  .withCollation(collation)
+                  .withCoercibility(Coercibility.COERCIBLE),
+              false));
+    }
+  }
+
   boolean onlyFullGroupBy() {
-    return session.sqlMode(SqlMode.ONLY_FULL_GROUP_BY);
+    return !definesView && session.sqlMode(SqlMode.ONLY_FULL_GROUP_BY);
   }
 
   // What the validated tree means
@@ -220,8 +254,15 @@ public final class MySqlValidator extends SqlValidatorImpl {
   }
 
   /** Gives VALUES(column) or DEFAULT(column) the type of that column of the statement's target. */
-  void typeAsTargetColumn(SqlCall call) {
+  void typeAsTargetColumn(SqlCall call, FromColumns from) {
     String name = ((SqlIdentifier) call.operand(0)).names.getLast();
+    for (Column column : from.candidates(new ColumnName(null, null, name))) {
+      if (column.item().view() != null) {
+        setValidatedNodeType(
+            call, typeFactory.createTypeWithNullability(typeOf(fullName(column)), true));
+        return;
+      }
+    }
     tables().stream()
         .map(PolarTable::def)
         .filter(table -> table.column(name) >= 0)
@@ -260,9 +301,8 @@ public final class MySqlValidator extends SqlValidatorImpl {
   /** The full name of a column that the statement reads, which needs the SELECT privilege. */
   SqlIdentifier identifier(Column column) {
     Privileges privileges = catalog.privileges();
-    if (column.item().table() != null && !privileges.unrestricted()) {
-      privileges.require(
-          Privilege.SELECT, Resource.table(column.item().table().def()).withColumn(column.name()));
+    if (!privileges.unrestricted() && column.item().resource() != null) {
+      privileges.require(Privilege.SELECT, column.item().resource().withColumn(column.name()));
     }
     return fullName(column);
   }
@@ -310,6 +350,12 @@ public final class MySqlValidator extends SqlValidatorImpl {
     Runnable validation = () -> super.validateFrom(item, targetRowType, scope);
     if (item.getKind() == SqlKind.AS && ((SqlCall) item).operand(1) instanceof LateralAlias) {
       current.lateral(validation);
+    } else if (ViewAlias.of(item) instanceof ViewAlias alias) {
+      requireUsable(alias.view().resource());
+      SelectValidation enclosing = current;
+      current = null; // A view cannot see the columns of the query that uses it.
+      views().inside(alias, validation);
+      current = enclosing;
     } else {
       validation.run();
     }
@@ -378,14 +424,16 @@ public final class MySqlValidator extends SqlValidatorImpl {
     } else {
       requireUsable(Resource.table(table.def()));
     }
-    String schema = table == null ? "" : table.def().schema();
+    ViewDefinition view = named.operand(1) instanceof ViewAlias expanded ? expanded.view() : null;
+    String schema = table != null ? table.def().schema() : view != null ? view.schema() : "";
     return FromColumns.of(
         new FromColumns.Item(
             schema,
             alias,
             rowType,
             table,
-            table == null && declared == null ? definition(named.operand(0)) : null));
+            table == null && declared == null ? definition(named.operand(0)) : null,
+            view));
   }
 
   /** A query needs SELECT on some column even if it reads none. DML is checked after binding. */

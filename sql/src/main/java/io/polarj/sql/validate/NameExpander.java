@@ -5,8 +5,10 @@ import io.polarj.sql.ast.WindowCall;
 import io.polarj.sql.error.SqlError;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.util.SqlShuttle;
@@ -39,10 +41,18 @@ final class NameExpander extends SqlShuttle {
   }
 
   @Override
+  public SqlNode visit(SqlLiteral literal) {
+    if (literal instanceof SqlCharStringLiteral string) {
+      validator.typeInView(string);
+    }
+    return literal;
+  }
+
+  @Override
   public SqlNode visit(SqlCall call) {
     if (call.getOperator().equals(MySqlOperators.INSERTED_VALUE)
         || call.getOperator().equals(MySqlOperators.DEFAULT_OF)) {
-      validator.typeAsTargetColumn(call);
+      validator.typeAsTargetColumn(call, scope.from);
       return call;
     }
     if (call.getKind() == SqlKind.SCALAR_QUERY) {

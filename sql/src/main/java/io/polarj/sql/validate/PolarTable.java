@@ -26,6 +26,7 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
   private final boolean virtual;
   private final List<String> names;
   private final TableReference reference;
+  private final ViewAccess viewAccess;
 
   /** {@code names}: database and table as they were looked up. */
   PolarTable(TableDef def, boolean virtual, RelDataTypeFactory types, List<String> names) {
@@ -34,19 +35,33 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
     this.def = def;
     this.virtual = virtual;
     this.reference = null;
+    this.viewAccess = null;
   }
 
-  private PolarTable(PolarTable table, TableReference reference) {
+  private PolarTable(PolarTable table, TableReference reference, ViewAccess viewAccess) {
     super(null, table.def.name(), table.getRowType());
     this.names = table.names;
     this.def = table.def;
     this.virtual = table.virtual;
     this.reference = reference;
+    this.viewAccess = viewAccess;
+  }
+
+  /** This table as the target of a statement that names a view. */
+  public PolarTable through(ViewAccess access) {
+    return new PolarTable(this, reference, access);
+  }
+
+  /** Null unless the table is written through a view. */
+  public ViewAccess viewAccess() {
+    return viewAccess;
   }
 
   /** This table with the locking clause and index hints of a name in FROM. */
   public PolarTable referencedBy(SqlIdentifier name) {
-    return name instanceof TableReference written ? new PolarTable(this, written) : this;
+    return name instanceof TableReference written
+        ? new PolarTable(this, written, viewAccess)
+        : this;
   }
 
   /** The mode of the locking clause, or null if there is none. */

@@ -102,7 +102,8 @@ public final class RecursiveQuery extends SqlWith {
     return !((SqlSetOperator) ((SqlCall) union).getOperator()).isAll();
   }
 
-  private static Stream<SqlNode> blocks(SqlNode query) {
+  /** The operands of a tree of unions. */
+  public static Stream<SqlNode> blocks(SqlNode query) {
     return query.getKind() == SqlKind.UNION
         ? ((SqlCall) query).getOperandList().stream().flatMap(RecursiveQuery::blocks)
         : Stream.of(query);

@@ -16,6 +16,7 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -33,11 +34,16 @@ final class Rewriter extends SqlShuttle {
   private int height;
   private int nestedRepeats;
   private long calls;
+  private final ViewExpansion views;
+
+  Rewriter(ViewExpansion views) {
+    this.views = views;
+  }
 
   @Override
   public SqlNode visit(SqlIdentifier id) {
-    if (id instanceof TableReference) {
-      commonTables.reference(id);
+    if (id instanceof TableReference table && !commonTables.reference(id)) {
+      return views.expand(table, this);
     }
     return id.clone(id.getParserPosition());
   }
@@ -126,6 +132,13 @@ final class Rewriter extends SqlShuttle {
     CallCopyingArgHandler copy = new CallCopyingArgHandler(call, true);
     call.getOperator().acceptCall(this, call, false, copy);
     SqlNode result = copy.result();
+    if (call.getKind() == SqlKind.AS
+        && call.operandCount() == 2
+        && ViewAlias.of(SqlUtil.stripAs(result)) instanceof ViewAlias alias) {
+      SqlCall view = (SqlCall) SqlUtil.stripAs(result);
+      view.setOperand(1, alias.renamed(call.<SqlIdentifier>operand(1).getSimple()));
+      return view;
+    }
     if (result instanceof SqlSelect select && select.getFrom() != null) {
       requireName(select.getFrom());
       if (tableCount(select.getFrom()) > StatementLimits.MAX_JOINED_TABLES) {

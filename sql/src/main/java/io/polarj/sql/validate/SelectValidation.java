@@ -87,7 +87,7 @@ final class SelectValidation {
         select instanceof OrderedRows rows
             ? FromColumns.of(
                 new FromColumns.Item(
-                    "", OrderedRows.ALIAS, validator.rowType(rows.query()), null, null))
+                    "", OrderedRows.ALIAS, validator.rowType(rows.query()), null, null, null))
             : validator.columns(select.getFrom());
     from.requireDistinctAliases();
     scope.from = validator.prefersFirst(select) ? from.preferringFirst() : from;

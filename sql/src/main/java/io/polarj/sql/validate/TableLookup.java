@@ -2,7 +2,9 @@ package io.polarj.sql.validate;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privileges;
+import io.polarj.sql.object.ViewDefinition;
 import io.polarj.sql.session.SessionContext;
 
 /** Where the binder finds tables: the engine's catalog, and before it virtual tables. */
@@ -23,6 +25,16 @@ public interface TableLookup {
   /** The privileges under which a statement uses these tables. */
   default Privileges privileges(SessionContext session) {
     return session.privileges();
+  }
+
+  /** The privileges under which a view with SQL SECURITY DEFINER uses its tables. */
+  default Privileges privilegesOf(AccountName definer, SessionContext session) {
+    return session.privilegesOf(definer);
+  }
+
+  /** The view's definition, or null. */
+  default ViewDefinition view(String schema, String name) {
+    return null;
   }
 
   /** One table, which need not exist. */

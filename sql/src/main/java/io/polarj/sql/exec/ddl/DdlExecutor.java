@@ -109,7 +109,9 @@ public final class DdlExecutor {
     String schema = schema(name);
     TableDef table = session.temporaryTables().resolve(engine.catalog(), schema, name.name());
     if (table == null) {
-      throw SqlError.NO_SUCH_TABLE.with(schema, name.name());
+      throw engine.catalog().objects().hasView(schema, name.name())
+          ? SqlError.WRONG_OBJECT.with(schema, name.name(), "BASE TABLE")
+          : SqlError.NO_SUCH_TABLE.with(schema, name.name());
     }
     return table;
   }
@@ -165,7 +167,8 @@ public final class DdlExecutor {
     if (!engine.catalog().schemaExists(schema)) {
       throw SqlError.BAD_DB.with(schema);
     }
-    if (store.catalog().table(schema, table) == null) {
+    if (store.catalog().table(schema, table) == null
+        && !store.catalog().objects().hasView(schema, table)) {
       return true;
     }
     if (!ifNotExists) {

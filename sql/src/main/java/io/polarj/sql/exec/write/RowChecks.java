@@ -10,12 +10,13 @@ import io.polarj.sql.operator.Execution;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.session.SessionContext;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The compiled CHECK constraints of a table. Immutable. */
 public record RowChecks(List<Check> checks) {
-  private static final RowChecks NONE = new RowChecks(List.of());
+  public static final RowChecks NONE = new RowChecks(List.of());
 
-  private record Check(String name, Expr condition) {}
+  private record Check(SqlError error, String name, Expr condition) {}
 
   /** The table need not exist yet. */
   public static RowChecks of(TableDef table, Binder binder, SessionContext session) {
@@ -28,6 +29,7 @@ public record RowChecks(List<Check> checks) {
         written.stream()
             .map(check ->
                 new Check(
+                    SqlError.CHECK_CONSTRAINT_VIOLATED,
                     check.name(),
                     new RexCompiler(null)
                         .compile(
@@ -36,6 +38,35 @@ public record RowChecks(List<Check> checks) {
                                 table,
                                 session))))
             .toList());
+  }
+
+  /** The conditions of a view's CHECK OPTION, which NULL does not satisfy. */
+  public static RowChecks ofView(String view, List<Expr> conditions) {
+    return new RowChecks(
+        conditions.stream()
+            .map(condition -> new Check(SqlError.VIEW_CHECK_FAILED, view, condition))
+            .toList());
+  }
+
+  public RowChecks andThen(RowChecks next) {
+    return new RowChecks(Stream.concat(checks.stream(), next.checks.stream()).toList());
+  }
+
+  /**
+   * Returns whether the row passes. A violation is a warning with {@code ignore}, and otherwise an
+   * error.
+   */
+  public boolean admit(Object[] row, Execution execution, boolean ignore) {
+    try {
+      require(row, execution);
+      return true;
+    } catch (ConstraintViolation e) {
+      if (!ignore) {
+        throw e.toError();
+      }
+      e.warn(execution.session());
+      return false;
+    }
   }
 
   /** Fails the statement if an existing row violates a constraint. */
@@ -51,7 +82,7 @@ public record RowChecks(List<Check> checks) {
   void require(Object[] row, Execution execution) {
     for (Check check : checks) {
       if (!check.condition().holds(row, execution)) {
-        throw new ConstraintViolation(SqlError.CHECK_CONSTRAINT_VIOLATED, check.name());
+        throw new ConstraintViolation(check.error(), check.name());
       }
     }
   }

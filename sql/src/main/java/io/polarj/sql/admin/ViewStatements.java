@@ -1,0 +1,224 @@
+package io.polarj.sql.admin;
+
+import io.polarj.engine.api.CatalogObjects;
+import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.account.AccountName;
+import io.polarj.sql.account.Privilege;
+import io.polarj.sql.account.Resource;
+import io.polarj.sql.ast.Statement;
+import io.polarj.sql.ast.TableName;
+import io.polarj.sql.ast.ViewCommand;
+import io.polarj.sql.bind.ViewQuery;
+import io.polarj.sql.catalog.QueryText;
+import io.polarj.sql.catalog.SystemSchemas;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.object.ViewDefinition;
+import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.validate.Updatability;
+import io.polarj.sql.validate.ViewExpansion;
+import io.polarj.sql.variable.CharsetVariables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Creates, alters, renames and drops views. Each statement is one atomic change of the catalog. */
+public final class ViewStatements {
+  private static final int MAX_NAME_LENGTH = 64;
+
+  private final SqlEngine engine;
+  private final Session session;
+
+  public ViewStatements(SqlEngine engine, Session session) {
+    this.engine = engine;
+    this.session = session;
+  }
+
+  public void run(ViewCommand command, ResultSink sink) {
+    session.implicitCommit();
+    switch (command) {
+      case ViewCommand.Define define -> define(define);
+      case ViewCommand.Drop drop -> change(drop.names(), objects -> drop(drop, objects));
+    }
+    sink.ok(0, 0, "");
+  }
+
+  private void change(List<TableName> names, UnaryOperator<CatalogObjects> change) {
+    if (session.tablesLocked()) {
+      throw SqlError.LOCK_OR_ACTIVE_TRANSACTION.with();
+    }
+    engine.changeObjects(
+        session,
+        names.stream()
+            .map(this::qualified)
+            .map(name -> new ObjectName(name.schema(), name.name()))
+            .toList(),
+        change);
+  }
+
+  private TableName qualified(TableName written) {
+    TableName name = written.qualified(session.currentSchema());
+    if (name.name().length() > MAX_NAME_LENGTH) {
+      throw SqlError.TOO_LONG_IDENT.with(name.name());
+    }
+    if (SystemSchemas.is(name.schema())) {
+      throw session.privileges().denied(Privilege.CREATE_VIEW, Resource.database(name.schema()));
+    }
+    return name;
+  }
+
+  private boolean isTable(TableName name) {
+    return engine.engine().catalog().table(name.schema(), name.name()) != null;
+  }
+
+  private void define(ViewCommand.Define define) {
+    TableName name = qualified(define.name());
+    ViewQuery query = engine.bindView(define.query(), session);
+    for (TableDef table : query.tables()) {
+      if (table.temporary()) {
+        throw SqlError.VIEW_SELECT_TMPTABLE.with(table.name());
+      }
+    }
+    checkColumns(define.columns(), query.columns());
+    ViewDefinition view = definition(define, name, query);
+    if (view.checkOption() != ViewDefinition.CheckOption.NONE
+        && !query.updatable(view.algorithm())) {
+      throw SqlError.VIEW_NONUPD_CHECK.with(name.schema(), name.name());
+    }
+    // A text that cannot be read back must not be stored.
+    engine.bindView(ViewExpansion.parse(view), session);
+    boolean readsItself =
+        query.validator().views().used().stream()
+            .anyMatch(used -> used.resource().equals(view.resource()));
+    change(
+        List.of(name),
+        objects -> {
+          boolean exists = objects.hasView(name.schema(), name.name());
+          if (define.mode() == ViewCommand.Mode.CREATE && (exists || isTable(name))) {
+            throw SqlError.TABLE_EXISTS.with(name.name());
+          }
+          if (isTable(name)) {
+            throw SqlError.WRONG_OBJECT.with(name.schema(), name.name(), "VIEW");
+          }
+          if (readsItself || (define.mode() == ViewCommand.Mode.ALTER && !exists)) {
+            throw SqlError.NO_SUCH_TABLE.with(name.schema(), name.name());
+          }
+          return ViewDefinition.TYPE.put(objects, name.schema(), name.name(), view);
+        });
+    if (!session.security().isConfigured(view.definer())
+        && session.security().accounts().find(view.definer()) == null) {
+      session.note(SqlError.NO_SUCH_DEFINER, view.definer().quoted());
+    }
+  }
+
+  /** ALTER VIEW keeps the algorithm, definer and security that it does not mention. */
+  private ViewDefinition definition(ViewCommand.Define define, TableName name, ViewQuery query) {
+    ViewDefinition old =
+        define.mode() == ViewCommand.Mode.ALTER ? engine.views().find(name, session) : null;
+    AccountName definer = old == null ? session.privileges().account() : old.definer();
+    if (define.definer() != null) {
+      definer = define.definer().resolve(session.privileges().account());
+    }
+    session.privileges().requireDefiner(definer);
+    ViewDefinition.Algorithm algorithm =
+        Objects.requireNonNullElse(
+            define.algorithm(), old == null ? ViewDefinition.Algorithm.UNDEFINED : old.algorithm());
+    if (algorithm == ViewDefinition.Algorithm.MERGE
+        && !new Updatability(query.validator()).mergeable(query.node())) {
+      session.warn(SqlError.WARN_VIEW_MERGE);
+      algorithm = ViewDefinition.Algorithm.UNDEFINED;
+    }
+    return new ViewDefinition(
+        name.schema(),
+        name.name(),
+        QueryText.of(query, null),
+        QueryText.of(query, name.schema()),
+        define.columns(),
+        algorithm,
+        definer,
+        Objects.requireNonNullElse(
+            define.security(), old == null ? ViewDefinition.Security.DEFINER : old.security()),
+        define.checkOption(),
+        session.variable(CharsetVariables.CHARACTER_SET_CLIENT).sqlName(),
+        session.variable(CharsetVariables.COLLATION_CONNECTION).sqlName());
+  }
+
+  private static void checkColumns(List<String> listed, List<ResultColumn> selected) {
+    if (!listed.isEmpty() && listed.size() != selected.size()) {
+      throw SqlError.VIEW_WRONG_LIST.with();
+    }
+    Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    for (int i = 0; i < selected.size(); i++) {
+      String name =
+          listed.isEmpty() ? QueryText.columnName(selected.get(i).name(), i) : listed.get(i);
+      if (!names.add(name)) {
+        throw SqlError.DUP_FIELDNAME.with(name);
+      }
+    }
+  }
+
+  private CatalogObjects drop(ViewCommand.Drop drop, CatalogObjects objects) {
+    CatalogObjects remaining = objects;
+    List<String> unknown = new ArrayList<>();
+    for (TableName written : drop.names()) {
+      TableName name = qualified(written);
+      if (isTable(name)) {
+        throw SqlError.WRONG_OBJECT.with(name.schema(), name.name(), "VIEW");
+      }
+      if (!objects.hasView(name.schema(), name.name())) {
+        unknown.add(name.toString());
+      }
+      remaining = ViewDefinition.TYPE.remove(remaining, name.schema(), name.name());
+    }
+    if (!unknown.isEmpty() && !drop.ifExists()) {
+      throw SqlError.BAD_TABLE.with(String.join(",", unknown));
+    }
+    unknown.forEach(name -> session.note(SqlError.BAD_TABLE, name));
+    return remaining;
+  }
+
+  public boolean renamesViews(Statement.RenameTable rename) {
+    return rename.renames().stream()
+        .anyMatch(step -> engine.views().find(step.from(), session) != null);
+  }
+
+  public void rename(Statement.RenameTable rename, ResultSink sink) {
+    change(
+        rename.renames().stream().flatMap(step -> Stream.of(step.from(), step.to())).toList(),
+        objects -> {
+          CatalogObjects renamed = objects;
+          for (Statement.Rename step : rename.renames()) {
+            renamed = renameView(qualified(step.from()), qualified(step.to()), renamed);
+          }
+          return renamed;
+        });
+    sink.ok(0, 0, "");
+  }
+
+  private CatalogObjects renameView(TableName from, TableName to, CatalogObjects objects) {
+    ViewDefinition view = ViewDefinition.TYPE.find(objects, from.schema(), from.name());
+    if (view == null) {
+      throw isTable(from)
+          ? SqlError.NOT_SUPPORTED_YET.with("renaming tables and views in one statement")
+          : SqlError.NO_SUCH_TABLE.with(from.schema(), from.name());
+    }
+    if (!from.schema().equals(to.schema())) {
+      throw SqlError.FORBID_SCHEMA_CHANGE.with(from.schema(), to.schema());
+    }
+    if (isTable(to) || objects.hasView(to.schema(), to.name())) {
+      throw SqlError.TABLE_EXISTS.with(to.name());
+    }
+    return ViewDefinition.TYPE.put(
+        ViewDefinition.TYPE.remove(objects, from.schema(), from.name()),
+        to.schema(),
+        to.name(),
+        view.renamed(to.name()));
+  }
+}

@@ -1,0 +1,69 @@
+package io.polarj.sql.catalog;
+
+import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.type.MySqlTypes;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/** Derives the columns of a view or of CREATE TABLE ... SELECT from the result of its query. */
+public record ResultDefinitions(BiFunction<String, String, TableDef> tables) {
+  private static final int MAX_VARCHAR = 16383;
+  private static final int MAX_VARBINARY = 65532;
+
+  public ColumnDef definition(ResultColumn column) {
+    boolean nullable = (column.flags() & ResultColumn.NOT_NULL) == 0;
+    TableDef origin =
+        column.schema().isEmpty() || column.originalTable().isEmpty()
+            ? null
+            : tables.apply(column.schema(), column.originalTable());
+    int ordinal = origin == null ? -1 : origin.column(column.originalName());
+    if (ordinal < 0) {
+      ColumnType type = stored(column.type());
+      return new ColumnDef(
+          column.name(), type, nullable, nullable ? null : zero(type), false, false, "");
+    }
+    ColumnDef c = origin.columns().get(ordinal);
+    String defaultSql = c.autoIncrement() && !nullable ? "'0'" : c.defaultSql();
+    return new ColumnDef(
+        column.name(),
+        c.type(),
+        nullable,
+        defaultSql,
+        false,
+        c.onUpdateNow(),
+        c.comment(),
+        c.explicitCollation());
+  }
+
+  /** The type of a column that can hold values of an expression. */
+  private static ColumnType stored(ColumnType type) {
+    if (type == MySqlTypes.NULL) {
+      return new ColumnType(
+          TypeKind.BINARY, false, 0, 0, io.polarj.engine.schema.Collation.BINARY, List.of());
+    }
+    if (type == MySqlTypes.TRUTH) {
+      return MySqlTypes.INT;
+    }
+    return switch (type.kind()) {
+      case DECIMAL -> MySqlTypes.decimal(type.length(), type.scale());
+      case VARCHAR, CHAR -> type.length() <= MAX_VARCHAR ? type : sized(type, TypeKind.LONGTEXT);
+      case VARBINARY, BINARY ->
+          type.length() <= MAX_VARBINARY ? type : sized(type, TypeKind.LONGBLOB);
+      default -> type;
+    };
+  }
+
+  private static ColumnType sized(ColumnType type, TypeKind kind) {
+    return new ColumnType(kind, false, 0, 0, type.collation(), List.of());
+  }
+
+  private static String zero(ColumnType type) {
+    return MySqlTypes.isNumeric(type)
+        ? "'0'"
+        : type.kind() == TypeKind.VARCHAR || type.kind() == TypeKind.CHAR ? "''" : null;
+  }
+}

@@ -1,0 +1,180 @@
+package io.polarj.sql.catalog;
+
+import io.polarj.engine.api.Catalog;
+import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.account.AccountName;
+import io.polarj.sql.account.Privileges;
+import io.polarj.sql.ast.TableName;
+import io.polarj.sql.bind.Binder;
+import io.polarj.sql.bind.ViewQuery;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.object.ViewDefinition;
+import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.validate.TableLookup;
+import io.polarj.sql.validate.ViewExpansion;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Describes the users' views for SHOW and information_schema. Thread-safe. */
+public final class StoredViews {
+  private final Catalog catalog;
+  private final Binder binder;
+
+  StoredViews(Catalog catalog, TableLookup tables) {
+    this.catalog = catalog;
+    this.binder = new Binder(new Unrestricted(tables));
+  }
+
+  /** A view can be described without privileges on its tables, and without its definer. */
+  private record Unrestricted(TableLookup tables) implements TableLookup {
+    @Override
+    public boolean schemaExists(String schema) {
+      return tables.schemaExists(schema);
+    }
+
+    @Override
+    public TableDef table(String schema, String name) {
+      return tables.table(schema, name);
+    }
+
+    @Override
+    public ViewDefinition view(String schema, String name) {
+      return tables.view(schema, name);
+    }
+
+    @Override
+    public boolean virtual(String schema) {
+      return tables.virtual(schema);
+    }
+
+    @Override
+    public Privileges privileges(SessionContext session) {
+      return Privileges.SYSTEM;
+    }
+
+    @Override
+    public Privileges privilegesOf(AccountName definer, SessionContext session) {
+      return Privileges.SYSTEM;
+    }
+  }
+
+  /** The view with this name, or null if there is none or a temporary table hides it. */
+  public ViewDefinition find(TableName written, SessionContext session) {
+    TableName name = written.qualified(session.currentSchema());
+    return session.temporaryTables().table(name.schema(), name.name()) != null
+        ? null
+        : ViewDefinition.TYPE.find(catalog.objects(), name.schema(), name.name());
+  }
+
+  public List<ViewDefinition> list(String schema) {
+    return ViewDefinition.TYPE.list(catalog.objects(), schema);
+  }
+
+  Stream<ViewDefinition> all() {
+    return catalog.schemas().stream().flatMap(schema -> list(schema).stream());
+  }
+
+  /** The view's query, or empty if it no longer fits its tables. */
+  private Optional<ViewQuery> tryBind(ViewDefinition view, SessionContext session) {
+    try {
+      return Optional.of(binder.bindView(ViewExpansion.parse(view), session));
+    } catch (SqlException invalid) {
+      return Optional.empty();
+    }
+  }
+
+  public ViewQuery query(ViewDefinition view, SessionContext session) {
+    return tryBind(view, session)
+        .orElseThrow(() -> SqlError.VIEW_INVALID.with(view.schema(), view.name()));
+  }
+
+  /** The view's columns in the form of a table. */
+  public TableDef asTable(ViewDefinition view, ViewQuery query) {
+    List<ColumnDef> columns = new ArrayList<>();
+    for (ResultColumn result : query.columns()) {
+      ColumnDef column = new ResultDefinitions(catalog::table).definition(result);
+      columns.add(
+          new ColumnDef(
+              view.columns().isEmpty() ? column.name() : view.columns().get(columns.size()),
+              column.type(),
+              column.nullable(),
+              column.defaultSql(),
+              false,
+              column.onUpdateNow(),
+              column.comment()));
+    }
+    return new TableDef(0, 0, view.schema(), view.name(), columns, List.of(), Map.of());
+  }
+
+  /** All valid views as tables. */
+  Stream<TableDef> asTables(SessionContext session) {
+    return all()
+        .flatMap(view -> tryBind(view, session).map(query -> asTable(view, query)).stream());
+  }
+
+  /** The text of SHOW CREATE VIEW. */
+  public static String createStatement(ViewDefinition view, String currentSchema) {
+    boolean local = view.schema().equals(currentSchema);
+    return "CREATE ALGORITHM="
+        + view.algorithm()
+        + " DEFINER="
+        + view.definer().toSql()
+        + " SQL SECURITY "
+        + view.security()
+        + " VIEW "
+        + (local ? "" : QueryText.name(view.schema()) + ".")
+        + QueryText.name(view.name())
+        + QueryText.nameList(view.columns())
+        + " AS "
+        + (local ? view.localQuery() : view.query())
+        + (view.checkOption() == ViewDefinition.CheckOption.NONE
+            ? ""
+            : " WITH " + view.checkOption() + " CHECK OPTION");
+  }
+
+  /** information_schema.VIEWS. */
+  VirtualTable table() {
+    return VirtualTable.named("VIEWS")
+        .text("TABLE_CATALOG", "TABLE_SCHEMA", "TABLE_NAME")
+        .longText("VIEW_DEFINITION")
+        .text(
+            "CHECK_OPTION",
+            "IS_UPDATABLE",
+            "DEFINER",
+            "SECURITY_TYPE",
+            "CHARACTER_SET_CLIENT",
+            "COLLATION_CONNECTION")
+        .rows(session -> all().map(view -> row(view, session)).toList());
+  }
+
+  private Object[] row(ViewDefinition view, SessionContext session) {
+    boolean updatable =
+        tryBind(view, session).filter(query -> query.updatable(view.algorithm())).isPresent();
+    return new Object[] {
+      "def",
+      view.schema(),
+      view.name(),
+      view.query(),
+      view.checkOption().name(),
+      updatable ? "YES" : "NO",
+      view.definer().toString(),
+      view.security().name(),
+      view.clientCharset(),
+      view.collation()
+    };
+  }
+
+  /** A row of information_schema.TABLES or SHOW TABLE STATUS: names, NULLs and a comment. */
+  public static Object[] statusRow(int width, Object... names) {
+    Object[] row = Arrays.copyOf(names, width);
+    row[width - 1] = "VIEW";
+    return row;
+  }
+}

@@ -1,0 +1,137 @@
+package io.polarj.sql.validate;
+
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.account.Privileges;
+import io.polarj.sql.ast.LockClause;
+import io.polarj.sql.ast.Statement;
+import io.polarj.sql.ast.TableName;
+import io.polarj.sql.ast.TableReference;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.lex.StatementLimits;
+import io.polarj.sql.object.ViewDefinition;
+import io.polarj.sql.parse.MySqlParser;
+import io.polarj.sql.session.SessionContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.util.SqlShuttle;
+
+/**
+ * Replaces the names of views with their queries, and tracks the view that is being rewritten or
+ * validated. That view decides which privileges apply. Used for one statement.
+ */
+public final class ViewExpansion {
+  /** Inside a view, these errors would reveal its definition. */
+  private static final Set<Integer> HIDDEN_ERRORS =
+      Stream.of(
+              SqlError.BAD_FIELD,
+              SqlError.NO_SUCH_TABLE,
+              SqlError.BAD_DB,
+              SqlError.SP_DOES_NOT_EXIST,
+              SqlError.TABLEACCESS_DENIED,
+              SqlError.COLUMNACCESS_DENIED,
+              SqlError.PROCACCESS_DENIED,
+              SqlError.VIEW_INVALID)
+          .map(SqlError::code)
+          .collect(Collectors.toUnmodifiableSet());
+
+  private final TableLookup lookup;
+  private final SessionContext session;
+  private final List<ViewAlias> open = new ArrayList<>(0);
+  private final List<ViewDefinition> used = new ArrayList<>(0);
+
+  ViewExpansion(TableLookup lookup, SessionContext session) {
+    this.lookup = lookup;
+    this.session = session;
+  }
+
+  public static SqlNode parse(ViewDefinition view) {
+    return ((Statement.Query) MySqlParser.parse(view.query())).node();
+  }
+
+  /** The view with this name, or null. */
+  public ViewDefinition find(SqlIdentifier table) {
+    TableName name = TableNames.of(table);
+    String schema = name.schema() == null ? session.currentSchema() : name.schema();
+    ViewDefinition view = schema == null ? null : lookup.view(schema, name.name());
+    return view == null || table(schema, name.name()) != null ? null : view;
+  }
+
+  /** A temporary table can hide a view, but cannot replace a table that the view reads. */
+  TableDef table(String schema, String name) {
+    return open.isEmpty() ? lookup.resolve(session, schema, name) : lookup.table(schema, name);
+  }
+
+  /** The views that the statement uses, directly or through other views. */
+  public List<ViewDefinition> used() {
+    return used;
+  }
+
+  /** The innermost open view, or null. */
+  ViewDefinition current() {
+    return open.isEmpty() ? null : open.getLast().view();
+  }
+
+  Privileges privileges() {
+    return open.isEmpty() ? lookup.privileges(session) : open.getLast().owner();
+  }
+
+  /** The derived table for a view, or a copy of the name of a table. */
+  SqlNode expand(TableReference name, SqlShuttle rewriter) {
+    ViewDefinition view = find(name);
+    if (view == null) {
+      return name.clone(name.getParserPosition());
+    }
+    privileges().requireVisible(view.resource());
+    if (open.stream().anyMatch(alias -> alias.view().equals(view))) {
+      throw SqlError.VIEW_RECURSIVE.with(view.schema(), view.name());
+    }
+    name.indexHints().stream()
+        .flatMap(hint -> hint.indexes().stream())
+        .findFirst()
+        .ifPresent(index -> {
+          throw SqlError.KEY_DOES_NOT_EXIST.with(index, view.name());
+        });
+    used.add(view);
+    if (used.size() > StatementLimits.MAX_QUERY_BLOCKS) {
+      throw SqlError.STATEMENT_TOO_LARGE.with(StatementLimits.MAX_QUERY_BLOCKS, "query blocks");
+    }
+    ViewAlias alias =
+        new ViewAlias(
+            view.name(),
+            view,
+            privileges(),
+            view.security() == ViewDefinition.Security.INVOKER
+                ? privileges()
+                : lookup.privilegesOf(view.definer(), session));
+    SqlNode query = parse(view);
+    if (name.lock() != null) {
+      new LockClause(name.lock(), List.of()).applyTo(query);
+    }
+    List<SqlNode> operands = new ArrayList<>();
+    inside(alias, () -> operands.add(query.accept(rewriter)));
+    operands.add(alias);
+    view.columns().forEach(column -> operands.add(new SqlIdentifier(column, SqlParserPos.ZERO)));
+    return SqlStdOperatorTable.AS.createCall(SqlParserPos.ZERO, operands);
+  }
+
+  void inside(ViewAlias alias, Runnable work) {
+    open.add(alias);
+    try {
+      work.run();
+    } catch (SqlException e) {
+      throw HIDDEN_ERRORS.contains(e.code())
+          ? SqlError.VIEW_INVALID.with(alias.view().schema(), alias.view().name())
+          : e;
+    } finally {
+      open.removeLast();
+    }
+  }
+}
