@@ -40,6 +40,7 @@
     <aws-client.version>0.1.24</aws-client.version>
     <h2.version>2.3.232</h2.version>
     <caffeine.version>3.3.1</caffeine.version>
+    <json-schema.version>2.0.8</json-schema.version>
     <fmpp.version>0.9.16</fmpp.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <hibernate.version>7.1.4.Final</hibernate.version>
@@ -116,6 +117,7 @@
       <dependency><groupId>com.github.davidmoten</groupId><artifactId>aws-lightweight-client-java</artifactId><version>${aws-client.version}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
+      <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema.version}</version></dependency>
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikaricp.version}</version></dependency>
       <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>${mariadb-client.version}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql-client.version}</version></dependency>
