@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -20,20 +21,29 @@ import java.util.stream.Stream;
 public final class DataDirectory implements AutoCloseable {
   public static final String PID_FILE = "polarj.pid";
   public static final String ADDRESS_FILE = "polarj.address";
+
+  /** Closing any channel of a file releases the process's lock on it, so these are never probed. */
+  private static final Set<DataDirectory> OPEN = ConcurrentHashMap.newKeySet();
+
   private final Path path;
+  private final Path realPath;
   private final FileChannel channel;
   private final FileLock lock;
 
-  private DataDirectory(Path path, FileChannel channel, FileLock lock) {
+  private DataDirectory(Path path, FileChannel channel, FileLock lock) throws IOException {
     this.path = path;
+    this.realPath = path.toRealPath();
     this.channel = channel;
     this.lock = lock;
   }
 
   /** Makes the directory if needed and locks it. */
-  public static DataDirectory open(Path path) {
+  public static synchronized DataDirectory open(Path path) {
     try {
       PrivateFiles.createDirectories(path);
+      if (openInThisProcess(path)) {
+        throw taken(path);
+      }
       FileChannel channel =
           FileChannel.open(
               path.resolve("lock"),
@@ -46,9 +56,20 @@ public final class DataDirectory implements AutoCloseable {
       }
       // At once: whoever sees the lock takes the pid for its holder's, and may end that process.
       writePid(path, channel);
-      return new DataDirectory(path, channel, lock);
+      DataDirectory directory = new DataDirectory(path, channel, lock);
+      OPEN.add(directory);
+      return directory;
     } catch (IOException e) {
       throw new StartException("can't use the data directory " + path + ": " + e, e);
+    }
+  }
+
+  private static boolean openInThisProcess(Path path) {
+    try {
+      Path real = path.toRealPath();
+      return OPEN.stream().anyMatch(directory -> directory.realPath.equals(real));
+    } catch (IOException e) {
+      throw new StartException("cannot read " + path + ": " + e, e);
     }
   }
 
@@ -61,9 +82,12 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** Whether some process holds the directory. */
-  public static boolean inUse(Path path) {
+  public static synchronized boolean inUse(Path path) {
     if (!Files.exists(path.resolve("lock"))) {
       return false;
+    }
+    if (openInThisProcess(path)) {
+      return true;
     }
     try (FileChannel channel = FileChannel.open(path.resolve("lock"), StandardOpenOption.WRITE);
         FileLock lock = tryLock(channel)) {
@@ -157,6 +181,7 @@ public final class DataDirectory implements AutoCloseable {
       Files.deleteIfExists(path.resolve(PID_FILE));
       lock.release();
       channel.close();
+      OPEN.remove(this);
     } catch (IOException e) {
       throw new StartException("can't leave " + path + ": " + e, e);
     }
