@@ -9,4 +9,7 @@ public interface Client {
 
   /** Reports what the statement waits for, for the process list. Null ends the wait. */
   default void waitState(String state) {}
+
+  /** Reports the duration of a wait, on the thread that waited. */
+  default void waitedForRowLock(long nanos) {}
 }

@@ -12,6 +12,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
@@ -132,6 +133,21 @@ public final class BufferPool implements AutoCloseable {
   /** Pages asked for. */
   public long requests() {
     return requests.sum();
+  }
+
+  /** The pool's values of SHOW STATUS. */
+  public Map<String, Long> counters() {
+    return Map.of(
+        "Innodb_buffer_pool_pages_total",
+        (long) frameCount(),
+        "Innodb_buffer_pool_pages_dirty",
+        (long) dirtyCount(),
+        "Innodb_buffer_pool_read_requests",
+        requests(),
+        "Innodb_buffer_pool_reads",
+        reads(),
+        "Innodb_page_size",
+        (long) PageLayout.PAGE_BYTES);
   }
 
   /**

@@ -470,7 +470,7 @@ public final class PrimaryEngine implements Engine {
 
   @Override
   public EngineStatus status() {
-    Map<String, Long> counters = new LinkedHashMap<>();
+    Map<String, Long> counters = new LinkedHashMap<>(kernel.pool().counters());
     EngineTable.RowCounts rows = tables.counts();
     counters.put("Innodb_rows_read", rows.read().sum());
     counters.put("Innodb_rows_inserted", rows.inserted().sum());

@@ -303,7 +303,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
 
   @Override
   public EngineStatus status() {
-    Map<String, Long> counters = new LinkedHashMap<>();
+    Map<String, Long> counters = new LinkedHashMap<>(kernel.pool().counters());
     counters.put("Innodb_rows_read", tables.counts().read().sum());
     counters.put("Innodb_rows_inserted", 0L);
     counters.put("Innodb_rows_updated", 0L);

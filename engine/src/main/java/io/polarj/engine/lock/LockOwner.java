@@ -88,6 +88,13 @@ public final class LockOwner {
     client = session;
   }
 
+  void waitedForRowLock(long nanos) {
+    Client session = client;
+    if (session != null) {
+      session.waitedForRowLock(nanos);
+    }
+  }
+
   /** See {@link Client#waitState}. */
   public void waitState(String state) {
     Client session = client;

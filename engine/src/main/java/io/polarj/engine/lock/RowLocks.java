@@ -165,6 +165,7 @@ public final class RowLocks implements LeafListener {
     } finally {
       long elapsed = System.nanoTime() - start;
       waitNanos.add(elapsed);
+      holder.owner.waitedForRowLock(elapsed);
       maxWaitNanos.accumulate(elapsed);
     }
   }

@@ -48,9 +48,12 @@ final class LockStatements {
     session.locks().lockTables(wanted);
   }
 
-  /** Tables and accounts are always current, so FLUSH has only its locks to take. */
+  /** Tables and accounts are always current, so flushing them only takes locks. */
   static void flush(SessionCommand.Flush flush, Session session, StoredViews views) {
-    if (flush.withReadLock() && flush.tables().isEmpty()) {
+    if (flush.status()) {
+      session.statistics().reset();
+      session.services().sessions().statistics().resetMaxUsedConnections();
+    } else if (flush.withReadLock() && flush.tables().isEmpty()) {
       session.locks().lockAllTables();
     } else if (flush.withReadLock()) {
       lock(

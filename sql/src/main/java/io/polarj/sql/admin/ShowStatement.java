@@ -1,7 +1,6 @@
 package io.polarj.sql.admin;
 
 import io.polarj.engine.api.Catalog;
-import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.Privilege;
@@ -24,8 +23,6 @@ import io.polarj.sql.variable.VariableScope;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -68,7 +65,8 @@ public final class ShowStatement {
       case PROCEDURE_STATUS, FUNCTION_STATUS -> routines();
       case GLOBAL_VARIABLES -> variables(true);
       case VARIABLES -> variables(false);
-      case STATUS -> status();
+      case GLOBAL_STATUS -> StatusVariables.table(session, engine, true);
+      case STATUS -> StatusVariables.table(session, engine, false);
       case PROCESSLIST -> processes(show.full());
       case ENGINE_INNODB_STATUS -> InnodbStatus.table(session);
       case ENGINES -> engines();
@@ -285,30 +283,6 @@ public final class ShowStatement {
     ShowTable table = new ShowTable().text("Variable_name", "Value");
     ReportedVariables.show(session, global ? VariableScope.GLOBAL : VariableScope.SESSION)
         .forEach(table::row);
-    return table;
-  }
-
-  private ShowTable status() {
-    EngineStatus status = engine.engine().status();
-    Map<String, String> values = new TreeMap<>();
-    status.counters().forEach((name, value) -> values.put(name, value.toString()));
-    values.put("Threads_connected", String.valueOf(session.services().sessions().size()));
-    values.put("Uptime", String.valueOf(session.services().uptimeSeconds()));
-    engine
-        .engine()
-        .purgeStatus()
-        .ifPresent(purge -> {
-          values.put("Polarj_purge_backlog", String.valueOf(purge.backlog()));
-          values.put("Polarj_purge_held_by", purge.holder());
-          values.put("Polarj_purge_held_seconds", String.valueOf(purge.heldSeconds()));
-        });
-    values.put("Polarj_newest_lsn", String.valueOf(status.newestLsn()));
-    values.put("Polarj_durable_lsn", String.valueOf(status.durableLsn()));
-    values.put("Polarj_checkpoint_lsn", String.valueOf(status.checkpointLsn()));
-    values.put("Polarj_applied_lsn", String.valueOf(status.appliedLsn()));
-    values.put("Ssl_cipher", "");
-    ShowTable table = new ShowTable().text("Variable_name", "Value");
-    values.forEach(table::row);
     return table;
   }
 

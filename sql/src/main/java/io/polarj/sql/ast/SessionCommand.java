@@ -35,7 +35,8 @@ public sealed interface SessionCommand extends Statement.Command {
 
   record UnlockTables() implements SessionCommand {}
 
-  record Flush(List<TableName> tables, boolean withReadLock) implements SessionCommand {}
+  record Flush(List<TableName> tables, boolean withReadLock, boolean status)
+      implements SessionCommand {}
 
   record Maintain(Maintenance operation, List<TableName> tables) implements SessionCommand {}
 

@@ -192,6 +192,7 @@ public final class SqlEngine {
       unplanned(session, parsed.statement(), NO_PARAMETERS, sink);
       return;
     }
+    session.parameterized(sql, digest.text());
     Object[] parameters = digest.parameters();
     Supplier<Statement> statement =
         () -> {

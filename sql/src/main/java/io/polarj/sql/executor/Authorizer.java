@@ -245,6 +245,7 @@ final class Authorizer {
           // These list only the rows that the account may see.
           case DATABASES, OPEN_TABLES, PROCESSLIST, PROCEDURE_STATUS, FUNCTION_STATUS -> () -> {};
           case GLOBAL_VARIABLES,
+              GLOBAL_STATUS,
               VARIABLES,
               STATUS,
               ENGINES,

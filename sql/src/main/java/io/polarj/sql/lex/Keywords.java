@@ -3,7 +3,7 @@ package io.polarj.sql.lex;
 import java.util.Set;
 
 /** Words of MySQL 8.0 that can not be names without quotes. */
-final class Keywords {
+public final class Keywords {
   private static final Set<String> RESERVED =
       Set.of(
           """
@@ -33,7 +33,7 @@ final class Keywords {
 
   private Keywords() {}
 
-  static boolean reserved(String upper) {
+  public static boolean reserved(String upper) {
     return RESERVED.contains(upper);
   }
 }

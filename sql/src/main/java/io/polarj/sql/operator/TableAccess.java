@@ -10,6 +10,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.monitor.StatusCounter;
 import java.util.Iterator;
 import java.util.List;
 
@@ -41,8 +42,10 @@ public record TableAccess(
       return new Single(get(execution, outer));
     }
     if (keys == null) {
+      execution.session().count(StatusCounter.SELECT_SCAN);
       return new Scan(execution, outer, List.of(KeyRange.ALL));
     }
+    execution.session().count(StatusCounter.HANDLER_READ_KEY);
     List<KeyRange> ranges = keys.ranges(outer, execution);
     return ranges.isEmpty()
         ? RowSource.EMPTY
@@ -56,6 +59,7 @@ public record TableAccess(
       return null;
     }
     int locks = locks(execution);
+    execution.session().count(StatusCounter.HANDLER_READ_KEY);
     Row row = lookUp(execution, key);
     return row == null ? null : read(row, outer, execution, locks);
   }
@@ -78,6 +82,7 @@ public record TableAccess(
 
   /** {@code locks}: how many there were before the row was locked. */
   private Object[] read(Row row, Object[] outer, Execution execution, int locks) {
+    execution.session().count(StatusCounter.POLARJ_ROWS_EXAMINED);
     // Locks that subqueries of the condition take are not this row's.
     int locksWithRow = locks(execution);
     Object[] values = matching(row, outer, execution);
@@ -183,6 +188,12 @@ public record TableAccess(
           continue;
         }
         execution.tick();
+        execution
+            .session()
+            .count(
+                keys == null && index.primary()
+                    ? StatusCounter.HANDLER_READ_RND_NEXT
+                    : StatusCounter.HANDLER_READ_NEXT);
         Object[] values = read(row, outer, execution, locks);
         if (values != null) {
           return values;

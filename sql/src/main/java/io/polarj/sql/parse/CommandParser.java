@@ -143,7 +143,8 @@ final class CommandParser {
     boolean named = what.startsWith("TABLE") && !tokens.atEnd() && !tokens.peek().is("WITH");
     return new SessionCommand.Flush(
         named ? tokens.list(tokens::tableName) : List.of(),
-        tokens.acceptAll("WITH", "READ", "LOCK"));
+        tokens.acceptAll("WITH", "READ", "LOCK"),
+        what.equals("STATUS"));
   }
 
   private SessionCommand maintain(SessionCommand.Maintenance operation) {

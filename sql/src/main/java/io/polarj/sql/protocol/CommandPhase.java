@@ -8,14 +8,15 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.executor.StatementExecutor;
 import io.polarj.sql.lex.StatementSplitter;
+import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultColumn;
-import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.Variables;
-import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 
 /**
  * Answers the commands of an authenticated client one after another. Owned by the connection's
@@ -44,7 +45,7 @@ final class CommandPhase {
   private final Session session;
   private final Handshake handshake;
   private final ReplyWriter reply;
-  private final StatementExecutor executor;
+  private final MeasuredStatements executor;
   private final PreparedStatements prepared;
   private final boolean foundRows;
   private final boolean interactive;
@@ -57,8 +58,9 @@ final class CommandPhase {
     this.session = session;
     this.handshake = handshake;
     this.reply = new ReplyWriter(channel.writer(), caps);
-    this.executor = new StatementExecutor(server.engine(), session);
-    this.prepared = new PreparedStatements(reply, session, executor);
+    StatementExecutor statements = new StatementExecutor(server.engine(), session);
+    this.executor = new MeasuredStatements(statements, session);
+    this.prepared = new PreparedStatements(reply, session, statements);
     this.foundRows = (caps & Capabilities.FOUND_ROWS) != 0;
     this.interactive = (caps & Capabilities.INTERACTIVE) != 0;
     this.multiStatements = (caps & Capabilities.MULTI_STATEMENTS) != 0;
@@ -100,6 +102,7 @@ final class CommandPhase {
     try {
       PacketReader in = new PacketReader(packet.payload());
       int command = in.readByte();
+      count(command);
       // The client reads no reply to the first three, so they must not send an error either.
       switch (command) {
         case QUIT -> ended = true;
@@ -112,6 +115,20 @@ final class CommandPhase {
       fail(e);
     } catch (OutOfMemoryError e) {
       fail(SqlError.OUT_OF_RESOURCES.with());
+    }
+  }
+
+  private void count(int command) {
+    switch (command) {
+      case STMT_PREPARE -> session.count(StatusCounter.COM_STMT_PREPARE);
+      case STMT_EXECUTE -> session.count(StatusCounter.COM_STMT_EXECUTE);
+      case STMT_FETCH -> session.count(StatusCounter.COM_STMT_FETCH);
+      case STMT_RESET -> session.count(StatusCounter.COM_STMT_RESET);
+      case STMT_CLOSE -> session.count(StatusCounter.COM_STMT_CLOSE);
+      case INIT_DB -> session.count(StatusCounter.COM_CHANGE_DB);
+      case PING, DEBUG, CHANGE_USER, RESET_CONNECTION ->
+          session.count(StatusCounter.COM_ADMIN_COMMANDS);
+      default -> {}
     }
   }
 
@@ -224,9 +241,18 @@ final class CommandPhase {
   }
 
   private void statistics() {
-    List<ProcessInfo> processes = session.services().sessions().processes();
+    Map<String, Long> status = session.services().sessions().statistics().status();
+    long uptime = session.services().uptimeSeconds();
+    long questions = status.get("Questions");
     String text =
-        "Uptime: " + session.services().uptimeSeconds() + "  Threads: " + processes.size();
+        String.format(
+            Locale.ROOT,
+            "Uptime: %d  Threads: %d  Questions: %d  Slow queries: %d  Queries per second avg: %.3f",
+            uptime,
+            status.get("Threads_connected"),
+            questions,
+            status.get("Slow_queries"),
+            (double) questions / Math.max(1, uptime));
     reply.out().begin().writeRest(text).end();
   }
 }

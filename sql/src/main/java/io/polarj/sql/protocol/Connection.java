@@ -5,6 +5,7 @@ import io.netty.channel.IoHandlerFactory;
 import io.polarj.engine.error.EngineException;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.variable.Variables;
@@ -32,6 +33,9 @@ final class Connection implements Runnable {
   private volatile boolean shipsRedo;
   private volatile PacketChannel channel;
 
+  /** Counts the connection if it ends now. Null after an orderly end. */
+  private StatusCounter abort = StatusCounter.ABORTED_CONNECTS;
+
   Connection(
       Channel accepted, IoHandlerFactory ioHandlers, ServerContext server, boolean readOnly) {
     this.accepted = accepted;
@@ -46,7 +50,8 @@ final class Connection implements Runnable {
   public void run() {
     SessionRegistry sessions = server.services().sessions();
 
-    PacketChannel packets = new PacketChannel(accepted, ioHandlers, HANDSHAKE_LIMIT_BYTES);
+    PacketChannel packets =
+        new PacketChannel(accepted, ioHandlers, HANDSHAKE_LIMIT_BYTES, session.statistics());
     channel = packets;
     sessions.add(session, packets::close);
     try {
@@ -65,6 +70,9 @@ final class Connection implements Runnable {
     } catch (RuntimeException e) {
       LOG.error("connection {} ends on an error", session.connectionId(), e);
     } finally {
+      if (abort != null) {
+        session.count(abort);
+      }
       sessions.remove(session);
       try {
         session.close();
@@ -82,6 +90,9 @@ final class Connection implements Runnable {
 
   private void serve(PacketChannel packets) throws PacketChannel.Closed {
     long excess = server.services().sessions().size() - session.variable(Variables.MAX_CONNECTIONS);
+    if (excess > 0) {
+      abort = StatusCounter.CONNECTION_ERRORS_MAX_CONNECTIONS;
+    }
     SqlException refusal = refusal(excess);
     if (refusal != null) {
       Handshake.refuse(packets, refusal);
@@ -106,7 +117,9 @@ final class Connection implements Runnable {
           .error(session, e.code(), e.sqlState(), e.getMessage());
       return;
     }
+    abort = StatusCounter.ABORTED_CLIENTS;
     commands.run();
+    abort = null;
   }
 
   /**

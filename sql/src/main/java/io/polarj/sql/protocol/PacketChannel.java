@@ -7,6 +7,8 @@ import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ManualIoEventLoop;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.ReferenceCountUtil;
+import io.polarj.sql.monitor.SessionStatistics;
+import io.polarj.sql.monitor.StatusCounter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -36,8 +38,10 @@ final class PacketChannel {
 
   private static final Logger LOG = LoggerFactory.getLogger(PacketChannel.class);
   private static final long NO_BLOCK = -1;
+  private static final long HEADER_BYTES = 4;
 
   private final Channel channel;
+  private final SessionStatistics statistics;
   private final ManualIoEventLoop loop;
   private final ArrayDeque<PacketFramer.Packet> inbox = new ArrayDeque<>();
   private PacketFramer framer;
@@ -51,13 +55,18 @@ final class PacketChannel {
    * Takes over an accepted channel that is not registered yet. The calling thread becomes the
    * owner.
    */
-  PacketChannel(Channel channel, IoHandlerFactory ioHandlers, int packetLimitBytes) {
+  PacketChannel(
+      Channel channel,
+      IoHandlerFactory ioHandlers,
+      int packetLimitBytes,
+      SessionStatistics statistics) {
+    this.statistics = statistics;
     this.channel = channel;
     this.loop = new ManualIoEventLoop(Thread.currentThread(), ioHandlers);
     this.framer = new PacketFramer(packetLimitBytes);
     this.channel.pipeline().addLast(framer, new Inbox());
     this.loop.register(channel);
-    this.writer = new PacketWriter(channel, this::awaitWritable);
+    this.writer = new PacketWriter(channel, this::awaitWritable, statistics);
   }
 
   PacketWriter writer() {
@@ -179,6 +188,8 @@ final class PacketChannel {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
       if (message instanceof PacketFramer.Packet packet) {
+        statistics.add(
+            StatusCounter.BYTES_RECEIVED, HEADER_BYTES + packet.payload().readableBytes());
         inbox.add(packet);
       } else {
         ReferenceCountUtil.release(message);

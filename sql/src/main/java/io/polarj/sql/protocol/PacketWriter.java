@@ -3,6 +3,8 @@ package io.polarj.sql.protocol;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.polarj.sql.monitor.SessionStatistics;
+import io.polarj.sql.monitor.StatusCounter;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -15,13 +17,15 @@ final class PacketWriter {
   private static final int FULL_BYTES = 128 * 1024;
 
   private final Channel channel;
+  private final SessionStatistics statistics;
   private final Runnable awaitWritable;
   private ByteBuf buffer;
   private int packetStart = -1;
   private int sequence;
 
   /** {@code awaitWritable} returns when the client has taken enough for more to be sent. */
-  PacketWriter(Channel channel, Runnable awaitWritable) {
+  PacketWriter(Channel channel, Runnable awaitWritable, SessionStatistics statistics) {
+    this.statistics = statistics;
     this.channel = channel;
     this.awaitWritable = awaitWritable;
     this.buffer = channel.alloc().directBuffer(4096);
@@ -94,6 +98,7 @@ final class PacketWriter {
     if (!buffer.isReadable()) {
       return;
     }
+    statistics.add(StatusCounter.BYTES_SENT, buffer.readableBytes());
     ByteBuf full = buffer;
     buffer = channel.alloc().directBuffer(4096);
     channel.writeAndFlush(full, channel.voidPromise());

@@ -3,6 +3,7 @@ package io.polarj.sql.protocol;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.PreparedPlan;
+import io.polarj.sql.monitor.StatementDigest;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 
@@ -10,15 +11,21 @@ import java.util.Arrays;
 final class PreparedHandle {
   private final int id;
   private final PreparedPlan statement;
+  private final StatementDigest digest;
   private final ByteArrayOutputStream[] longData;
   private int[] parameterTypes;
   private CursorRows cursor;
   private SqlException longDataError;
 
-  PreparedHandle(int id, PreparedPlan statement) {
+  PreparedHandle(int id, PreparedPlan statement, StatementDigest digest) {
+    this.digest = digest;
     this.id = id;
     this.statement = statement;
     this.longData = new ByteArrayOutputStream[statement.parameterCount()];
+  }
+
+  StatementDigest digest() {
+    return digest;
   }
 
   int id() {

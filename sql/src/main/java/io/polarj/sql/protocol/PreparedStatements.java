@@ -7,6 +7,8 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.PreparedPlan;
 import io.polarj.sql.executor.StatementExecutor;
 import io.polarj.sql.lex.StatementSplitter;
+import io.polarj.sql.monitor.StatementDigest;
+import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.Session;
@@ -23,6 +25,7 @@ final class PreparedStatements {
   private final ReplyWriter reply;
   private final Session session;
   private final StatementExecutor executor;
+  private final MeasuredStatements measured;
   private final Map<Integer, PreparedHandle> handles = new HashMap<>();
   private int lastId;
 
@@ -30,6 +33,7 @@ final class PreparedStatements {
     this.reply = reply;
     this.session = session;
     this.executor = executor;
+    this.measured = new MeasuredStatements(executor, session);
   }
 
   void prepare(String sql) {
@@ -42,7 +46,12 @@ final class PreparedStatements {
     if (statement.columns().size() > 0xffff) {
       throw SqlError.TOO_MANY_RESULT_COLUMNS.with();
     }
-    PreparedHandle handle = new PreparedHandle(++lastId, statement);
+    PreparedHandle handle =
+        new PreparedHandle(
+            ++lastId,
+            statement,
+            StatementDigest.of(
+                statement.schema(), statement.sql(), ParserOptions.of(session).lexer()));
     handles.put(handle.id(), handle);
     List<ResultColumn> columns = statement.columns();
     int parameters = statement.parameterCount();
@@ -84,13 +93,13 @@ final class PreparedStatements {
       return;
     }
     ResultWriter writer = new ResultWriter(reply, session, new BinaryRowWriter());
-    executor.execute(handle.statement(), parameters, writer);
+    measured.execute(handle, parameters, writer);
     writer.finish(0);
   }
 
   private void executeWithCursor(PreparedHandle handle, Object[] parameters) {
     CursorRows rows = new CursorRows();
-    executor.execute(handle.statement(), parameters, rows);
+    measured.execute(handle, parameters, rows);
     if (rows.columns() == null) {
       session.rowCount(rows.affected());
       reply.ok(session, rows.affected(), rows.lastInsertId(), 0, rows.info());
@@ -118,6 +127,7 @@ final class PreparedStatements {
     }
     RowWriter rows = new BinaryRowWriter();
     for (long i = 0; i < wanted && !cursor.isEmpty(); i++) {
+      session.count(StatusCounter.POLARJ_ROWS_SENT);
       rows.write(
           reply.out(),
           cursor.columns(),

@@ -1,5 +1,6 @@
 package io.polarj.sql.protocol;
 
+import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
@@ -41,6 +42,7 @@ final class ResultWriter implements ResultSink {
 
   @Override
   public void row(Object[] values) {
+    session.count(StatusCounter.POLARJ_ROWS_SENT);
     rows.write(reply.out(), columns, encoding.row(columns, values));
   }
 

@@ -16,6 +16,8 @@ import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.account.Resource;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.monitor.SessionStatistics;
+import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.SystemVariable;
 import io.polarj.sql.variable.TableVariables;
@@ -48,6 +50,7 @@ public final class Session implements SessionContext, Client {
   private final TemporaryTables temporaryTables;
   private long planKeyTemporaryVersion;
   private final SessionSecurity security;
+  private final SessionStatistics statistics = new SessionStatistics();
   private volatile String user = "";
   private volatile String currentSchema;
   private boolean countsFoundRows;
@@ -88,6 +91,7 @@ public final class Session implements SessionContext, Client {
   public void reset() {
     close();
     variables.reset();
+    statistics.reset();
     refreshDatabaseCollation();
     consistency.position(LogPosition.NONE);
     warnings.clear();
@@ -140,6 +144,25 @@ public final class Session implements SessionContext, Client {
     return temporaryTables;
   }
 
+  public SessionStatistics statistics() {
+    return statistics;
+  }
+
+  @Override
+  public void count(StatusCounter counter) {
+    statistics.increment(counter);
+  }
+
+  @Override
+  public void parameterized(String sql, String planText) {
+    statistics.parameterized(sql, planText);
+  }
+
+  @Override
+  public void waitedForRowLock(long nanos) {
+    statistics.addLockWait(nanos);
+  }
+
   public SessionXa xa() {
     return xa;
   }
@@ -151,6 +174,7 @@ public final class Session implements SessionContext, Client {
   /** Begins a statement: fixes NOW() and clears the warnings unless {@code keepWarnings} is set. */
   public void beginStatement(String text, boolean keepWarnings) {
     statement.begin(text);
+    count(StatusCounter.QUERIES);
     if (transaction.inSubstatement()) {
       return;
     }

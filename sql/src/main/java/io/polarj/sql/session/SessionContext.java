@@ -11,6 +11,7 @@ import io.polarj.sql.account.Account;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SystemVariable;
 import io.polarj.sql.variable.VariableReference;
@@ -24,6 +25,12 @@ import java.util.function.LongSupplier;
 /** What running statements see of their session. One thread at a time. */
 public interface SessionContext {
   long connectionId();
+
+  /** Adds one to a status counter. */
+  default void count(StatusCounter counter) {}
+
+  /** Reports the text under which the plan of {@code sql} is cached. */
+  default void parameterized(String sql, String planText) {}
 
   /** {@code name@host} as MySQL's USER() gives it. */
   String user();

@@ -3,6 +3,7 @@ package io.polarj.sql.session;
 import io.polarj.engine.api.LockMonitor;
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.monitor.NodeStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,6 +20,7 @@ public final class SessionRegistry {
 
   private record Entry(Session session, Runnable disconnect) {}
 
+  private final NodeStatistics statistics = new NodeStatistics();
   private final AtomicLong nextId = new AtomicLong(1);
   private final ConcurrentSkipListMap<Long, Entry> sessions = new ConcurrentSkipListMap<>();
 
@@ -28,11 +30,17 @@ public final class SessionRegistry {
 
   /** {@code disconnect} closes the session's connection from any thread. */
   public void add(Session session, Runnable disconnect) {
+    statistics.connect(session.statistics());
     sessions.put(session.connectionId(), new Entry(session, disconnect));
   }
 
   public void remove(Session session) {
+    statistics.disconnect(session.statistics());
     sessions.remove(session.connectionId());
+  }
+
+  public NodeStatistics statistics() {
+    return statistics;
   }
 
   public int size() {

@@ -32,7 +32,7 @@ public final class SessionVariables {
     return globals.values().with(Variables.PSEUDO_THREAD_ID, connectionId);
   }
 
-  VariableValues values() {
+  public VariableValues values() {
     return values;
   }
 

@@ -24,6 +24,7 @@ public final class VariableCatalog {
               Variables.ALL,
               CharsetVariables.ALL,
               ReplicationVariables.ALL,
+              SlowLogVariables.ALL,
               TableVariables.ALL,
               CompatibilityVariables.DEFAULT_ONLY,
               CompatibilityVariables.HARMLESS,

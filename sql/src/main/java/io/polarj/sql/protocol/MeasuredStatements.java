@@ -1,0 +1,94 @@
+package io.polarj.sql.protocol;
+
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.executor.StatementExecutor;
+import io.polarj.sql.lex.LexerOptions;
+import io.polarj.sql.monitor.NodeStatistics;
+import io.polarj.sql.monitor.SessionStatistics;
+import io.polarj.sql.monitor.SlowQueryLog;
+import io.polarj.sql.monitor.StatementDigest;
+import io.polarj.sql.monitor.StatusCounter;
+import io.polarj.sql.parse.ParserOptions;
+import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.ProcessInfo;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.variable.SlowLogVariables;
+import io.polarj.sql.variable.VariableValues;
+import java.nio.file.Path;
+import java.time.Instant;
+
+/**
+ * Runs the statements that a client sends, and records them in the statistics and the slow query
+ * log. Owned by the connection's thread.
+ */
+final class MeasuredStatements {
+  private final StatementExecutor executor;
+  private final Session session;
+  private final NodeStatistics node;
+  private VariableValues variables;
+  private LexerOptions lexer;
+  private long slowNanos;
+
+  MeasuredStatements(StatementExecutor executor, Session session) {
+    this.executor = executor;
+    this.session = session;
+    this.node = session.services().sessions().statistics();
+  }
+
+  void execute(String sql, ResultSink sink) {
+    String schema = session.currentSchema();
+    begin(sql);
+    try {
+      executor.execute(sql, sink);
+    } catch (SqlException e) {
+      end(sql, e.error() == SqlError.PARSE ? StatementDigest.SYNTAX_ERROR : digest(schema), true);
+      throw e;
+    }
+    end(sql, digest(schema), false);
+  }
+
+  void execute(PreparedHandle handle, Object[] parameters, ResultSink sink) {
+    String sql = handle.statement().sql();
+    boolean failed = true;
+    begin(sql);
+    try {
+      executor.execute(handle.statement(), parameters, sink);
+      failed = false;
+    } finally {
+      end(sql, handle.digest(), failed);
+    }
+  }
+
+  private StatementDigest digest(String schema) {
+    return node.digests().digest(schema, session.statistics().text(), lexer);
+  }
+
+  private void begin(String sql) {
+    if (variables != session.variables().values()) {
+      variables = session.variables().values();
+      lexer = ParserOptions.of(session).lexer();
+      slowNanos = session.variable(SlowLogVariables.LONG_QUERY_TIME).movePointRight(9).longValue();
+    }
+    session.statistics().begin(sql);
+  }
+
+  private void end(String sql, StatementDigest digest, boolean failed) {
+    SessionStatistics.Cost cost = session.statistics().end(node.digests(), digest, failed);
+    if (cost.nanos() < slowNanos
+        || cost.rowsExamined() < session.variable(SlowLogVariables.MIN_EXAMINED_ROWS)) {
+      return;
+    }
+    session.count(StatusCounter.SLOW_QUERIES);
+    VariableValues globals = session.services().globals().values();
+    if (globals.get(SlowLogVariables.ENABLED)) {
+      ProcessInfo client = session.process();
+      Instant now = Instant.ofEpochMilli(session.services().clock().wallMillis());
+      node.slowLog()
+          .append(
+              Path.of(globals.get(SlowLogVariables.FILE)),
+              new SlowQueryLog.Entry(
+                  now, client.id(), client.user(), client.host(), sql, digest, cost));
+    }
+  }
+}
