@@ -20,13 +20,13 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** A table {id BIGINT primary key, n BIGINT (index by_n), u VARBINARY} and what is done with it. */
-final class Accounts {
+public final class Accounts {
   static final String SCHEMA = "s";
   static final String TABLE = "accounts";
 
   private Accounts() {}
 
-  static TableDef definition(String name) {
+  public static TableDef definition(String name) {
     return new TableDef(
         0,
         0,
@@ -46,7 +46,7 @@ final class Accounts {
   }
 
   /** Makes the table with {@code count} accounts of {@code balance}, ids from 1. */
-  static void create(Engine engine, int count, long balance) {
+  public static void create(Engine engine, int count, long balance) {
     engine.createSchema(SCHEMA);
     engine.createTable(definition(TABLE));
     run(
@@ -58,7 +58,7 @@ final class Accounts {
         });
   }
 
-  static void run(Engine engine, Consumer<Transaction> work) {
+  public static void run(Engine engine, Consumer<Transaction> work) {
     Transaction transaction = Cluster.begin(engine);
     try {
       work.accept(transaction);
@@ -91,7 +91,7 @@ final class Accounts {
     open(engine, transaction).insert(transaction, new Object[] {id, n, u.getBytes()});
   }
 
-  static void add(Engine engine, Transaction transaction, long id, long amount) {
+  public static void add(Engine engine, Transaction transaction, long id, long amount) {
     Table table = open(engine, transaction);
     Row row = table.get(transaction, table.def().primary(), new Object[] {id}, ReadMode.FOR_UPDATE);
     Object[] changed = row.toArray();
@@ -99,7 +99,7 @@ final class Accounts {
     table.update(transaction, row, changed);
   }
 
-  static Long n(Engine engine, Transaction transaction, long id) {
+  public static Long n(Engine engine, Transaction transaction, long id) {
     Table table = open(engine, transaction);
     Row row = table.get(transaction, table.def().primary(), new Object[] {id}, ReadMode.SNAPSHOT);
     return row == null ? null : (Long) row.get(1);

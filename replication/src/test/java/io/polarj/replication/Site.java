@@ -8,6 +8,10 @@ import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.pfs.file.Errno;
+import io.polarj.pfs.file.FileSystem;
+import io.polarj.pfs.file.PfsException;
+import io.polarj.pfs.file.PolarFile;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
@@ -27,6 +31,9 @@ import io.polarj.replication.standby.StandbyReaders;
 import io.polarj.replication.standby.StandbyReplicas;
 import io.polarj.replication.standby.StandbyRoles;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,6 +57,9 @@ final class Site implements AutoCloseable {
   PrimaryEngine primary;
   StandbyNode standby;
   ShippingSettings settings;
+
+  /** As a standby, this site is out of space for the files whose path matches. */
+  volatile Predicate<String> full = _ -> false;
 
   /** Changes each reply that this site receives as a standby. */
   volatile UnaryOperator<ShippingMessage> replies = UnaryOperator.identity();
@@ -120,9 +130,29 @@ final class Site implements AutoCloseable {
 
   private void startStandby(SourceConnection connection, StandbyReaders readers)
       throws IOException {
-    standby = new StandbyNode(files, _ -> connection, settings, 1 << 20, readers);
+    standby =
+        new StandbyNode(
+            limited(FileSystem.class, files), _ -> connection, settings, 1 << 20, readers);
     cleanup.push(standby::close);
     shipper = standby::downstream;
+  }
+
+  private <T> T limited(Class<T> type, T target) {
+    InvocationHandler handler =
+        (_, method, arguments) -> {
+          if (target instanceof PolarFile file
+              && method.getName().matches("write|allocate.*")
+              && full.test(file.path())) {
+            throw new PfsException(Errno.ENOSPC, "the volume is full");
+          }
+          try {
+            Object result = method.invoke(target, arguments);
+            return result instanceof PolarFile file ? limited(PolarFile.class, file) : result;
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          }
+        };
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
   void reseed(Site source) throws IOException {

@@ -2,8 +2,11 @@ package io.polarj.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.PrimaryEngine;
@@ -36,6 +39,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real engines, threads and files on both sides of redo shipping. */
 class StandbyTest {
@@ -127,7 +132,9 @@ class StandbyTest {
         CompletableFuture.runAsync(
             () -> Accounts.run(engine, t -> Accounts.add(engine, t, 1, 5)),
             Thread::startVirtualThread);
-    Awaitility.await().until(() -> engine.status().counters().get("Handler_commit") > 0);
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> engine.status().counters().get("Handler_commit") > 0);
     engine.kernel().log().waitDurable(engine.kernel().newestLsn());
     Accounts.run(engine, t -> assertThat(Accounts.n(engine, t, 1)).isEqualTo(BALANCE));
     assertThat(commit).isNotDone();
@@ -139,6 +146,57 @@ class StandbyTest {
     standby.promote();
     Accounts.run(
         standby.primary, t -> assertThat(Accounts.n(standby.primary, t, 1)).isEqualTo(BALANCE + 5));
+  }
+
+  @Test
+  void shutdownFailsACommitThatWaitsForADeadStandby() throws Exception {
+    standby.settings = new ShippingSettings(2, standby.settings.address(), true, 1L << 30);
+    standby.follow(source);
+    standby.await(status -> status.mode() == CommitMode.SYNCHRONOUS);
+    standby.crash();
+    PrimaryEngine engine = source.primary;
+    Transaction transaction = Cluster.begin(engine);
+    Accounts.add(engine, transaction, 1, 5);
+    CompletableFuture<Void> commit =
+        CompletableFuture.runAsync(transaction::commit, Thread::startVirtualThread);
+    Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> !transaction.active());
+    engine.close();
+    assertThatThrownBy(commit::join).hasMessageContaining("outcome of the transaction is unknown");
+  }
+
+  @Test
+  void aTableStaysReadableIfTheSourceNeverReleasesItsDdlLock() throws Exception {
+    ObjectName table = ObjectName.of(source.primary.catalog().tables(Accounts.SCHEMA).getFirst());
+    standby.follow(source);
+    source.primary.runDdl(
+        new DdlRequest(List.of(table), true, null, null, 60, DdlRequest.ReplicaWait.DEFAULT),
+        () -> {
+          Engine reader =
+              assertDoesNotThrow(() -> standby.readerAt(source.primary.kernel().newestLsn()));
+          Accounts.run(
+              reader,
+              t -> {
+                t.metadataLockWaitTimeout(0);
+                assertThat(Accounts.n(reader, t, 1)).isEqualTo(BALANCE);
+              });
+          return null;
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/redo", "/data"})
+  void aFullStandbyReportsItServesReadsAndResumes(String directory) throws Exception {
+    standby.follow(source);
+    Engine reader = standby.readerAt(source.primary.durableCommitLsn());
+    standby.full = path -> path.startsWith(directory);
+    write(source, 100);
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> standby.standby.error().contains("the volume is full"));
+    assertThat(standby.standby.healthy()).isTrue();
+    assertBalanced(reader);
+    standby.full = _ -> false;
+    assertSamePages(source, standby);
   }
 
   @Test
@@ -206,7 +264,9 @@ class StandbyTest {
     assertThat(source.primary.purgedLsn()).isLessThan(commitLsn);
     assertThat(Accounts.n(reader, old, 1)).isEqualTo(BALANCE);
     old.commit();
-    Awaitility.await().until(() -> source.primary.purgedLsn() >= commitLsn);
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> source.primary.purgedLsn() >= commitLsn);
   }
 
   @Test

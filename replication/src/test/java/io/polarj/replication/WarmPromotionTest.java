@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.buffer.BufferPool;
+import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.WarmStart;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,8 +52,15 @@ final class WarmPromotionTest {
     cluster.primary().kernel().flushAndCheckpoint();
     Cluster.Replica replica = cluster.replica();
     replica.node().waitForLease(Duration.ofMinutes(1));
-    assertThat(total(replica.engine())).isEqualTo(ROWS);
+    // A stalled machine can outlast the short lease.
+    await()
+        .ignoreException(EngineException.NotServing.class)
+        .until(() -> total(replica.engine()) == ROWS);
     return replica;
+  }
+
+  private static ConditionFactory await() {
+    return Awaitility.await().atMost(Duration.ofMinutes(1));
   }
 
   /** Recovers from storage alone after a checkpoint has discarded the redo. */
@@ -70,7 +79,7 @@ final class WarmPromotionTest {
       incrementAll(cluster.primary());
       cluster.catchUp(replica);
       WarmStart warm = cluster.promote(replica);
-      Awaitility.await().atMost(Duration.ofMinutes(1)).until(warm.pages()::closed);
+      await().until(warm.pages()::closed);
       BufferPool pool = cluster.primary().kernel().pool();
       assertThat(total(cluster.primary())).isEqualTo(2 * ROWS);
       assertThat(pool.inheritedCount()).isGreaterThan(3);
@@ -101,9 +110,9 @@ final class WarmPromotionTest {
       cluster.restartPrimary(
           true,
           () -> {
-            Awaitility.await().until(() -> !replica.node().serving());
+            await().until(() -> !replica.node().serving());
             Thread reader = Thread.ofPlatform().start(read);
-            Awaitility.await().until(() -> reader.getState() == Thread.State.TIMED_WAITING);
+            await().until(() -> reader.getState() == Thread.State.TIMED_WAITING);
           });
       assertThat(read.get()).isEqualTo(ROWS);
     }

@@ -8,10 +8,16 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.zaxxer.hikari.HikariDataSource;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
+import io.polarj.server.cluster.StandaloneNode;
 import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
+import io.polarj.server.node.NodeSpec;
+import io.polarj.server.role.ChunkServerRole;
+import io.polarj.server.role.Networks;
+import io.polarj.server.role.PolarCtrlRole;
+import io.polarj.server.role.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -133,6 +140,44 @@ final class FailoverTest {
     cluster = new ClusterStart(data, 0, port, processes).run(_ -> {});
     assertThat(nodes().findValuesAsText("name")).containsExactly("primary");
     assertThat(query(port, "SELECT id FROM shop.t")).isEqualTo("1");
+  }
+
+  @Test
+  void standaloneRolesServeOnTheirOwnPortsAfterASupervisedRun() throws Exception {
+    start(1, "failover.timeout = 0\n");
+    tool("switchover").done();
+    cluster.close();
+    cluster = null;
+    port = TestPorts.freeBase() + 1;
+
+    ClusterIdentity identity = ClusterIdentity.read(data);
+    Settings settings = Settings.read(data);
+    Networks networks = Networks.together(identity, settings);
+    IntFunction<Role> storage =
+        number -> ChunkServerRole.start(data, identity, number, settings, networks, null);
+    IntFunction<Role> node =
+        number ->
+            StandaloneNode.start(
+                data,
+                identity,
+                settings,
+                networks,
+                new NodeSpec(number, port + number, port, number == 0),
+                port + 2);
+    try (Role _ = PolarCtrlRole.start(data, identity, settings, networks);
+        Role _ = storage.apply(1);
+        Role _ = storage.apply(2);
+        Role _ = storage.apply(3);
+        Role primary = node.apply(0);
+        Role replica = node.apply(1)) {
+      assertThat(primary.describe()).contains(host(0), host(2));
+      assertThat(replica.describe()).contains(host(1));
+      query(port, "INSERT INTO shop.t VALUES (7)");
+      assertThat(query(port + 2, "SELECT id, @@read_only FROM shop.t")).isEqualTo("7 1");
+      await()
+          .ignoreExceptionsInstanceOf(SQLException.class)
+          .until(() -> query(port + 1, "SELECT id FROM shop.t").equals("7"));
+    }
   }
 
   @Test

@@ -131,6 +131,7 @@ class StandbyClusterTest {
     assertThat(query(source.port + 1, "SELECT MIN(id) n FROM app.t", "n")).isOne();
     try (Connection connection = connect(source.port);
         Statement statement = connection.createStatement()) {
+      assertKillEndsAWaitingCommit(source, statement);
       statement.execute("SET GLOBAL max_connections = 1");
       FutureTask<Integer> commit =
           new FutureTask<>(() -> statement.executeUpdate("INSERT INTO app.t VALUES ()"));
@@ -140,6 +141,23 @@ class StandbyClusterTest {
       assertThatThrownBy(() -> connect(source.port)).hasMessageContaining("Too many connections");
       source.tool("standby", "remove", "127.0.0.1:" + standby.port).done();
       assertThat(commit.get()).isOne();
+    }
+  }
+
+  private static void assertKillEndsAWaitingCommit(Site source, Statement admin) throws Exception {
+    try (Connection victim = connect(source.port);
+        Statement statement = victim.createStatement()) {
+      int id = query(statement, "SELECT CONNECTION_ID() n", "n");
+      String commits = "SHOW GLOBAL STATUS LIKE 'Handler_commit'";
+      int before = query(admin, commits, "Value");
+      FutureTask<Integer> commit =
+          new FutureTask<>(() -> statement.executeUpdate("INSERT INTO app.t VALUES ()"));
+      Thread.startVirtualThread(commit);
+      await().atMost(LIMIT).until(() -> query(admin, commits, "Value") > before);
+      admin.execute("KILL " + id);
+      String sessions = "SELECT COUNT(*) n FROM information_schema.processlist WHERE id = " + id;
+      await().atMost(LIMIT).until(() -> query(admin, sessions, "n") == 0);
+      assertThatThrownBy(commit::get).hasCauseInstanceOf(SQLException.class);
     }
   }
 
@@ -184,7 +202,12 @@ class StandbyClusterTest {
     try (Connection connection = connect(port);
         Statement statement = connection.createStatement()) {
       statement.execute("SET polarj_read_consistency = 'strict'");
-      ResultSet result = statement.executeQuery(sql);
+      return query(statement, sql, column);
+    }
+  }
+
+  private static int query(Statement statement, String sql, String column) throws SQLException {
+    try (ResultSet result = statement.executeQuery(sql)) {
       assertThat(result.next()).isTrue();
       return result.getInt(column);
     }

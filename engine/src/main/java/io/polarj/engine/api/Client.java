@@ -10,6 +10,11 @@ public interface Client {
   /** Reports what the statement waits for, for the process list. Null ends the wait. */
   default void waitState(String state) {}
 
+  /** Whether the connection is being closed, as after KILL CONNECTION. */
+  default boolean killed() {
+    return false;
+  }
+
   /** Reports the duration of a wait, on the thread that waited. */
   default void waitedForRowLock(long nanos) {}
 }

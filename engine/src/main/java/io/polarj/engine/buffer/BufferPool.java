@@ -46,6 +46,7 @@ public final class BufferPool implements AutoCloseable {
   private final LongAdder copies = new LongAdder();
   private final LongAdder requests = new LongAdder();
   private volatile PageWriter writer;
+  private volatile LongConsumer readListener = _ -> {};
   private volatile InheritedPages inherited = InheritedPages.none();
 
   /**
@@ -66,6 +67,11 @@ public final class BufferPool implements AutoCloseable {
           new Frame(memory.asSlice((long) i * PageLayout.PAGE_BYTES, PageLayout.PAGE_BYTES));
       free.add(frames[i]);
     }
+  }
+
+  /** The listener receives the LSN of each page read from storage, before the page can be used. */
+  public void onRead(LongConsumer listener) {
+    readListener = listener;
   }
 
   /** Lets dirty pages be written; without one they stay. */
@@ -293,6 +299,7 @@ public final class BufferPool implements AutoCloseable {
       copies.increment();
     } else {
       readVerified(frame, pageId);
+      readListener.accept(PageBytes.lsn(frame.memory));
     }
     if (changes == null) {
       return;

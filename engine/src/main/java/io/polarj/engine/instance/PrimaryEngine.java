@@ -57,6 +57,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -249,8 +250,8 @@ public final class PrimaryEngine implements Engine {
     }
 
     @Override
-    public void awaitDurable(long lsn) {
-      kernel.waitDurable(lsn);
+    public void awaitDurable(long lsn, BooleanSupplier cancelled) {
+      kernel.waitDurable(lsn, cancelled);
     }
 
     @Override

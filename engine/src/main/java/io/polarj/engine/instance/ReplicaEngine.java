@@ -68,6 +68,13 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   /** The primary's DDL locks if the current step of redo changed them; otherwise null. */
   private List<DdlLock> changedDdlLocks;
 
+  /**
+   * A standby ignores DDL locks: its source does not wait, and may be lost before releasing them.
+   */
+  private boolean onStandby;
+
+  private long futurePageReadsAtServe;
+  private volatile long readerGeneration;
   private int applies;
   private volatile boolean closed;
 
@@ -80,6 +87,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     this.config = config;
     table = new TransactionTable(1, List.of(), 0);
     kernel = ReplicaKernel.open(fileSystem, config.kernel(), this::logical);
+    onStandby = kernel.onStandby();
     // A volume's first checkpoint has no state: nothing had run.
     stateKnown = kernel.startCheckpoint().payload().length == 0;
     UndoLog undo = new UndoLog(Tablespaces.UNDO, kernel);
@@ -129,7 +137,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
       transactions.purgeFloor(in.getLong());
     } else if (type == LogicalType.DICTIONARY.code()) {
       catalogLsn = Math.min(catalogLsn, kernel.appliedLsn());
-    } else if (type == LogicalType.DDL_LOCKS.code()) {
+    } else if (type == LogicalType.DDL_LOCKS.code() && !onStandby) {
       changedDdlLocks = DdlLock.decode(payload);
     } else if (type == LogicalType.TIMELINE.code()) {
       changedDdlLocks = List.of();
@@ -186,6 +194,13 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     if (!stateKnown) {
       throw new IllegalStateException("no transaction state was met in the redo yet; apply more");
     }
+    long futurePageReads = kernel.futurePageReads();
+    if (futurePageReads != futurePageReadsAtServe
+        || catalogLsn != Long.MAX_VALUE
+        || locks.ddlInProgress()) {
+      abortReaders();
+    }
+    futurePageReadsAtServe = futurePageReads;
     loadCatalog();
     ready = true;
   }
@@ -194,10 +209,31 @@ public final class ReplicaEngine implements ReadOnlyEngine {
    * Stops serving until {@link #serve}: the primary did not count this replica for a while, so
    * pages may be from the future until redo is applied up to where it is counted again. From the
    * thread that applies.
+   *
+   * <p>Open transactions can continue afterwards, unless such a page was read or DDL may have run
+   * without waiting for them. They detect purge themselves.
    */
   public void suspend() {
     ready = false;
+  }
+
+  /** Invalidates all open transactions. From the thread that applies. */
+  public void abortReaders() {
+    readerGeneration = readerGeneration + 1;
     locks.revokeAll("the replica stopped serving reads");
+  }
+
+  /** Increases with each {@link #abortReaders}. */
+  public long readerGeneration() {
+    return readerGeneration;
+  }
+
+  /** Rereads the volume's role. Call it before applying the redo of a new writer. */
+  public void writerChanged() {
+    onStandby = kernel.onStandby();
+    if (onStandby) {
+      locks.install(List.of());
+    }
   }
 
   public boolean ready() {
@@ -291,7 +327,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     own.requireActive();
     locks.acquireShared(own.lockOwner(), new ObjectName(schema, name));
     own.requireActive();
-    // A standby's locks do not delay DDL. Opening the snapshot first ensures that the definition
+    // A standby's readers do not delay DDL. Opening the snapshot first ensures that the definition
     // is never older than the rows read through it.
     own.openProvisionalSnapshot();
     StoredTable stored = catalog.view().table(schema, name);

@@ -31,6 +31,7 @@ import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -317,8 +318,13 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
    * StorageFailure}.
    */
   public void waitDurable(long lsn) {
+    waitDurable(lsn, () -> false);
+  }
+
+  /** The same, but {@code cancelled} can end a long wait for a standby with that exception. */
+  public void waitDurable(long lsn, BooleanSupplier cancelled) {
     log.waitDurable(lsn);
-    log.remote().await(lsn);
+    log.remote().await(lsn, cancelled);
   }
 
   /** End of what has been logged so far. */

@@ -19,11 +19,13 @@ import io.polarj.engine.recovery.LogicalListener;
 import io.polarj.engine.redo.RedoGroup;
 import io.polarj.engine.redo.RedoReader;
 import io.polarj.engine.redo.Timelines;
+import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -48,6 +50,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
   private final RedoReader reader;
   private final GroupApplier applier;
   private final Checkpoint start;
+  private final AtomicLong futurePageReads = new AtomicLong();
   private volatile long appliedLsn;
   private volatile Timelines timelines;
 
@@ -87,6 +90,27 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
               listener.logical(startLsn, endLsn, type, payload);
             });
     appliedLsn = checkpoint.lsn();
+    pool.onRead(pageLsn -> {
+      if (pageLsn > appliedLsn) {
+        futurePageReads.incrementAndGet();
+      }
+    });
+  }
+
+  /**
+   * Counts the pages that were newer than the applied LSN when read. None is, under a lease (R3).
+   */
+  public long futurePageReads() {
+    return futurePageReads.get();
+  }
+
+  /** Whether the volume belonged to a standby at the last refresh of the mount. */
+  public boolean onStandby() {
+    try {
+      return StandbyMarker.exists(fileSystem);
+    } catch (IOException e) {
+      throw new EngineException.StorageFailure("the role of the volume cannot be read", e);
+    }
   }
 
   private synchronized void fork(long id, long forkLsn) {

@@ -95,6 +95,12 @@ public final class LockOwner {
     }
   }
 
+  /** See {@link Client#killed}. */
+  public boolean killed() {
+    Client session = client;
+    return session != null && session.killed();
+  }
+
   /** See {@link Client#waitState}. */
   public void waitState(String state) {
     Client session = client;

@@ -98,6 +98,11 @@ public final class ReplicaMetadataLocks {
     before.forEach(barrier -> barrier.lock.names().forEach(locks::evictIfUnused));
   }
 
+  /** Whether any DDL lock is installed. */
+  public boolean ddlInProgress() {
+    return !barriers.isEmpty();
+  }
+
   /** Aborts every current reader, including those that wait. They no longer block DDL. */
   public synchronized void revokeAll(String reason) {
     revoke(locks.holders(_ -> true), reason);

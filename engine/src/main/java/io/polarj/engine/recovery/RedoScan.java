@@ -2,6 +2,7 @@ package io.polarj.engine.recovery;
 
 import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.page.PageId;
@@ -15,18 +16,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Recovery's first step: reads the log from the checkpoint to its end into pending redo. */
 public final class RedoScan {
-  private static final Logger LOG = LoggerFactory.getLogger(RedoScan.class);
 
   private final Tablespaces tablespaces;
   private final PendingRedo pending;
   private final LogicalListener listener;
   private final Map<Integer, Boolean> spaces = new HashMap<>();
   private final Set<Integer> missing = new TreeSet<>();
+  private final Set<Integer> lost = new TreeSet<>();
+  private final Set<Integer> dropped = new TreeSet<>();
   private Timelines timelines;
 
   /**
@@ -79,6 +79,7 @@ public final class RedoScan {
     } else if (type == LogicalType.FILE_DROP) {
       int spaceId = LogicalPayload.spaceId(payload);
       spaces.remove(spaceId);
+      dropped.add(spaceId);
       if (missing.remove(spaceId)) {
         pending.removeIf(pageId -> PageId.space(pageId) == spaceId);
       }
@@ -87,14 +88,14 @@ public final class RedoScan {
 
   /** A file that was created after the checkpoint can be rebuilt from redo; an older one cannot. */
   private void restoreMissingFiles() {
+    lost.removeAll(dropped);
+    if (!lost.isEmpty()) {
+      throw new EngineException.Corruption(
+          "redo has changes for the missing files "
+              + lost.stream().map(Tablespaces::path).toList()
+              + "; put them back, or restore the database from a backup");
+    }
     missing.forEach(tablespaces::create);
-    spaces.forEach((spaceId, exists) -> {
-      if (!exists) {
-        LOG.warn(
-            "{} has redo but does not exist; unless its table was dropped, restore the database from a backup",
-            Tablespaces.path(spaceId));
-      }
-    });
   }
 
   private void add(RedoGroup group) {
@@ -107,6 +108,8 @@ public final class RedoScan {
               pending.add(
                   pageId,
                   new PendingRedo.Change(group.startLsn(), group.endLsn(), bytes, offset, length));
+            } else if (!timelines.isInitial(group.endLsn())) { // Format 1 has no FILE_DROP.
+              lost.add(PageId.space(pageId));
             }
           }
 

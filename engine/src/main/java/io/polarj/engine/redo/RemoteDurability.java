@@ -4,6 +4,7 @@ import io.polarj.engine.error.EngineException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -17,6 +18,7 @@ import java.util.function.LongSupplier;
 public final class RemoteDurability {
   private static final long NOT_REQUIRED = Long.MAX_VALUE;
   private static final long STARTING = -1;
+  private static final long CANCEL_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final LongSupplier localLsn;
   private final List<LongConsumer> listeners = new CopyOnWriteArrayList<>();
@@ -80,11 +82,14 @@ public final class RemoteDurability {
   }
 
   /** Waits for the confirmation of locally durable redo. Throws {@code StorageFailure}. */
-  public void await(long lsn) {
-    if (!await(lsn, Long.MAX_VALUE)) {
-      throw new EngineException.StorageFailure(
-          "the primary stopped before the synchronous standby confirmed the commit; the outcome of the transaction is unknown",
-          null);
+  public void await(long lsn, BooleanSupplier cancelled) {
+    while (!await(lsn, CANCEL_CHECK_NANOS)) {
+      if (aborted || cancelled.getAsBoolean()) {
+        throw new EngineException.StorageFailure(
+            (aborted ? "the primary stopped" : "the connection was killed")
+                + " before the synchronous standby confirmed the commit; the outcome of the transaction is unknown",
+            null);
+      }
     }
   }
 

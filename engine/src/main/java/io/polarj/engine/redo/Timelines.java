@@ -43,6 +43,11 @@ public record Timelines(List<Timeline> entries) {
     return new Timelines(entries.stream().filter(timeline -> timeline.forkLsn() < lsn).toList());
   }
 
+  /** Whether the redo that ends at the LSN precedes the first TIMELINE record, as format 1 does. */
+  public boolean isInitial(long lsn) {
+    return entries.getFirst().forkLsn() == 0 && idAt(lsn) == entries.getFirst().id();
+  }
+
   public Timeline current() {
     return entries.getLast();
   }

@@ -47,7 +47,7 @@ public final class PageReplayer {
           spaces.create(spaceId);
         }
       }
-      // Every file comes from the base copy or a FILE_CREATE, so a missing one has been dropped.
+      // The FILE_DROP of a missing file can be in a later batch. The caller checks that.
       Set<Integer> present =
           batch.pages.keySet().stream()
               .map(PageId::space)

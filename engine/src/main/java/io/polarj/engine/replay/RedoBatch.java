@@ -4,6 +4,7 @@ import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.page.OpBuffer;
 import io.polarj.engine.page.PageBytes;
+import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageOps;
 import io.polarj.engine.redo.RedoGroup;
 import java.lang.foreign.MemorySegment;
@@ -50,6 +51,15 @@ public final class RedoBatch {
   final Map<Long, PageRedo> pages = new HashMap<>();
   final Set<Integer> created = new HashSet<>();
   final Set<Integer> dropped = new HashSet<>();
+
+  /** The tablespaces that this batch changes, but neither creates nor drops. */
+  Set<Integer> requiredSpaces() {
+    Set<Integer> spaces = new HashSet<>();
+    pages.keySet().forEach(pageId -> spaces.add(PageId.space(pageId)));
+    spaces.removeAll(created);
+    spaces.removeAll(dropped);
+    return spaces;
+  }
 
   /** Adds the next group. Throws {@code Corruption} for an unknown record. */
   public void add(RedoGroup group) {

@@ -1,6 +1,8 @@
 package io.polarj.engine.replay;
 
 import io.polarj.engine.buffer.FlushBound;
+import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
@@ -11,6 +13,8 @@ import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -189,12 +193,48 @@ public final class StandbyKernel implements AutoCloseable {
           new RedoReader(fileSystem, checkpoint.redoFileBytes(), replayedLsn)) {
         RedoBatch batch = new RedoBatch();
         complete = DurableRedo.read(reader, limit, batchBytes, batch::add);
+        requireFiles(batch, reader.lsn());
         replayer.apply(batch);
         replayedLsn = reader.lsn();
       }
     }
     takeCheckpoint();
     return complete;
+  }
+
+  /**
+   * A file may be missing only if later redo drops it. An unfinished base copy may lack that redo,
+   * and format 1 does not log drops.
+   */
+  private void requireFiles(RedoBatch batch, long batchEndLsn) throws IOException {
+    Set<Integer> missing = new TreeSet<>();
+    for (int spaceId : batch.requiredSpaces()) {
+      if (!fileSystem.exists(Tablespaces.path(spaceId))) {
+        missing.add(spaceId);
+      }
+    }
+    if (missing.isEmpty()
+        || received().timelines().isInitial(replayedLsn + 1)
+        || StandbyMarker.read(fileSystem).filter(StandbyMarker::consistent).isEmpty()) {
+      return;
+    }
+    try (RedoReader reader = new RedoReader(fileSystem, checkpoint.redoFileBytes(), batchEndLsn)) {
+      DurableRedo.read(
+          reader,
+          received().endLsn(),
+          Long.MAX_VALUE,
+          group -> {
+            RedoBatch later = new RedoBatch();
+            later.add(group);
+            missing.removeAll(later.dropped);
+          });
+    }
+    if (!missing.isEmpty()) {
+      throw new EngineException.Corruption(
+          "redo has changes for the missing files "
+              + missing.stream().map(Tablespaces::path).toList()
+              + "; run `polarj standby reseed`");
+    }
   }
 
   private void takeCheckpoint() throws IOException {

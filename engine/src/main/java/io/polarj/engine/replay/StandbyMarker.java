@@ -20,6 +20,10 @@ public record StandbyMarker(String source, boolean consistent, long copyEpoch) {
         .map(in -> new StandbyMarker(in.getString(), in.getBoolean(), in.getLong()));
   }
 
+  public static boolean exists(FileSystem fileSystem) throws IOException {
+    return fileSystem.exists(FILE.path());
+  }
+
   public void write(FileSystem fileSystem) throws IOException {
     FILE.write(
         fileSystem,

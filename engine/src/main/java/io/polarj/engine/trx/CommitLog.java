@@ -1,12 +1,21 @@
 package io.polarj.engine.trx;
 
+import java.util.function.BooleanSupplier;
+
 /** What transactions need of the redo log to end durably. Any thread. */
 public interface CommitLog {
   /** All redo below it is durable. */
   long durableLsn();
 
   /** Returns when all redo up to the LSN is durable; throws when the log has failed. */
-  void awaitDurable(long lsn);
+  default void awaitDurable(long lsn) {
+    awaitDurable(lsn, () -> false);
+  }
+
+  /**
+   * Also throws if {@code cancelled} becomes true while a synchronous standby is not responding.
+   */
+  void awaitDurable(long lsn, BooleanSupplier cancelled);
 
   /** Returns when more may be written; throws {@code NoSpace} when that takes too long. */
   void awaitRoom();

@@ -188,9 +188,9 @@ public final class EngineTransaction implements Transaction {
     }
     if (commitLsn != 0) {
       shared.signalEnd();
-      shared.log().awaitDurable(commitLsn);
+      shared.log().awaitDurable(commitLsn, owner::killed);
     } else if (readNewest) {
-      shared.log().awaitDurable(newest);
+      shared.log().awaitDurable(newest, owner::killed);
     }
   }
 

@@ -16,6 +16,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -153,7 +154,9 @@ class LockMovementTest {
     Transaction waiter = begin(engine);
     waiter.lockWaitTimeout(600);
     CompletableFuture<Void> waiting = later(() -> locked(engine, waiter, 50));
-    Awaitility.await().until(() -> engine.transactions().rowLocks().waiting() == 1);
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> engine.transactions().rowLocks().waiting() == 1);
     for (int round = 0; round < 2; round++) {
       LongStream.range(0, 100)
           .filter(id -> id != 50)

@@ -12,6 +12,7 @@ import io.polarj.engine.recovery.LogicalListener;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.redo.RedoGroup;
 import io.polarj.engine.replay.StandbyKernel;
+import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.pfs.local.LocalFileSystem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -104,6 +105,53 @@ class RedoFormatTest {
     read.commit();
     assertThat(kernel.spaceExists(SPACE)).isTrue();
     assertThat(kernel.spaceExists(SPACE + 1)).isFalse();
+  }
+
+  @Test
+  void recoveryAndReplayRefuseToSkipTheRedoOfAMissingFile() throws IOException {
+    long pageId = changeAFileOlderThanTheCheckpoint();
+    kernel.abandon();
+    String path = Tablespaces.path(SPACE);
+    files.rename(path, "/moved");
+    assertThatThrownBy(this::reopen).hasMessageContainingAll(path, "backup");
+    assertThatThrownBy(() -> replayUpTo(Long.MAX_VALUE)).hasMessageContainingAll(path, "reseed");
+
+    files.rename("/moved", path);
+    reopen();
+    Mtr read = kernel.read();
+    assertThat(read.fix(pageId, Latch.SHARED).getLong(200)).isEqualTo(42);
+    read.commit();
+  }
+
+  @Test
+  void aLaterDropExplainsAMissingFile() throws IOException {
+    changeAFileOlderThanTheCheckpoint();
+    long beforeDrop = kernel.newestLsn();
+    kernel.dropSpace(SPACE);
+    reopen();
+    kernel.abandon();
+    assertThat(replayUpTo(beforeDrop)).isEqualTo(beforeDrop);
+  }
+
+  private long changeAFileOlderThanTheCheckpoint() {
+    kernel.createSpace(SPACE);
+    kernel.flushAndCheckpoint();
+    Mtr mtr = kernel.begin();
+    PageRef page = mtr.allocate(SPACE, PageType.UNDO);
+    long pageId = page.pageId();
+    mtr.putLong(page, 200, 42);
+    kernel.waitDurable(mtr.commit());
+    return pageId;
+  }
+
+  private long replayUpTo(long lsn) throws IOException {
+    new StandbyMarker("source:1", true, 0).write(files);
+    try (StandbyKernel standby = StandbyKernel.open(files, 1 << 20)) {
+      standby.bounds(() -> lsn, () -> 0);
+      return standby.replayAll();
+    } finally {
+      StandbyMarker.remove(files);
+    }
   }
 
   @Test

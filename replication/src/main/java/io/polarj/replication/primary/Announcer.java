@@ -175,11 +175,9 @@ public final class Announcer {
     long durable = log.durableLsn();
     long checkpoint = log.checkpointLsn();
     boolean goesOn = grace && attach.leaseHeld();
-    if (goesOn) {
-      session.snapshotLsn = attach.oldestSnapshotLsn();
-    } else {
-      session.floorLsn = durable;
-    }
+    session.floorLsn = goesOn ? 0 : durable;
+    // Snapshots can outlive a lease that expired because the predecessor was silent.
+    session.snapshotLsn = grace ? attach.oldestSnapshotLsn() : durable;
     if (goesOn || attach.appliedLsn() >= checkpoint) {
       session.appliedLsn = attach.appliedLsn();
       session.neededLsn = attach.appliedLsn();

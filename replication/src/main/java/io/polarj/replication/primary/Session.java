@@ -9,7 +9,7 @@ import io.polarj.replication.protocol.ReplicationMessage.Attach;
  * What the announcer knows of one attached replica. On the loop only.
  *
  * <p>{@code floorLsn}: the replica answers nothing before it has applied up to there, so pages up
- * to there do it no harm, and its snapshots will not be older.
+ * to there do it no harm, and its new snapshots will not be older.
  */
 final class Session {
   final long replicaId;
@@ -50,6 +50,6 @@ final class Session {
   }
 
   PurgeHold purgeHold() {
-    return new PurgeHold(name, readers.oldestConnectionId(), Math.max(snapshotLsn, floorLsn));
+    return new PurgeHold(name, readers.oldestConnectionId(), snapshotLsn);
   }
 }

@@ -59,10 +59,13 @@ final class LeasedEngine implements ReadOnlyEngine {
    */
   private final class CurrentCatalog implements Catalog {
     private <T> T read(Function<Catalog, T> question) {
-      long generation = gate.enter();
-      T answer = question.apply(instance().engine().catalog());
-      gate.check(generation);
-      return answer;
+      while (true) {
+        long generation = gate.enter();
+        T answer = question.apply(instance().engine().catalog());
+        if (gate.serves(generation)) {
+          return answer;
+        }
+      }
     }
 
     /** Tells of no definition, so that what needs none is answered without a lease. */
@@ -125,10 +128,10 @@ final class LeasedEngine implements ReadOnlyEngine {
       throw new EngineException.NotServing("the replica starts again from the checkpoint");
     }
     try {
-      Transaction inner = begin.apply(now.engine());
+      Transaction leased = new LeasedTransaction(now, gate, generation, begin.apply(now.engine()));
       // Another instance belongs to another generation.
       gate.check(generation);
-      return new LeasedTransaction(now, gate, generation, inner);
+      return leased;
     } catch (RuntimeException e) {
       now.release();
       gate.check(generation);

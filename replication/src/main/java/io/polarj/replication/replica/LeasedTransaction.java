@@ -16,9 +16,10 @@ import java.util.function.Supplier;
 final class LeasedTransaction implements Transaction {
   private final ReplicaInstance instance;
   private final ServingGate gate;
-  private final long generation;
+  private final long readerGeneration;
   private final Transaction inner;
   private final AtomicBoolean held = new AtomicBoolean(true);
+  private long generation;
 
   /** The instance was acquired for it. */
   LeasedTransaction(
@@ -27,6 +28,7 @@ final class LeasedTransaction implements Transaction {
     this.gate = gate;
     this.generation = generation;
     this.inner = inner;
+    readerGeneration = instance.engine().readerGeneration();
   }
 
   Transaction inner() {
@@ -47,15 +49,30 @@ final class LeasedTransaction implements Transaction {
         release(); // The engine rolled back a pre-empted reader.
       }
       try {
-        gate.check(generation);
+        requireLease();
       } catch (RuntimeException lost) {
         lost.addSuppressed(e);
         throw lost;
       }
       throw e;
     }
-    gate.check(generation);
+    requireLease();
     return result;
+  }
+
+  /** Continues under a new attachment if the engine has found that no reader was affected. */
+  private void requireLease() {
+    if (!gate.serves(generation)) {
+      long next = aborted() ? generation : gate.enter();
+      if (aborted()) {
+        throw ServingGate.leaseLost();
+      }
+      generation = next;
+    }
+  }
+
+  private boolean aborted() {
+    return instance.engine().readerGeneration() != readerGeneration;
   }
 
   @Override

@@ -256,8 +256,16 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
       releasedLsn = 0;
       redoFile = -1;
       publish(engine.appliedLsn());
+      return;
+    }
+    ReplicaEngine engine = instance.engine();
+    if (!attachment.goesOn()) {
+      engine.suspend();
+    }
+    if (newWriter) {
+      engine.writerChanged();
     } else if (!attachment.goesOn()) {
-      instance.engine().suspend();
+      engine.abortReaders(); // The primary has evicted this replica and released its snapshots.
     }
   }
 

@@ -41,6 +41,7 @@ final class ReplicaInstance {
 
   void retire() {
     engine.suspend();
+    engine.abortReaders();
     boolean unused;
     synchronized (this) {
       unused = !retired && users == 0;

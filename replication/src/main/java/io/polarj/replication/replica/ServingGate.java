@@ -8,8 +8,9 @@ import java.util.function.Predicate;
 /**
  * Whether readers may be answered: the lease runs, and nothing has happened since their transaction
  * began that could have shown them pages from the future (R7). Each attachment that does not go on
- * from the one before begins a new generation; transactions belong to the one they began in. Any
- * thread may ask; what was read may be believed when the answer after reading is yes.
+ * from the one before begins a new generation; {@link LeasedTransaction} decides whether it can
+ * join that. Any thread may ask; what was read may be believed when the answer after reading is
+ * yes.
  */
 final class ServingGate {
   private record State(long generation, long leaseEndNanos, boolean attached, boolean ready) {}
@@ -124,10 +125,15 @@ final class ServingGate {
 
   /** Throws {@code NotServing} unless a transaction of that generation may be answered. */
   void check(long generation) {
-    State now = state;
-    if (now.generation != generation || !serves(now, 0)) {
+    if (!serves(generation)) {
       require(await(next -> next.generation != generation || serves(next, 0)), generation);
     }
+  }
+
+  /** Whether a transaction of that generation may be answered now. */
+  boolean serves(long generation) {
+    State now = state;
+    return now.generation == generation && serves(now, 0);
   }
 
   private boolean serves(State now, long neededNanos) {
@@ -148,9 +154,13 @@ final class ServingGate {
     return state;
   }
 
+  static EngineException leaseLost() {
+    return new EngineException.NotServing("the replica lost its lease during this transaction");
+  }
+
   private void require(State now, long generation) {
     if (now.generation != generation) {
-      throw new EngineException.NotServing("the replica lost its lease during this transaction");
+      throw leaseLost();
     }
     if (!now.attached || clock.nanoTime() - now.leaseEndNanos >= 0) {
       throw new EngineException.NotServing("the replica cannot reach the primary and has no lease");

@@ -1,7 +1,7 @@
 package io.polarj.replication.replica;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
@@ -15,7 +15,7 @@ final class StrictReads {
 
   private final ReplicaPosition position;
   private final LongConsumer send;
-  private final Deque<Answered> answered = new ArrayDeque<>();
+  private final List<Answered> answered = new ArrayList<>();
   private long sequence;
   private Runnable inFlight;
   private Supplier<Runnable> next;
@@ -52,6 +52,10 @@ final class StrictReads {
 
   void onReply(long replySequence, long commitLsn) {
     if (inFlight != null && replySequence == sequence) {
+      // This reply is valid for earlier batches too. Their own LSN may never be reached: a
+      // promoted standby lacks the last commits of its source.
+      answered.replaceAll(earlier ->
+          earlier.commitLsn > commitLsn ? new Answered(commitLsn, earlier.completion) : earlier);
       answered.add(new Answered(commitLsn, inFlight));
       inFlight = null;
       sendNext();

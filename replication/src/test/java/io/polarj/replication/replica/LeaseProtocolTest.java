@@ -169,6 +169,20 @@ class LeaseProtocolTest {
   }
 
   @Test
+  void newPrimaryKeepsTheSnapshotsOfAReplicaWhoseLeaseHasExpired() {
+    SimWorld world = serving(1);
+    SimReplica replica = world.replicas.getFirst();
+    world.primary.kill();
+    world.run(SETTINGS.actNanos());
+    replica.stuck = true;
+    world.volume.durable += 5000;
+    world.startPrimary(0, true);
+    world.run(SETTINGS.takeoverNanos() + SETTINGS.actNanos() + 500 * MILLI);
+    assertThat(world.volume.flushed).isEqualTo(world.volume.durable);
+    assertThat(world.volume.purged).isEqualTo(replica.oldestSnapshotLsn());
+  }
+
+  @Test
   void logThatEndedBelowWhatWasAnnouncedHoldsNoReplicaBack() {
     SimWorld world = serving(1);
     SimReplica starting = world.addReplica(0);

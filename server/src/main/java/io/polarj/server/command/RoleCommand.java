@@ -1,5 +1,6 @@
 package io.polarj.server.command;
 
+import io.polarj.server.cluster.StandaloneNode;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
@@ -141,9 +142,10 @@ public final class RoleCommand implements Callable<Integer> {
 
   private Role startNode(
       ClusterIdentity cluster, Settings settings, Networks networks, NodeSpec spec) {
-    NodeRole role =
-        new NodeRole(data.path(), cluster, settings, networks, null, spec, readOnlyPort);
-    return supervised ? role.startRouted() : role.startStandalone();
+    return supervised
+        ? new NodeRole(data.path(), cluster, settings, networks, null, spec, readOnlyPort)
+            .startRouted()
+        : StandaloneNode.start(data.path(), cluster, settings, networks, spec, readOnlyPort);
   }
 
   private static void endWithInput() {

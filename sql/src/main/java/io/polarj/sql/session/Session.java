@@ -528,6 +528,7 @@ public final class Session implements SessionContext, Client {
     statement.kill(true);
   }
 
+  @Override
   public boolean killed() {
     return statement.connectionKilled();
   }

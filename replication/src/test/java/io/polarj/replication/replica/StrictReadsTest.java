@@ -1,0 +1,30 @@
+package io.polarj.replication.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class StrictReadsTest {
+  private record Position(
+      long appliedLsn,
+      long oldestSnapshotLsn,
+      long neededLsn,
+      long clusterIdHigh,
+      long clusterIdLow)
+      implements ReplicaPosition {}
+
+  @Test
+  void aCommitThatWasLostWithTheSourceBlocksNoReadAfterThePromotion() {
+    List<String> released = new ArrayList<>();
+    StrictReads reads = new StrictReads(new Position(100, 100, 100, 1, 1), _ -> {});
+    reads.open(() -> () -> released.add("before"));
+    reads.onReply(1, 500);
+    assertThat(released).isEmpty();
+
+    reads.open(() -> () -> released.add("after"));
+    reads.onReply(2, 100);
+    assertThat(released).containsExactly("before", "after");
+  }
+}
