@@ -45,6 +45,7 @@ Statement CreateStatement() :
     final boolean ifNotExists;
     boolean temporary = false;
     boolean unique = false;
+    IndexKind kind = IndexKind.BTREE;
     final String name;
     final Statement created;
     final Map<String, String> options = new LinkedHashMap<String, String>();
@@ -57,7 +58,7 @@ Statement CreateStatement() :
     |
         [ <TEMPORARY> { temporary = true; } ] <TABLE> created = CreateTable(temporary) { return created; }
     |
-        [ <UNIQUE> { unique = true; } ] <INDEX> created = CreateIndex(unique) { return created; }
+        [ <UNIQUE> { unique = true; } | kind = SearchIndexKind() ] <INDEX> created = CreateIndex(unique, kind) { return created; }
     )
 }
 
@@ -149,15 +150,18 @@ void TableKey(List<AlterAction> elements) :
     String index = null;
     final List<Statement.IndexPart> columns;
     final ForeignKeyBuilder references;
+    final IndexKind kind;
 }
 {
-    ( <INDEX> | <KEY> ) Index(elements, null, false, false)
+    ( <INDEX> | <KEY> ) Index(elements, null, false, false, IndexKind.BTREE)
+|
+    kind = SearchIndexKind() [ <INDEX> | <KEY> ] Index(elements, null, false, false, kind)
 |
     [ name = ConstraintName() ]
     (
-        <PRIMARY> <KEY> Index(elements, null, true, true)
+        <PRIMARY> <KEY> Index(elements, null, true, true, IndexKind.BTREE)
     |
-        <UNIQUE> [ <INDEX> | <KEY> ] Index(elements, name, false, true)
+        <UNIQUE> [ <INDEX> | <KEY> ] Index(elements, name, false, true, IndexKind.BTREE)
     |
         <FOREIGN> <KEY> [ LOOKAHEAD({ lexed(1).isName() }) index = Name() ] columns = IndexParts() references = References()
         { elements.addAll(references.actions(name, index, columns)); }
@@ -176,10 +180,10 @@ String ConstraintName() :
 }
 
 /** {@code constraint}: the name that it has when it has none of its own. */
-void Index(List<AlterAction> elements, String constraint, boolean primary, boolean unique) :
+void Index(List<AlterAction> elements, String constraint, boolean primary, boolean unique, IndexKind kind) :
 {
     String name = constraint;
-    IndexOptions options = IndexOptions.DEFAULT;
+    IndexOptions options = IndexOptions.DEFAULT.withKind(kind);
     final List<Statement.IndexPart> parts;
 }
 {
@@ -187,12 +191,20 @@ void Index(List<AlterAction> elements, String constraint, boolean primary, boole
     { elements.add(new AlterAction.AddIndex(new Statement.IndexSpec(primary ? "PRIMARY" : name, primary, unique, parts, options))); }
 }
 
+IndexKind SearchIndexKind() :
+{
+}
+{
+    <FULLTEXT> { return IndexKind.FULLTEXT; } | <SPATIAL> { return IndexKind.SPATIAL; }
+}
+
 /** As in InnoDB, USING HASH makes a B+tree too. */
 IndexOptions IndexType(IndexOptions options) :
 {
 }
 {
-    ( <USING> | <TYPE> ) ( <BTREE> { return options.withUsingBtree(); } | <HASH> { return options; } )
+    ( <USING> | <TYPE> ) { require(options.kind() == IndexKind.BTREE); }
+    ( <BTREE> { return options.withUsingBtree(); } | <HASH> { return options; } )
 }
 
 boolean Visibility() :
@@ -213,6 +225,8 @@ IndexOptions MoreIndexOptions(IndexOptions options) :
         <COMMENT> <MYSQL_STRING> { options = options.withComment(token.image); }
     |
         <KEY_BLOCK_SIZE> [ <EQ> ] Size()
+    |
+        <WITH> { require(lexed(1).is("PARSER")); unsupported("full-text parsers"); }
     |
         visible = Visibility() { options = options.withVisible(visible); }
     )*
@@ -240,9 +254,9 @@ void IndexPart(List<Statement.IndexPart> parts) :
     { parts.add(new Statement.IndexPart(column, length)); }
 }
 
-Statement CreateIndex(boolean unique) :
+Statement CreateIndex(boolean unique, IndexKind kind) :
 {
-    IndexOptions options = IndexOptions.DEFAULT;
+    IndexOptions options = IndexOptions.DEFAULT.withKind(kind);
     final String name;
     final TableName table;
     final List<Statement.IndexPart> parts;
@@ -363,6 +377,7 @@ void CharacterSet(ColumnBuilder column) :
 void ColumnAttribute(ColumnBuilder column, List<AlterAction> elements) :
 {
     String text = null;
+    final int srid;
 }
 {
     <NOT> <NULL> { column.nullable(false); }
@@ -374,6 +389,8 @@ void ColumnAttribute(ColumnBuilder column, List<AlterAction> elements) :
     <ON> <UPDATE> CurrentTime() { column.updatedNow(); }
 |
     <AUTO_INCREMENT> { column.autoIncrement(); }
+|
+    <SRID> srid = Size() { column.srid(srid); }
 |
     <UNIQUE> [ LOOKAHEAD(1) <KEY> ] { column.key(false); }
 |

@@ -467,6 +467,8 @@ SqlNode BuiltinFunctionCall() :
     <DEFAULT_FUNCTION> { s = span(); } <LPAREN> id = CompoundIdentifier() <RPAREN>
     { return MySqlOperators.DEFAULT_OF.createCall(s.end(this), id); }
 |
+    value = MatchAgainst() { return value; }
+|
     <NILADIC_FUNCTION> { return function(token.image, getPos()); }
 |
     <USER_VARIABLE> { s = span(); value = text(token.image); }
@@ -483,6 +485,52 @@ SqlNode BuiltinFunctionCall() :
     value = GroupConcat() { return value; }
 |
     value = JsonValueCall() { return value; }
+}
+
+SqlNode MatchAgainst() :
+{
+    final Span s;
+    final SqlNode text;
+    final List<SqlNode> operands = new ArrayList<SqlNode>();
+    String mode = MatchFunction.NATURAL;
+}
+{
+    <MATCH> { s = span(); } ( <LPAREN> MatchColumns(operands) <RPAREN> | MatchColumns(operands) )
+    { require(acceptWords("AGAINST")); }
+    <LPAREN> text = BitOrExpression(ExprContext.ACCEPT_SUB_QUERY)
+    {
+        operands.add(0, text);
+        if (!acceptWords("IN", "NATURAL", "LANGUAGE", "MODE") && acceptWords("IN", "BOOLEAN", "MODE")) {
+            mode = MatchFunction.BOOLEAN;
+        } else if (acceptWords("WITH", "QUERY", "EXPANSION")) {
+            unsupported("WITH QUERY EXPANSION");
+        }
+    }
+    <RPAREN>
+    { return function(mode, s.end(this), operands.toArray(new SqlNode[0])); }
+}
+
+void MatchColumns(List<SqlNode> columns) :
+{
+    SqlNode column;
+}
+{
+    column = CompoundIdentifier() { columns.add(column); }
+    ( <COMMA> column = CompoundIdentifier() { columns.add(column); } )*
+}
+
+/** Consumes the words if all of them come next, whether or not they are keywords. */
+JAVACODE boolean acceptWords(String... words)
+{
+    for (int i = 0; i < words.length; i++) {
+        if (!lexed(i + 1).is(words[i])) {
+            return false;
+        }
+    }
+    for (int i = 0; i < words.length; i++) {
+        getNextToken();
+    }
+    return true;
 }
 
 SqlNode GroupConcat() :

@@ -119,7 +119,7 @@ CREATE TABLE wrong (a INT, b INT GENERATED ALWAYS AS (a + 1) STORED);
 =! error 1235 42000: This version of PolarJ doesn't yet support 'generated columns'
 CREATE TABLE wrong (a INT) PARTITION BY HASH (a) PARTITIONS 4;
 =! error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
-CREATE TABLE wrong (a TEXT, FULLTEXT KEY words (a));
-=! error 1235 42000: This version of PolarJ doesn't yet support 'FULLTEXT indexes'
+CREATE TABLE wrong (a INT, FULLTEXT KEY words (a));
+= error 1283 HY000: Column 'a' cannot be part of FULLTEXT index
 ALTER DATABASE definitions CHARACTER SET utf8mb4;
 = rows 1

@@ -54,7 +54,7 @@ final class ColumnForm {
     return switch (kind) {
       case DECIMAL -> Shape.DECIMAL;
       case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, JSON -> Shape.CHARACTERS;
-      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> Shape.BYTES;
+      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY -> Shape.BYTES;
       default -> Shape.NUMBER;
     };
   }

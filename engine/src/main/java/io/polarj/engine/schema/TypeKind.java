@@ -37,5 +37,10 @@ public enum TypeKind {
   DATE,
   TIME,
   DATETIME,
-  TIMESTAMP
+  TIMESTAMP,
+  /**
+   * A {@code byte[]} in MySQL's form. The column's length is a WKB type code, and its scale an SRID
+   * or -1.
+   */
+  GEOMETRY
 }

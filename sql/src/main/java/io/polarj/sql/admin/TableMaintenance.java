@@ -8,6 +8,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.SessionCommand;
@@ -111,6 +112,9 @@ final class TableMaintenance {
         }
       } catch (EngineException.Corruption e) {
         return e.getMessage();
+      }
+      if (index.kind() != IndexKind.BTREE) {
+        continue;
       }
       if (expected >= 0 && rows != expected) {
         return "index " + index.name() + " has " + rows + " rows, the table " + expected;

@@ -9,6 +9,7 @@ import io.polarj.sql.ast.Statement.AlterAction.PutColumn;
 import io.polarj.sql.ast.Statement.IndexPart;
 import io.polarj.sql.ast.Statement.IndexSpec;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.geometry.GeometryType;
 import io.polarj.sql.type.Collations;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.WrittenType;
@@ -74,6 +75,16 @@ public final class ColumnBuilder {
   private ColumnType unsignedType(int length) {
     return new ColumnType(
         type.kind(), true, length, type.scale(), type.collation(), type.members());
+  }
+
+  public void srid(int srid) {
+    if (type.kind() != TypeKind.GEOMETRY) {
+      throw SqlError.WRONG_USAGE.with("SRID", "non-geometry column");
+    }
+    if (srid == Integer.MAX_VALUE) {
+      throw SqlError.DATA_OUT_OF_RANGE.with("SRID", name);
+    }
+    type = GeometryType.of(type).columnType(srid);
   }
 
   public void charset(String given) {

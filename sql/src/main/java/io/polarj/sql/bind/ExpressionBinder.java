@@ -97,6 +97,7 @@ final class ExpressionBinder {
       case OuterExpression e -> scope.resolve(e);
       case SqlCase e ->
           functions.caseOf(e, e.getWhenOperands(), e.getThenOperands(), e.getElseOperand());
+      case SqlCall e when MatchBinder.accepts(e) -> new MatchBinder(bind, scope, this).match(e);
       case SqlCall e -> call(e);
       default -> throw SqlError.OPERAND_COLUMNS.with(1);
     };

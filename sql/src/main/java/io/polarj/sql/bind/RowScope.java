@@ -1,6 +1,7 @@
 package io.polarj.sql.bind;
 
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.validate.ColumnName;
 import io.polarj.sql.validate.OuterExpression;
 import java.util.Objects;
@@ -119,5 +120,10 @@ final class RowScope {
         new RowScope(bind, null, view.select(), new FromResult(from.rel(), view.sources()), null);
     scope.root = root;
     return new ExpressionBinder(bind, new QueryBinder(bind), scope);
+  }
+
+  /** The table and column that a field of FROM comes from. */
+  ResultColumn origin(int field) {
+    return from.field(field).origin();
   }
 }

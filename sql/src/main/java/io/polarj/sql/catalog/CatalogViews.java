@@ -8,8 +8,10 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.geometry.GeometryType;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.temporal.TimestampDefaults;
 import io.polarj.sql.type.Collations;
@@ -286,7 +288,7 @@ final class CatalogViews {
     CharacterSet charset = type.collation().characterSet();
     Long characters = null;
     Long octets = null;
-    if (string && type.kind() != TypeKind.JSON) {
+    if (string && type.kind() != TypeKind.JSON && type.kind() != TypeKind.GEOMETRY) {
       long length = characters(type);
       characters = isText(type) ? length / charset.minBytes() : length;
       octets = isText(type) ? length : length * charset.maxBytes();
@@ -318,7 +320,7 @@ final class CatalogViews {
       "select,insert,update,references",
       column.comment(),
       "",
-      null
+      GeometryType.srid(type)
     };
   }
 
@@ -384,12 +386,12 @@ final class CatalogViews {
             name(index),
             position + 1L,
             column.name(),
-            "A",
+            index.kind() == IndexKind.FULLTEXT ? null : "A",
             null,
             part.prefixLength() > 0 ? (Long) (long) part.prefixLength() : null,
             null,
             column.nullable() ? "YES" : "",
-            "BTREE",
+            index.kind().name(),
             "",
             index.options().comment(),
             index.options().visible() ? "YES" : "NO",

@@ -7,9 +7,11 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.IndexOptions;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.geometry.GeometryType;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.session.SessionContext;
@@ -108,6 +110,10 @@ public final class CreateStatements {
     } else if (column.type().kind() == TypeKind.TIMESTAMP) {
       line.append(" NULL");
     }
+    Long srid = GeometryType.srid(column.type());
+    if (srid != null) {
+      line.append(" /*!80003 SRID ").append(srid).append(" */");
+    }
     if (column.defaultSql() != null) {
       line.append(" DEFAULT ").append(defaultClause(column));
     } else if (column.nullable() && takesDefault(column.type())) {
@@ -155,6 +161,7 @@ public final class CreateStatements {
     if (index.primary()) {
       line.append("PRIMARY KEY");
     } else {
+      line.append(index.kind() == IndexKind.BTREE ? "" : index.kind() + " ");
       line.append(index.unique() ? "UNIQUE KEY " : "KEY ").append(name(index.name()));
     }
     line.append(" (");

@@ -8,6 +8,7 @@ import io.polarj.sql.ast.CastType;
 import io.polarj.sql.ast.WindowCall;
 import io.polarj.sql.ast.WindowFrame;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.expr.MatchFunction;
 import io.polarj.sql.expr.MySqlFunction;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.ColumnName;
@@ -244,6 +245,12 @@ final class ExpressionText {
               + ","
               + list(arguments.subList(1, arguments.size()))
               + ")";
+      case MatchFunction.NATURAL, MatchFunction.BOOLEAN ->
+          "(match %s against (%s%s))"
+              .formatted(
+                  list(arguments.subList(1, arguments.size())),
+                  operand(call, 0),
+                  name.equals(MatchFunction.BOOLEAN) ? " in boolean mode" : "");
       case "TRIM" -> trim(call);
       case "GROUP_CONCAT" -> "group_concat(" + distinct + concatenated(arguments) + ")";
       case "MEMBER OF" -> "(" + operand(call, 0) + " member of (" + operand(call, 1) + "))";

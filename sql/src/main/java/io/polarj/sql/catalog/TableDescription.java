@@ -4,6 +4,7 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
@@ -48,14 +49,22 @@ public final class TableDescription {
     return MySqlTypes.isText(type.kind()) ? type.collation().sqlName() : null;
   }
 
-  /** The declared indexes in MySQL's order: primary, unique on NOT NULL columns, unique, others. */
+  /**
+   * The declared indexes in MySQL's order: primary, unique on NOT NULL columns, unique, others,
+   * FULLTEXT.
+   */
   static List<IndexDef> orderedIndexes(TableDef table) {
     return table.indexes().stream()
         .filter(index -> !index.columns().isEmpty())
-        .sorted(
-            Comparator.comparingInt(
-                index -> canBePrimary(table, index) ? 0 : index.unique() ? 1 : 2))
+        .sorted(Comparator.comparingInt(index -> rank(table, index)))
         .toList();
+  }
+
+  private static int rank(TableDef table, IndexDef index) {
+    if (index.unique()) {
+      return canBePrimary(table, index) ? 0 : 1;
+    }
+    return index.kind() == IndexKind.FULLTEXT ? 3 : 2;
   }
 
   private static boolean canBePrimary(TableDef table, IndexDef index) {
@@ -139,12 +148,12 @@ public final class TableDescription {
               index.primary() ? "PRIMARY" : index.name(),
               i + 1L,
               column.name(),
-              "A",
+              index.kind() == IndexKind.FULLTEXT ? null : "A",
               null,
               part.prefixLength() > 0 ? (long) part.prefixLength() : null,
               null,
               column.nullable() ? "YES" : "",
-              "BTREE",
+              index.kind().name(),
               "",
               index.options().comment(),
               index.options().visible() ? "YES" : "NO",

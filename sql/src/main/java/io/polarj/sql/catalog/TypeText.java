@@ -1,6 +1,8 @@
 package io.polarj.sql.catalog;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.geometry.GeometryType;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -11,7 +13,9 @@ public final class TypeText {
 
   /** DATA_TYPE of information_schema.COLUMNS: the bare name. */
   public static String name(ColumnType type) {
-    return type.kind().name().toLowerCase(Locale.ROOT);
+    String name =
+        type.kind() == TypeKind.GEOMETRY ? GeometryType.of(type).name() : type.kind().name();
+    return name.toLowerCase(Locale.ROOT);
   }
 
   /** COLUMN_TYPE: the name with length, scale, members and unsigned. */

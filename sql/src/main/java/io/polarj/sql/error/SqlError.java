@@ -446,6 +446,33 @@ public enum SqlError {
       "HY000",
       "Check constraint '%s' uses column '%s', hence column cannot be dropped or renamed."),
   CHECK_CONSTRAINT_VIOLATED(3819, "HY000", "Check constraint '%s' is violated."),
+  TOO_MANY_KEY_PARTS(1070, "42000", "Too many key parts specified; max %d parts allowed"),
+  FT_MATCHING_KEY_NOT_FOUND(1191, "HY000", "Can't find FULLTEXT index matching the column list"),
+  SPATIAL_CANT_HAVE_NULL(1252, "42000", "All parts of a SPATIAL index must be NOT NULL"),
+  BAD_FT_COLUMN(1283, "HY000", "Column '%s' cannot be part of FULLTEXT index"),
+  CANT_CREATE_GEOMETRY_OBJECT(
+      1416, "22003", "Cannot get geometry object from data you send to the GEOMETRY field"),
+  SPATIAL_MUST_HAVE_GEOM_COL(
+      1687, "42000", "A SPATIAL index may only contain a geometrical type column"),
+  GIS_INVALID_DATA(3037, "22023", "Invalid GIS data provided to function %s."),
+  UNEXPECTED_GEOMETRY_TYPE(3516, "22S01", "%s value is a geometry of unexpected type %s in %s."),
+  LONGITUDE_OUT_OF_RANGE(
+      3616,
+      "22S02",
+      "Longitude %f is out of range in function %s. It must be within (-180.000000, 180.000000]."),
+  LATITUDE_OUT_OF_RANGE(
+      3617,
+      "22S03",
+      "Latitude %f is out of range in function %s. It must be within [-90.000000, 90.000000]."),
+  WRONG_SRID_FOR_COLUMN(
+      3643,
+      "HY000",
+      "The SRID of the geometry does not match the SRID of the column '%s'. The SRID of the geometry is %d, but the SRID of the column is %d. Consider changing the SRID of the geometry or the SRID property of the column."),
+  SRS_NOT_GEOGRAPHIC(
+      3726,
+      "22S00",
+      "Function %s is only defined for geographic spatial reference systems, but one of its arguments is in SRID %d, which is not geographic."),
+  SPATIAL_UNIQUE_INDEX(3728, "HY000", "Spatial indexes can't be primary or unique indexes."),
   CHECK_CONSTRAINT_DUP_NAME(3822, "HY000", "Duplicate check constraint name '%s'."),
   INVALID_JSON_TEXT(
       3140, "22032", "Invalid JSON text: \"%s\" at position %d in value for column '%s'."),

@@ -146,6 +146,8 @@ final class Explanation {
     String type;
     if (access.point()) {
       type = rows.isEmpty() ? "const" : "eq_ref";
+    } else if (access.search() != null) {
+      type = "fulltext";
     } else if (access.keys() == null) {
       type = index.primary() ? "ALL" : "index";
     } else {

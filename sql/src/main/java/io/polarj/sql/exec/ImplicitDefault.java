@@ -18,7 +18,7 @@ final class ImplicitDefault {
       case ENUM -> type.members().get(0);
       case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, SET, JSON -> "";
       case BINARY -> new byte[type.length()];
-      case VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> new byte[0];
+      case VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY -> new byte[0];
       case DATE -> Temporals.ZERO.toLocalDate();
       case TIME -> Duration.ZERO;
       case DATETIME, TIMESTAMP -> Temporals.ZERO;

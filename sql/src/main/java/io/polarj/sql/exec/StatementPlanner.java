@@ -231,7 +231,10 @@ final class StatementPlanner {
     Set<Integer> changed = Arrays.stream(ordinals).boxed().collect(Collectors.toSet());
     return !limited(source)
         && accesses(source).stream()
-            .anyMatch(access -> access.keys() == null && changed.contains(access.table()));
+            .anyMatch(access ->
+                access.keys() == null
+                    && access.search() == null
+                    && changed.contains(access.table()));
   }
 
   private static boolean limited(PlanNode node) {

@@ -22,6 +22,8 @@ final class FunctionLibrary {
     JsonExtraction.register();
     MiscellaneousFunctions.register();
     NetworkFunctions.register();
+    GeometryFunctions.register();
+    MatchFunction.register();
     EncryptionFunctions.register();
   }
 

@@ -266,6 +266,9 @@ public final class RexCompiler {
   }
 
   private Expr uncached(RexCall call, List<Expr> operands) {
+    if (call.getOperator() instanceof MatchFunction match) {
+      return match.compile(operands);
+    }
     if (call.getOperator() instanceof MySqlFunction function) {
       return function(call, function, operands);
     }

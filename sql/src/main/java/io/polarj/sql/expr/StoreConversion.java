@@ -7,6 +7,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.geometry.Geometries;
 import io.polarj.sql.json.JsonText;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.temporal.DateFields;
@@ -137,6 +138,7 @@ public final class StoreConversion {
       case DOUBLE -> real(value, Double.MAX_VALUE);
       case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT -> text(value);
       case JSON -> json(value);
+      case GEOMETRY -> Geometries.forColumn(Values.toBytes(value), column);
       case ENUM -> enumeration(value);
       case SET -> set(value);
       case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> bytes(value);
@@ -154,6 +156,7 @@ public final class StoreConversion {
       case ENUM -> type.members().isEmpty() ? "" : type.members().get(0);
       case BINARY -> new byte[type.length()];
       case VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> new byte[0];
+      case GEOMETRY -> throw SqlError.BAD_NULL.with(column.name());
       case DATE -> Temporals.ZERO.toLocalDate();
       case DATETIME, TIMESTAMP -> Temporals.ZERO;
       case TIME -> Duration.ZERO;

@@ -2,14 +2,22 @@ package io.polarj.sql.operator;
 
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.EvalContext;
+import io.polarj.sql.fulltext.FullTextSearch;
+import io.polarj.sql.fulltext.SearchContext;
+import io.polarj.sql.fulltext.SearchRequest;
 import io.polarj.sql.session.SessionContext;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * One run of a plan: its parameters, opened tables, outer rows, and what its operators keep for the
  * whole run (results of subqueries). One thread at a time.
  */
-public final class Execution extends EvalContext {
+public final class Execution extends EvalContext implements SearchContext {
   /** The row of expressions that read none. */
   public static final Object[] NO_ROW = new Object[0];
 
@@ -19,6 +27,7 @@ public final class Execution extends EvalContext {
   private final Table[] tables;
   private Object[] slots = NO_ROW;
   private int ticks;
+  private Map<SearchRequest, FullTextSearch> searches;
 
   public Execution(
       Object[] parameters, SessionContext session, Transaction transaction, Table[] tables) {
@@ -27,6 +36,7 @@ public final class Execution extends EvalContext {
     this.tables = tables;
   }
 
+  @Override
   public Transaction transaction() {
     return transaction;
   }
@@ -37,7 +47,8 @@ public final class Execution extends EvalContext {
   }
 
   /** Called once per row by operators that read many; notices KILL. */
-  void tick() {
+  @Override
+  public void tick() {
     if ((++ticks & INTERRUPT_CHECK_MASK) == 0) {
       session().checkInterrupted();
     }
@@ -52,5 +63,23 @@ public final class Execution extends EvalContext {
       slots = java.util.Arrays.copyOf(slots, number + 4);
     }
     slots[number] = value;
+  }
+
+  @Override
+  public FullTextSearch search(SearchRequest request) {
+    if (searches == null) {
+      searches = new HashMap<>();
+    }
+    return searches.computeIfAbsent(
+        request, _ -> new FullTextSearch(request, searchedTable(request.tableId()), this));
+  }
+
+  /** Expressions in definitions, such as CHECK, run without tables and cannot search. */
+  private Table searchedTable(long id) {
+    return Stream.ofNullable(tables)
+        .flatMap(Arrays::stream)
+        .filter(table -> table.def().id() == id)
+        .findFirst()
+        .orElseThrow(() -> SqlError.WRONG_ARGUMENTS.with("MATCH"));
   }
 }

@@ -20,13 +20,14 @@ import java.util.List;
  * Execution#table}; {@code keys} null reads the whole index; {@code point}: the keys are one whole
  * key of a unique index; {@code residual} (over the row with this table's columns filled in) may be
  * null. With {@code updates}, an UPDATE changes the rows while they are read: the scan is
- * semi-consistent and returns no row twice.
+ * semi-consistent and returns no row twice. {@code search} is null except for a FULLTEXT index.
  */
 public record TableAccess(
     int table,
     TableDef def,
     IndexDef index,
     KeyPlan keys,
+    FullTextScan search,
     boolean point,
     boolean reverse,
     boolean indexOnly,
@@ -109,6 +110,8 @@ public record TableAccess(
     StringBuilder text = new StringBuilder();
     if (point) {
       text.append("Single-row index lookup on ");
+    } else if (search != null) {
+      text.append("Full-text index search on ");
     } else if (keys == null) {
       text.append(index.primary() ? "Table scan on " : "Index scan on ");
     } else {
@@ -166,6 +169,12 @@ public record TableAccess(
       this.opened = updates ? execution.transaction().savepoint() : null;
     }
 
+    private RowCursor open(KeyRange range) {
+      return search != null
+          ? search.open(execution, source, mode)
+          : source.scan(execution.transaction(), index, range, reverse, indexOnly, mode);
+    }
+
     @Override
     public Object[] next() {
       while (true) {
@@ -173,8 +182,7 @@ public record TableAccess(
           if (!ranges.hasNext()) {
             return null;
           }
-          cursor =
-              source.scan(execution.transaction(), index, ranges.next(), reverse, indexOnly, mode);
+          cursor = open(ranges.next());
           if (updates) {
             cursor.skipRowsWrittenSince(opened);
             cursor.readSemiConsistently(committed -> matching(committed, outer, execution) != null);

@@ -287,9 +287,6 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
     boolean unknown =
         switch (word) {
           case "PARTITION" -> depth == 0 || !next.is("BY");
-          case "FULLTEXT", "SPATIAL" -> true;
-
-          case "MATCH" -> next.isOperator("(");
 
           case "INTO" -> !intoTable() && next.kind() != TokenKind.USER_VARIABLE;
           default -> definition && index == 1 && isOtherObject(word);
@@ -298,10 +295,8 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
       throw unsupported(
           switch (word) {
             case "PARTITION" -> "partitions";
-            case "MATCH" -> "MATCH ... AGAINST";
-            case "INTO" -> "SELECT ... INTO a file";
 
-            case "FULLTEXT", "SPATIAL" -> word + " indexes";
+            case "INTO" -> "SELECT ... INTO a file";
 
             default -> index == 1 && definition ? before(1).upper() + " " + objectKind(word) : word;
           });
@@ -471,6 +466,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
   /** Words that are names but at some places, or -1. */
   private int contextual(String word, boolean call) {
     return switch (word) {
+      case "MATCH" -> SqlParserImplConstants.MATCH;
       case "RLIKE" -> SqlParserImplConstants.REGEXP;
       case "SQL_SMALL_RESULT", "SQL_BIG_RESULT", "SQL_BUFFER_RESULT", "SQL_NO_CACHE", "SQL_CACHE" ->
           options ? SqlParserImplConstants.SELECT_OPTION : -1;

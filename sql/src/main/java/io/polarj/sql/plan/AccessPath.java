@@ -8,7 +8,7 @@ import org.apache.calcite.rex.RexNode;
  * A way to read a table, with its cost for one outer row. {@code equalities} are conditions on the
  * index's first columns, {@code low}, {@code high} and {@code notNull} on the next (null, false:
  * none). {@code rest}: conditions still to be evaluated on each row. {@code scanned} rows are read
- * and {@code rows} of them remain.
+ * and {@code rows} of them remain. {@code match} is null except for a FULLTEXT index.
  */
 record AccessPath(
     IndexDef index,
@@ -23,7 +23,8 @@ record AccessPath(
     List<RexNode> rest,
     double scanned,
     double rows,
-    double cost) {
+    double cost,
+    MatchCondition match) {
   boolean keyed() {
     return !equalities.isEmpty() || low != null || high != null || notNull;
   }
@@ -42,6 +43,7 @@ record AccessPath(
         rest,
         scanned,
         rows,
-        cost);
+        cost,
+        match);
   }
 }

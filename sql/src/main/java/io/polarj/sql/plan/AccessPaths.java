@@ -6,6 +6,7 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.KeyPlan;
@@ -13,6 +14,7 @@ import io.polarj.sql.validate.PolarTable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
@@ -99,7 +101,7 @@ final class AccessPaths {
     AccessPath best = null;
     double bestCost = Double.POSITIVE_INFINITY;
     for (IndexDef index : def.indexes()) {
-      if (!index.options().visible()) {
+      if (!index.options().visible() || index.kind() != IndexKind.BTREE) {
         continue;
       }
       boolean allowed = choice.allows(index);
@@ -117,7 +119,40 @@ final class AccessPaths {
         bestCost = cost;
       }
     }
-    return best;
+    // Queries rely on the relevance order of a search, so only a lookup is preferred to it.
+    return best.point() || !known.isEmpty() ? best : search(conditions).orElse(best);
+  }
+
+  private Optional<AccessPath> search(List<RexNode> conditions) {
+    return conditions.stream()
+        .map(condition -> MatchCondition.of(condition, def, offset, compilation))
+        .filter(match -> match != null && choice.allows(match.function().index()))
+        .findFirst()
+        .map(match -> searchPath(match, conditions));
+  }
+
+  private AccessPath searchPath(MatchCondition match, List<RexNode> conditions) {
+    List<RexNode> rest = new ArrayList<>(conditions);
+    if (match.exact() && !locks()) {
+      rest.remove(match.condition());
+    }
+    double rows = statistics.rows() * MatchCondition.SELECTIVITY;
+    double cost = DIVE_COST + rows * (INDEX_ENTRY_COST + LOOKUP_COST);
+    return new AccessPath(
+        match.function().index(),
+        List.of(),
+        null,
+        null,
+        false,
+        false,
+        false,
+        false,
+        false,
+        rest,
+        rows,
+        rows,
+        cost,
+        match);
   }
 
   private static double total(AccessPath path, List<Request.FieldOrder> order, double rowsRead) {
@@ -210,7 +245,8 @@ final class AccessPaths {
         rest,
         scanned,
         rows,
-        cost);
+        cost,
+        null);
   }
 
   /** Whether the column surely has one value only. */

@@ -296,6 +296,7 @@ public final class QueryPlanner {
         def,
         path.index(),
         paths.keys(path),
+        path.match() == null ? null : path.match().compile(compilation),
         path.point(),
         path.reverse(),
         path.indexOnly() && !path.index().primary() && !handle,

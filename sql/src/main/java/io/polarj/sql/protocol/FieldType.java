@@ -34,6 +34,7 @@ final class FieldType {
   static final int BLOB = 252;
   static final int VAR_STRING = 253;
   static final int STRING = 254;
+  static final int GEOMETRY = 255;
 
   private FieldType() {}
 
@@ -53,6 +54,7 @@ final class FieldType {
       case VARCHAR, VARBINARY -> VAR_STRING;
       case TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> BLOB;
       case JSON -> JSON;
+      case GEOMETRY -> GEOMETRY;
       case DATE -> DATE;
       case TIME -> TIME;
       case DATETIME -> DATETIME;
@@ -92,7 +94,7 @@ final class FieldType {
       case TINYTEXT -> 255 * characterBytes;
       case TEXT -> 65535 * characterBytes;
       case MEDIUMTEXT -> 16777215 * characterBytes;
-      case LONGTEXT, LONGBLOB, JSON -> 4294967295L;
+      case LONGTEXT, LONGBLOB, JSON, GEOMETRY -> 4294967295L;
       case ENUM ->
           type.members().stream().mapToInt(String::length).max().orElse(0) * characterBytes;
       case SET ->
@@ -138,7 +140,7 @@ final class FieldType {
       case TIMESTAMP -> flags | ResultColumn.TIMESTAMP | ResultColumn.BINARY;
       case BINARY, VARBINARY, DATE, TIME, DATETIME -> flags | ResultColumn.BINARY;
       case TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT -> flags | ResultColumn.BLOB;
-      case TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, JSON ->
+      case TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, JSON, GEOMETRY ->
           flags | ResultColumn.BLOB | ResultColumn.BINARY;
       default -> flags;
     };

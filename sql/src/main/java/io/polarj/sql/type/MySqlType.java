@@ -52,7 +52,8 @@ public final class MySqlType extends BasicSqlType {
       case DOUBLE -> SqlTypeName.DOUBLE;
       case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, ENUM, SET, JSON ->
           SqlTypeName.VARCHAR;
-      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> SqlTypeName.VARBINARY;
+      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY ->
+          SqlTypeName.VARBINARY;
       case DATE -> SqlTypeName.DATE;
       case TIME -> SqlTypeName.TIME;
       case DATETIME, TIMESTAMP -> SqlTypeName.TIMESTAMP;

@@ -4,6 +4,7 @@ import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.geometry.GeometryType;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -207,7 +208,7 @@ public final class MySqlTypes {
 
   public static boolean isBinary(ColumnType type) {
     return switch (type.kind()) {
-      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> true;
+      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY -> true;
       default -> false;
     };
   }
@@ -262,7 +263,7 @@ public final class MySqlTypes {
       case TINYTEXT, TINYBLOB -> 255;
       case TEXT, BLOB -> 65535;
       case MEDIUMTEXT, MEDIUMBLOB -> 16777215;
-      case LONGTEXT, LONGBLOB, JSON -> Integer.MAX_VALUE;
+      case LONGTEXT, LONGBLOB, JSON, GEOMETRY -> Integer.MAX_VALUE;
       case ENUM -> type.members().stream().mapToInt(String::length).max().orElse(0);
       case SET -> type.members().stream().mapToInt(m -> m.length() + 1).sum();
     };
@@ -286,6 +287,9 @@ public final class MySqlTypes {
   public static ColumnType union(ColumnType a, ColumnType b) {
     if (a.equals(b)) {
       return a == TRUTH ? b : a;
+    }
+    if (a.kind() == TypeKind.GEOMETRY && b.kind() == TypeKind.GEOMETRY) {
+      return GeometryType.GEOMETRY.columnType();
     }
     if (isNumeric(a) && isNumeric(b)) {
       return numericUnion(a, b);

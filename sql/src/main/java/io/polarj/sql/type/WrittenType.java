@@ -5,6 +5,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.geometry.GeometryType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +26,7 @@ public record WrittenType(String name, int size, int scale, List<String> members
 
   private static final int MAX_VARBINARY = 65535;
 
-  /**
-   * {@code kind}: null for types that there are not yet; {@code sizes}: how many may follow the
-   * name; {@code usual}: the first when none does.
-   */
+  /** {@code sizes}: how many may follow the name; {@code usual}: the first when none does. */
   private record Form(TypeKind kind, int sizes, int usual) {}
 
   private static final Map<String, Form> FORMS = new HashMap<>();
@@ -67,8 +65,16 @@ public record WrittenType(String name, int size, int scale, List<String> members
     put(TypeKind.LONGBLOB, 0, 0, "LONGBLOB");
     put(TypeKind.ENUM, 1, 0, "ENUM");
     put(TypeKind.SET, 1, 0, "SET");
-    put(null, 0, 0, "GEOMETRY", "POINT", "LINESTRING", "POLYGON", "GEOMETRYCOLLECTION");
-    put(null, 0, 0, "MULTIPOINT", "MULTILINESTRING", "MULTIPOLYGON");
+    put(
+        TypeKind.GEOMETRY,
+        0,
+        0,
+        "GEOMETRY",
+        "POINT",
+        "LINESTRING",
+        "POLYGON",
+        "GEOMETRYCOLLECTION");
+    put(TypeKind.GEOMETRY, 0, 0, "MULTIPOINT", "MULTILINESTRING", "MULTIPOLYGON", "GEOMCOLLECTION");
   }
 
   private static void put(TypeKind kind, int sizes, int usual, String... names) {
@@ -105,7 +111,7 @@ public record WrittenType(String name, int size, int scale, List<String> members
   public ColumnType column(String column) {
     TypeKind kind = FORMS.get(name).kind();
     return switch (kind) {
-      case null -> throw SqlError.NOT_SUPPORTED_YET.with("spatial types");
+      case GEOMETRY -> GeometryType.named(name).columnType();
       case DECIMAL -> decimal(column);
       case FLOAT, DOUBLE -> approximate(kind, column);
       case TINYINT, SMALLINT, MEDIUMINT, INT, BIGINT -> displayed(kind, MAX_CHAR, column);
@@ -131,7 +137,8 @@ public record WrittenType(String name, int size, int scale, List<String> members
       case BINARY -> type(size > 0 ? TypeKind.BINARY : TypeKind.VARBINARY, size);
       case DATETIME, TIMESTAMP -> temporal(TypeKind.DATETIME, "");
       case DATE, TIME, YEAR, DECIMAL, DOUBLE, FLOAT, JSON -> column("");
-      case null, default -> null;
+      case GEOMETRY -> throw SqlError.NOT_SUPPORTED_YET.with("CAST to a geometry type");
+      default -> null;
     };
   }
 

@@ -13,6 +13,7 @@ import static io.polarj.sql.variable.VariableTypes.atLeast;
 import static io.polarj.sql.variable.VariableTypes.integer;
 import static io.polarj.sql.variable.VariableTypes.oneOf;
 
+import io.polarj.engine.codec.Tokenizer;
 import java.util.List;
 import java.util.Locale;
 import java.util.TimeZone;
@@ -31,7 +32,6 @@ final class CompatibilityVariables {
       List.of(
           defaultOnly("xa_detach_on_prepare", BOTH, BOOLEAN, true),
           defaultOnly("block_encryption_mode", BOTH, TEXT, "aes-128-ecb"),
-          defaultOnly("default_storage_engine", BOTH, ENGINE, "InnoDB"),
           defaultOnly("default_tmp_storage_engine", BOTH, ENGINE, "InnoDB"),
           defaultOnly("explicit_defaults_for_timestamp", BOTH, BOOLEAN, true),
           defaultOnly("init_connect", GLOBAL, TEXT, ""),
@@ -43,6 +43,8 @@ final class CompatibilityVariables {
 
   static final List<SystemVariable<?>> HARMLESS =
       List.of(
+          // Like the ENGINE option, this accepts other engines, and tables remain transactional.
+          harmless("default_storage_engine", BOTH, ENGINE, "InnoDB"),
           // These permit a shortcut without requiring it.
           harmless("unique_checks", BOTH, BOOLEAN, true),
           harmless("max_sort_length", BOTH, integer(4, 8 << 20), 1024L),
@@ -75,6 +77,8 @@ final class CompatibilityVariables {
           readOnly("version_comment", GLOBAL, TEXT, "PolarJ"),
           readOnly("version_compile_os", GLOBAL, TEXT, "Linux"),
           readOnly("version_compile_machine", GLOBAL, TEXT, "x86_64"),
+          readOnly("innodb_ft_min_token_size", GLOBAL, UNSIGNED, (long) Tokenizer.MIN_WORD_LENGTH),
+          readOnly("innodb_ft_max_token_size", GLOBAL, UNSIGNED, (long) Tokenizer.MAX_WORD_LENGTH),
           readOnly("protocol_version", GLOBAL, UNSIGNED, 10L),
           readOnly("license", GLOBAL, TEXT, "Apache-2.0"),
           readOnly("hostname", GLOBAL, TEXT, "localhost"),

@@ -250,7 +250,10 @@ final class TableAlteration {
   private IndexDef withExistingId(IndexDef index) {
     IndexDef kept = keptIndexes.get(index.name());
     boolean same =
-        kept != null && kept.unique() == index.unique() && kept.columns().equals(index.columns());
+        kept != null
+            && kept.unique() == index.unique()
+            && kept.kind() == index.kind()
+            && kept.columns().equals(index.columns());
     return same
         ? new IndexDef(
             kept.id(),

@@ -4,6 +4,7 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.Statement.CreateTable;
 import io.polarj.sql.ast.Statement.IndexPart;
@@ -80,7 +81,9 @@ public final class TableDefinition {
           !other.options().implicit()
               || other.parts().size() > index.parts().size()
               || i > position;
-      if (preferred && Collections.indexOfSubList(normalized(other), normalized(index)) == 0) {
+      if (preferred
+          && other.options().kind() == IndexKind.BTREE
+          && Collections.indexOfSubList(normalized(other), normalized(index)) == 0) {
         return true;
       }
     }
@@ -128,6 +131,12 @@ public final class TableDefinition {
 
   /** {@code existing}: the table's other indexes, whose names are taken. */
   static IndexDef index(IndexSpec spec, List<ColumnDef> columns, List<IndexDef> existing) {
+    IndexKind kind =
+        SearchIndexes.kind(
+            spec,
+            spec.parts().stream()
+                .map(part -> columns.get(ordinal(columns, part.column())))
+                .toList());
     List<IndexColumn> parts = new ArrayList<>();
     int bytes = 0;
     for (IndexPart part : spec.parts()) {
@@ -136,10 +145,11 @@ public final class TableDefinition {
       if (parts.stream().anyMatch(p -> p.column() == ordinal)) {
         throw SqlError.DUP_FIELDNAME.with(column.name());
       }
-      parts.add(new IndexColumn(ordinal, prefix(column, part.length())));
+      parts.add(
+          new IndexColumn(ordinal, kind == IndexKind.BTREE ? prefix(column, part.length()) : 0));
       bytes += keyBytes(column.type(), parts.getLast().prefixLength());
     }
-    if (bytes > MAX_KEY_BYTES) {
+    if (kind == IndexKind.BTREE && bytes > MAX_KEY_BYTES) {
       throw SqlError.TOO_LONG_KEY.with(MAX_KEY_BYTES);
     }
     String name =
@@ -156,7 +166,12 @@ public final class TableDefinition {
       throw SqlError.PK_INDEX_CANT_BE_INVISIBLE.with();
     }
     return new IndexDef(
-        0, name, spec.primary(), spec.primary() || spec.unique(), parts, spec.options());
+        0,
+        name,
+        spec.primary(),
+        spec.primary() || spec.unique(),
+        parts,
+        spec.options().withKind(kind));
   }
 
   private static int ordinal(List<ColumnDef> columns, String name) {

@@ -18,7 +18,8 @@ final class ValueClasses {
       case DOUBLE -> value instanceof Double;
       case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, ENUM, SET, JSON ->
           value instanceof String;
-      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> value instanceof byte[];
+      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY ->
+          value instanceof byte[];
       case DATE -> value instanceof LocalDate;
       case TIME -> value instanceof Duration;
       case DATETIME, TIMESTAMP -> value instanceof LocalDateTime;

@@ -1,0 +1,62 @@
+package io.polarj.sql.exec.ddl;
+
+import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.IndexKind;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.ast.Statement;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.type.MySqlTypes;
+import java.util.List;
+
+/** Validates the definitions of FULLTEXT and SPATIAL indexes. */
+final class SearchIndexes {
+  private SearchIndexes() {}
+
+  /** As in MySQL, a plain index on a geometry column is a SPATIAL index. */
+  static IndexKind kind(Statement.IndexSpec spec, List<ColumnDef> columns) {
+    IndexKind kind = spec.options().kind();
+    if (kind == IndexKind.BTREE
+        && columns.stream().anyMatch(column -> column.type().kind() == TypeKind.GEOMETRY)) {
+      kind = IndexKind.SPATIAL;
+    }
+    if (kind == IndexKind.FULLTEXT) {
+      checkFullText(columns);
+    } else if (kind == IndexKind.SPATIAL) {
+      checkSpatial(spec, columns.getFirst());
+    }
+    return kind;
+  }
+
+  private static void checkFullText(List<ColumnDef> columns) {
+    Collation collation = columns.getFirst().type().collation().current();
+    for (ColumnDef column : columns) {
+      ColumnType type = column.type();
+      if (!MySqlTypes.isText(type.kind())
+          || !type.members().isEmpty()
+          || type.collation().current() != collation
+          || collation.characterSet().minBytes() > 1) {
+        throw SqlError.BAD_FT_COLUMN.with(column.name());
+      }
+    }
+  }
+
+  private static void checkSpatial(Statement.IndexSpec spec, ColumnDef column) {
+    if (spec.unique()) {
+      throw SqlError.SPATIAL_UNIQUE_INDEX.with();
+    }
+    if (spec.parts().size() > 1) {
+      throw SqlError.TOO_MANY_KEY_PARTS.with(1);
+    }
+    if (column.type().kind() != TypeKind.GEOMETRY) {
+      throw SqlError.SPATIAL_MUST_HAVE_GEOM_COL.with();
+    }
+    if (spec.parts().getFirst().length() > 0) {
+      throw SqlError.WRONG_SUB_KEY.with();
+    }
+    if (column.nullable()) {
+      throw SqlError.SPATIAL_CANT_HAVE_NULL.with();
+    }
+  }
+}

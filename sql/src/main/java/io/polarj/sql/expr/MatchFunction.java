@@ -1,0 +1,68 @@
+package io.polarj.sql.expr;
+
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.fulltext.FullTextSearch;
+import io.polarj.sql.fulltext.SearchContext;
+import io.polarj.sql.fulltext.SearchRequest;
+import io.polarj.sql.type.MySqlTypes;
+import java.util.List;
+import org.apache.calcite.sql.SqlFunction;
+import org.apache.calcite.sql.SqlFunctionCategory;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.type.OperandTypes;
+
+/**
+ * MATCH ... AGAINST, bound to a FULLTEXT index. Its operands are the search text and the index's
+ * columns.
+ */
+public final class MatchFunction extends SqlFunction {
+  /** The names under which the parser and the validator know the two modes. */
+  public static final String NATURAL = "MATCH AGAINST";
+
+  public static final String BOOLEAN = "MATCH AGAINST IN BOOLEAN MODE";
+
+  private final long tableId;
+  private final IndexDef index;
+  private final boolean booleanMode;
+
+  public MatchFunction(String mode, TableDef table, IndexDef index) {
+    // Calcite compares operators by name.
+    super(
+        mode + " #" + index.id(),
+        SqlKind.OTHER_FUNCTION,
+        _ -> MySqlTypes.of(MySqlTypes.DOUBLE, true),
+        null,
+        OperandTypes.VARIADIC,
+        SqlFunctionCategory.USER_DEFINED_FUNCTION);
+    this.tableId = table.id();
+    this.index = index;
+    this.booleanMode = mode.equals(BOOLEAN);
+  }
+
+  static void register() {
+    for (String mode : List.of(NATURAL, BOOLEAN)) {
+      FunctionLibrary.lenient(mode, 2, -1, FunctionLibrary.always(MySqlTypes.DOUBLE), null);
+    }
+  }
+
+  public IndexDef index() {
+    return index;
+  }
+
+  /** The statement's search for a value of the first operand. */
+  public FullTextSearch search(Object text, EvalContext context) {
+    if (!(context instanceof SearchContext statement)) {
+      throw SqlError.WRONG_ARGUMENTS.with("MATCH");
+    }
+    return statement.search(new SearchRequest(tableId, index, booleanMode, (String) text));
+  }
+
+  Expr compile(List<Expr> operands) {
+    List<Expr> columns = operands.subList(1, operands.size());
+    return (row, context) ->
+        search(operands.getFirst().eval(row, context), context)
+            .relevance(columns.stream().map(column -> (String) column.eval(row, context)).toList());
+  }
+}
