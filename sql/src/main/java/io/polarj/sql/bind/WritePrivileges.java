@@ -5,15 +5,12 @@ import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.Statement;
-import io.polarj.sql.error.SqlError;
 import io.polarj.sql.validate.PolarTable;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
- * Checks the privileges for the rows that a bound statement changes or locks. The validator checks
- * reads.
+ * Checks the privileges for the rows that a bound statement changes. The validator checks reads and
+ * locks.
  */
 final class WritePrivileges {
   private WritePrivileges() {}
@@ -39,16 +36,6 @@ final class WritePrivileges {
       case BoundJoinChange join ->
           join.targets()
               .forEach(target -> change(target.table(), target.assignments(), privileges));
-    }
-    Set<Long> locked = statement.tablesForUpdate();
-    for (PolarTable table : statement.tables()) {
-      if (locked.contains(table.def().id())
-          && Stream.of(Privilege.UPDATE, Privilege.DELETE, Privilege.LOCK_TABLES)
-              .noneMatch(
-                  privilege -> privileges.allowsOnPart(privilege, Resource.table(table.def())))) {
-        throw SqlError.TABLEACCESS_DENIED.with(
-            "SELECT with locking clause", privileges.account().quoted(), table.def().name());
-      }
     }
   }
 

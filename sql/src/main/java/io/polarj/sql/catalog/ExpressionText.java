@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
@@ -48,7 +49,8 @@ final class ExpressionText {
   }
 
   String of(SqlNode node) {
-    if (having != null && node instanceof SqlCall && alias(having, node) instanceof String alias) {
+    String alias = (having != null && node instanceof SqlCall) ? alias(having, node) : null;
+    if (alias != null) {
       return alias;
     }
     if (Expressions.isQuery(node)) {
@@ -58,12 +60,10 @@ final class ExpressionText {
       case SqlLiteral literal -> constant(Expressions.constant(literal));
       case SqlIdentifier id -> id.isStar() ? "0" : queries.column(ColumnName.of(id));
       case SqlNodeList values -> "(" + list(values) + ")";
-      // Repeated in the subquery, COUNT(*) would count the subquery's rows.
+      // Repeated in a subquery, the expression of an alias could mean the subquery's own rows.
       case OuterExpression outer ->
-          (Expressions.hasAggregate(outer.expression())
-                  && alias(outer.owner(), outer.expression()) instanceof String alias)
-              ? alias
-              : of(outer.expression());
+          Objects.requireNonNullElseGet(
+              alias(outer.owner(), outer.expression()), () -> of(outer.expression()));
       case SqlCase choice -> choice(choice);
       case SqlCall call when WindowCall.is(call) -> window(WindowCall.of(call));
       case SqlCall call when having != null && Expressions.isAggregate(call) ->

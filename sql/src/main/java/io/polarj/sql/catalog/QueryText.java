@@ -108,20 +108,28 @@ public final class QueryText {
               + ordering(rows, List.of());
       case SqlSelect select -> select(select, naming);
       case RecursiveQuery recursive -> recursion(recursive);
-      case SqlWith with -> with(with, naming);
+      case SqlWith with ->
+          withClause(with.withList)
+              + (with.body instanceof SqlWith
+                  ? operand(with.body, false, naming)
+                  : query(with.body, naming));
       default -> setOperation((SqlCall) query, naming);
     };
   }
 
   private String recursion(RecursiveQuery query) {
-    return Stream.concat(Stream.of(query.seed().query), RecursiveQuery.blocks(query.body))
+    return withClause(query.localTables())
+        + Stream.concat(Stream.of(query.seed().query), RecursiveQuery.blocks(query.body))
             .map(block -> operand(block, true, Naming.DERIVED_TABLE))
             .collect(Collectors.joining(query.distinct() ? " union " : " union all "))
         + limit(query.offset(), query.limit());
   }
 
-  private String with(SqlWith with, Naming naming) {
-    List<SqlWithItem> items = with.withList.stream().map(SqlWithItem.class::cast).toList();
+  private String withClause(List<SqlNode> list) {
+    if (list.isEmpty()) {
+      return "";
+    }
+    List<SqlWithItem> items = list.stream().map(SqlWithItem.class::cast).toList();
     return (items.stream().anyMatch(item -> item.query instanceof RecursiveQuery)
             ? "with recursive "
             : "with ")
@@ -133,10 +141,7 @@ public final class QueryText {
                     + query(item.query, Naming.DERIVED_TABLE)
                     + ")")
             .collect(Collectors.joining(", "))
-        + " "
-        + (with.body instanceof SqlWith
-            ? operand(with.body, false, naming)
-            : query(with.body, naming));
+        + " ";
   }
 
   private String setOperation(SqlCall call, Naming naming) {

@@ -50,6 +50,23 @@ final class JsonFunctions {
     strict("JSON_PRETTY", 1, 1, TEXT, a -> JsonText.pretty(a.document(0)));
     queries();
     edits();
+    schemas();
+  }
+
+  private static void schemas() {
+    strict(
+        "JSON_SCHEMA_VALID",
+        2,
+        2,
+        MySqlTypes.TRUTH,
+        a ->
+            Truth.of(JsonSchemas.report(a.document(0), a.document(1)).get("valid").booleanValue()));
+    strict(
+        "JSON_SCHEMA_VALIDATION_REPORT",
+        2,
+        2,
+        JSON,
+        a -> JsonSchemas.report(a.document(0), a.document(1)));
   }
 
   private static void queries() {

@@ -163,7 +163,7 @@ final class RegexpFunctions {
   }
 
   /** Ends runaway backtracking by limiting how often the matcher may read the text. */
-  private static final class BoundedText implements CharSequence {
+  static final class BoundedText implements CharSequence {
     private static final long BASE_READS = 100_000_000;
     private static final long READS_PER_CHARACTER = 100;
 

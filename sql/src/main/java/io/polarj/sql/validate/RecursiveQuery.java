@@ -40,15 +40,20 @@ public final class RecursiveQuery extends SqlWith {
   private final SqlNode offset;
   private final SqlNode limit;
 
-  private RecursiveQuery(Seed seed, SqlNode step, boolean distinct, OrderedRows limits) {
-    super(SqlParserPos.ZERO, SqlNodeList.of(seed), step);
+  private RecursiveQuery(SqlNodeList items, SqlNode step, boolean distinct, OrderedRows limits) {
+    super(SqlParserPos.ZERO, items, step);
     this.distinct = distinct;
     this.offset = limits == null ? null : limits.getOffset();
     this.limit = limits == null ? null : limits.getFetch();
   }
 
   public Seed seed() {
-    return (Seed) withList.get(0);
+    return (Seed) withList.getLast();
+  }
+
+  /** The items of a WITH clause at the start of the recursive query. */
+  public List<SqlNode> localTables() {
+    return withList.subList(0, withList.size() - 1);
   }
 
   /** Whether rows that were produced before are discarded. */
@@ -67,12 +72,14 @@ public final class RecursiveQuery extends SqlWith {
   /** Splits the rewritten query of an item that refers to itself {@code references} times. */
   static RecursiveQuery of(SqlWithItem item, SqlNode query, int references) {
     String name = item.name.getSimple();
-    OrderedRows limits = query instanceof OrderedRows rows ? rows : null;
-    SqlNode union = limits == null ? query : limits.query();
-    if (union instanceof SqlWith) {
-      throw SqlError.NOT_SUPPORTED_YET.with(
-          "WITH at the start of a recursive Common Table Expression");
+    SqlNodeList items = new SqlNodeList(SqlParserPos.ZERO);
+    SqlNode body = query;
+    if (query instanceof SqlWith with) {
+      items.addAll(with.withList);
+      body = with.body;
     }
+    OrderedRows limits = body instanceof OrderedRows rows ? rows : null;
+    SqlNode union = limits == null ? body : limits.query();
     if (union.getKind() != SqlKind.UNION) {
       throw SqlError.CTE_REQUIRES_UNION.with(name);
     }
@@ -91,11 +98,9 @@ public final class RecursiveQuery extends SqlWith {
     }
     steps.forEach(step -> checkStep((SqlSelect) step, name));
     boolean distinct = isDistinct(union);
+    items.add(new Seed(item, without(union, steps, distinct)));
     return new RecursiveQuery(
-        new Seed(item, without(union, steps, distinct)),
-        Rewriter.balanced(SqlStdOperatorTable.UNION_ALL, steps),
-        distinct,
-        limits);
+        items, Rewriter.balanced(SqlStdOperatorTable.UNION_ALL, steps), distinct, limits);
   }
 
   private static boolean isDistinct(SqlNode union) {

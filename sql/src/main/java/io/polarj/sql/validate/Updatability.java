@@ -42,11 +42,11 @@ public record Updatability(MySqlValidator validator) {
       return hasTarget(join.getLeft()) || hasTarget(join.getRight());
     }
     SqlNode source = SqlUtil.stripAs(from);
-    if (ViewAlias.of(from) instanceof ViewAlias alias) {
+    ViewAlias alias = ViewAlias.of(from);
+    if (alias != null) {
       return updatable(source, alias.view().algorithm());
     }
-    return source instanceof SqlIdentifier name
-        && validator.table(name) instanceof PolarTable table
-        && !table.virtual();
+    PolarTable table = source instanceof SqlIdentifier name ? validator.table(name) : null;
+    return table != null && !table.virtual();
   }
 }

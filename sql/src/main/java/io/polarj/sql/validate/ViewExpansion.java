@@ -1,7 +1,10 @@
 package io.polarj.sql.validate;
 
+import io.polarj.engine.api.LockMode;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Privileges;
+import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.LockClause;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
@@ -86,6 +89,9 @@ public final class ViewExpansion {
   /** The derived table for a view, or a copy of the name of a table. */
   SqlNode expand(TableReference name, SqlShuttle rewriter) {
     ViewDefinition view = find(name);
+    if (name.lock() != null && name.lock().lock() == LockMode.EXCLUSIVE) {
+      requireLockable(TableNames.of(name).qualified(session.currentSchema()));
+    }
     if (view == null) {
       return name.clone(name.getParserPosition());
     }
@@ -120,6 +126,18 @@ public final class ViewExpansion {
     operands.add(alias);
     view.columns().forEach(column -> operands.add(new SqlIdentifier(column, SqlParserPos.ZERO)));
     return SqlStdOperatorTable.AS.createCall(SqlParserPos.ZERO, operands);
+  }
+
+  /** FOR UPDATE needs a privilege that could block other writers anyway. */
+  private void requireLockable(TableName name) {
+    TableDef table = table(name.schema(), name.name());
+    Resource resource =
+        table == null ? Resource.table(name.schema(), name.name()) : Resource.table(table);
+    if (Stream.of(Privilege.UPDATE, Privilege.DELETE, Privilege.LOCK_TABLES)
+        .noneMatch(privilege -> privileges().allowsOnPart(privilege, resource))) {
+      throw SqlError.TABLEACCESS_DENIED.with(
+          "SELECT with locking clause", privileges().account().quoted(), name.name());
+    }
   }
 
   void inside(ViewAlias alias, Runnable work) {
