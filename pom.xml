@@ -35,9 +35,12 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
     <micrometer.version>1.17.2</micrometer.version>
+    <prometheus.version>1.7.0</prometheus.version>
     <jackson.version>2.22.3</jackson.version>
     <zstd.version>1.5.7-9</zstd.version>
     <aws-client.version>0.1.24</aws-client.version>
+    <chartjs.version>4.4.1</chartjs.version>
+    <selenium.version>4.35.0</selenium.version>
     <h2.version>2.3.232</h2.version>
     <caffeine.version>3.3.1</caffeine.version>
     <json-schema.version>2.0.8</json-schema.version>
@@ -115,6 +118,9 @@
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.22</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
       <dependency><groupId>com.github.davidmoten</groupId><artifactId>aws-lightweight-client-java</artifactId><version>${aws-client.version}</version></dependency>
+      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>chart.js</artifactId><version>${chartjs.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+      <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema.version}</version></dependency>

@@ -164,7 +164,7 @@ final class FailoverTest {
                 networks,
                 new NodeSpec(number, port + number, port, number == 0),
                 port + 2);
-    try (Role _ = PolarCtrlRole.start(data, identity, settings, networks);
+    try (Role _ = PolarCtrlRole.startAlone(data, identity, settings, networks);
         Role _ = storage.apply(1);
         Role _ = storage.apply(2);
         Role _ = storage.apply(3);

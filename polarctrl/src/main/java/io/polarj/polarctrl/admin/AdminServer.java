@@ -29,9 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * HTTP server of the admin API; polarctrl/README.md lists what it answers. GET never changes
- * anything; POST wants {@code Content-Type: application/json}, which a foreign web page can not
- * send unasked. There is no authentication: it listens where only operators are let in.
+ * HTTP server of the admin API; docs/ADMIN_API.md lists its routes. GET never changes anything;
+ * POST wants {@code Content-Type: application/json}, which a foreign web page can not send unasked.
+ * {@link TokenPolicy} authenticates requests.
  */
 public final class AdminServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AdminServer.class);
@@ -40,31 +40,52 @@ public final class AdminServer implements AutoCloseable {
   private static final long ANSWER_SECONDS = 10;
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** What goes back; {@code text} is sent as it is, {@code json} is written out. */
-  private record Answer(int code, String type, byte[] body) {
-    static Answer json(int code, Object value) throws IOException {
-      return new Answer(code, "application/json", JSON.writeValueAsBytes(value));
-    }
-  }
-
   private final PolarCtrlServer ctrl;
   private final HttpServer http;
   private final SameOrigin sameOrigin;
+  private final TokenPolicy tokens;
+  private final AdminExtension extension;
+  private final Map<String, AdminExtension.Route> routes;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final CtrlMetrics metrics = new CtrlMetrics();
   private final ReentrantLock scraping = new ReentrantLock();
 
-  private AdminServer(PolarCtrlServer ctrl, HttpServer http, SameOrigin sameOrigin) {
+  private AdminServer(
+      PolarCtrlServer ctrl,
+      HttpServer http,
+      SameOrigin sameOrigin,
+      TokenPolicy tokens,
+      AdminExtension extension) {
     this.ctrl = ctrl;
     this.http = http;
     this.sameOrigin = sameOrigin;
+    this.tokens = tokens;
+    this.extension = extension;
+    this.routes = extension.routes();
   }
 
   /** Listens at that address; port 0 chooses one. {@code aliases} are further host names. */
   public static AdminServer start(
       PolarCtrlServer ctrl, InetSocketAddress address, List<String> aliases) throws IOException {
+    return start(ctrl, address, aliases, "", AdminExtension.NONE);
+  }
+
+  /** Also serves the extension, and requires {@code token} unless it is empty. */
+  public static AdminServer start(
+      PolarCtrlServer ctrl,
+      InetSocketAddress address,
+      List<String> aliases,
+      String token,
+      AdminExtension extension)
+      throws IOException {
     HttpServer http = HttpServer.create(address, BACKLOG);
-    AdminServer server = new AdminServer(ctrl, http, new SameOrigin(address, aliases));
+    AdminServer server =
+        new AdminServer(
+            ctrl,
+            http,
+            new SameOrigin(address, aliases),
+            new TokenPolicy(token, address.getAddress()),
+            extension);
     http.setExecutor(server.threads);
     http.createContext("/", server::serve);
     http.start();
@@ -80,6 +101,7 @@ public final class AdminServer implements AutoCloseable {
     http.stop(0);
     threads.shutdownNow();
     metrics.close();
+    extension.close();
   }
 
   private void serve(HttpExchange exchange) throws IOException {
@@ -94,6 +116,13 @@ public final class AdminServer implements AutoCloseable {
     }
     try (exchange) {
       exchange.getResponseHeaders().set("Content-Type", answer.type());
+      exchange
+          .getResponseHeaders()
+          .set(
+              "Content-Security-Policy",
+              "default-src 'self'; base-uri 'none'; frame-ancestors 'none'");
+      exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
+      exchange.getResponseHeaders().set("Cache-Control", "no-store");
       exchange.sendResponseHeaders(answer.code(), answer.body().length);
       exchange.getResponseBody().write(answer.body());
     }
@@ -104,15 +133,41 @@ public final class AdminServer implements AutoCloseable {
     if (refusal.isPresent()) {
       return error(403, CtrlStatus.INVALID, refusal.get());
     }
+    AdminExtension.Route route =
+        routes.get(exchange.getRequestMethod() + " " + exchange.getRequestURI().getRawPath());
+    return switch (tokens.check(
+        exchange.getRequestHeaders().getFirst("Authorization"), route != null)) {
+      case ALLOWED -> dispatch(exchange, route);
+      case TOKEN_NOT_CONFIGURED ->
+          error(
+              403,
+              CtrlStatus.INVALID,
+              "the console needs a token off loopback; set ctrl.http.token and restart");
+      case WRONG_TOKEN -> {
+        exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"PolarJ\"");
+        yield error(
+            401,
+            CtrlStatus.INVALID,
+            "the token is missing or wrong; send ctrl.http.token as a Bearer token or as the"
+                + " password, or set POLARJ_TOKEN for `polarj ctl --ctrl`");
+      }
+    };
+  }
+
+  /** {@code route} is null unless the extension serves the request. */
+  private Answer dispatch(HttpExchange exchange, AdminExtension.Route route) throws IOException {
     String[] path = path(exchange.getRequestURI().getRawPath());
     return switch (exchange.getRequestMethod()) {
-      case "GET" -> get(path, query(exchange.getRequestURI().getRawQuery()));
+      case "GET" ->
+          route != null
+              ? route.answer(JSON.createObjectNode())
+              : get(path, query(exchange.getRequestURI().getRawQuery()));
       case "POST" -> {
         String type = exchange.getRequestHeaders().getFirst("Content-Type");
         if (type == null || !type.startsWith("application/json")) {
           yield error(415, CtrlStatus.INVALID, "send Content-Type: application/json");
         }
-        yield post(path, body(exchange));
+        yield route != null ? route.answer(body(exchange)) : post(path, body(exchange));
       }
       default -> error(405, CtrlStatus.INVALID, "use GET to read and POST to change");
     };
@@ -140,7 +195,7 @@ public final class AdminServer implements AutoCloseable {
           new Answer(
               200,
               "text/plain; version=0.0.4; charset=utf-8",
-              scrape().getBytes(StandardCharsets.UTF_8));
+              (scrape() + extension.metrics()).getBytes(StandardCharsets.UTF_8));
       default -> error(404, CtrlStatus.NOT_FOUND, "there is no /" + String.join("/", path));
     };
   }

@@ -4,6 +4,7 @@ import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.console.WebConsole;
 import io.polarj.server.node.NodeRole;
 import io.polarj.server.role.ChunkServerRole;
 import io.polarj.server.role.Networks;
@@ -61,7 +62,13 @@ public final class EmbeddedCluster implements Cluster {
       Consumer<String> progress) {
     Networks networks = Networks.together(cluster, settings);
     progress.accept("polarctrl");
-    started(PolarCtrlRole.start(dataDirectory, cluster, settings, networks));
+    started(
+        PolarCtrlRole.start(
+            dataDirectory,
+            cluster,
+            settings,
+            networks,
+            new WebConsole(dataDirectory, cluster, settings, networks, JavaCommand::tool)));
     ThreadLoop storageLoop = sharedLoop(settings, "storage");
     progress.accept("chunkservers");
     startStorage(dataDirectory, cluster, settings, networks, storageLoop).forEach(this::started);

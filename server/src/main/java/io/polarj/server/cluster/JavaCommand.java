@@ -13,6 +13,11 @@ public final class JavaCommand {
 
   private JavaCommand() {}
 
+  /** The command line of a short-lived {@code polarj} command. */
+  public static List<String> tool(List<String> arguments) {
+    return of(List.of("-XX:+UseSerialGC"), arguments);
+  }
+
   /** This JVM's -X and -D options. */
   static List<String> inheritedOptions() {
     return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()

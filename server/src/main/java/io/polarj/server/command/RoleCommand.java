@@ -1,9 +1,11 @@
 package io.polarj.server.command;
 
+import io.polarj.server.cluster.JavaCommand;
 import io.polarj.server.cluster.StandaloneNode;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.console.WebConsole;
 import io.polarj.server.node.NodeRole;
 import io.polarj.server.node.NodeSpec;
 import io.polarj.server.role.ChunkServerRole;
@@ -119,7 +121,13 @@ public final class RoleCommand implements Callable<Integer> {
             : networks;
     Role role =
         switch (name) {
-          case polarctrl -> PolarCtrlRole.start(data.path(), cluster, settings, networks);
+          case polarctrl ->
+              PolarCtrlRole.start(
+                  data.path(),
+                  cluster,
+                  settings,
+                  networks,
+                  new WebConsole(data.path(), cluster, settings, networks, JavaCommand::tool));
           case chunkserver ->
               ChunkServerRole.start(
                   data.path(),

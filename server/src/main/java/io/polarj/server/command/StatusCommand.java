@@ -13,6 +13,7 @@ import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.config.ByteSize;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.StartException;
+import io.polarj.server.node.NodeRow;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -3,7 +3,10 @@ package io.polarj.server.command;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.Detached;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.console.WebConsole;
 import io.polarj.server.standby.SiteClient;
 import io.polarj.server.standby.StandbySetup;
 import java.util.Optional;
@@ -82,6 +85,8 @@ public final class UpCommand implements Callable<Integer> {
     }
     running.complete(cluster);
     cluster.endpoints().forEach(System.out::println);
+    System.out.println(
+        WebConsole.describe(ClusterIdentity.read(data.path()), Settings.read(data.path())));
     standby.ifPresent(setup -> System.out.println(setup.awaitStreaming(data.path())));
     System.out.println("ready; stop with Ctrl-C or `polarj down --data " + data.path() + "`");
     System.out.flush();

@@ -85,6 +85,19 @@ public final class Keys {
           "How long a transaction waits for a row lock: the default of"
               + " innodb_lock_wait_timeout.");
 
+  public static final Setting<Boolean> SLOW_QUERY_LOG =
+      declare(
+          "slow.query.log",
+          flag(),
+          "off",
+          "Write slow statements to log/NODE-slow.log: the default of slow_query_log.");
+  public static final Setting<Duration> SLOW_QUERY_TIME =
+      declare(
+          "slow.query.time",
+          duration(SECONDS, "0", "365d"),
+          "10s",
+          "Duration from which a statement is slow: the default of long_query_time.");
+
   // Failover
 
   public static final Setting<Boolean> STANDBY_SYNC =
@@ -374,6 +387,16 @@ public final class Keys {
           hosts(),
           "",
           "Further names under which clients reach the admin API. Other Host headers are refused.");
+  public static final Setting<String> CTRL_HTTP_TOKEN =
+      declare(
+          "ctrl.http.token",
+          text("a token")
+              .where(
+                  token -> token.matches("|[!-~]{8,}"),
+                  "at least 8 ASCII characters without spaces"),
+          "",
+          "If set, every request to the admin port must carry it. The console requires it unless"
+              + " ctrl.http.host is a loopback address.");
   public static final Setting<Duration> CTRL_NODE_LOSS =
       declare(
           "ctrl.node.loss",

@@ -21,17 +21,24 @@ public final class CtlClient implements AutoCloseable {
           .build();
   private final String base;
   private final String advice;
+  private final String token;
 
   /** {@code base} is HOST:PORT. */
   public CtlClient(String base) {
+    this(base, System.getenv().getOrDefault("POLARJ_TOKEN", "").strip());
+  }
+
+  CtlClient(String base, String token) {
     this(
         base,
+        token,
         "reads and writes continue without it. Is the cluster up, and its setting"
             + " ctrl.http.host not off? Give another address with --ctrl HOST:PORT");
   }
 
   /** {@code advice}: what to think of when nobody answers. */
-  CtlClient(String base, String advice) {
+  CtlClient(String base, String token, String advice) {
+    this.token = token;
     this.base = "http://" + base;
     this.advice = advice;
   }
@@ -74,6 +81,9 @@ public final class CtlClient implements AutoCloseable {
   }
 
   private HttpResponse<String> send(HttpRequest.Builder request) {
+    if (!token.isEmpty()) {
+      request.header("Authorization", "Bearer " + token);
+    }
     HttpResponse<String> response;
     try {
       response = http.send(request.timeout(PATIENCE).build(), HttpResponse.BodyHandlers.ofString());

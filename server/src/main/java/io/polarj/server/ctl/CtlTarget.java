@@ -56,9 +56,12 @@ final class CtlTarget {
     String host = settings.get(Keys.CTRL_HTTP_HOST);
     String reachable = host.equals("0.0.0.0") ? "127.0.0.1" : host;
     String admin = reachable + ":" + cluster.adminPort();
+    String token = settings.get(Keys.CTRL_HTTP_TOKEN);
     return DataDirectory.inUse(data)
-        ? new CtlClient(admin)
+        ? new CtlClient(admin, token)
         : new CtlClient(
-            admin, "nothing runs in %1$s: `polarj up --data %1$s` starts it".formatted(data));
+            admin,
+            token,
+            "nothing runs in %1$s: `polarj up --data %1$s` starts it".formatted(data));
   }
 }

@@ -13,6 +13,7 @@ import io.polarj.replication.failover.PrimaryLease;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
+import io.polarj.server.monitor.SnapshotService;
 import io.polarj.server.role.Await;
 import io.polarj.server.role.Reporter;
 import io.polarj.server.role.VolumeAccess;
@@ -23,6 +24,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -78,12 +80,13 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
                 settings.volumeBytes(),
                 settings.chunkBytes())
             .id();
-    port = new ReplicationPort(network);
-    if (!cluster.isBranch()) {
-      port.listen(node.replicationAddress());
-    }
     front = new SqlFront(node);
     replica = new LocalReplica(node, front);
+    port = new ReplicationPort(network);
+    if (!cluster.isBranch()) {
+      port.listen(node.replicationAddress(), new SnapshotService(node.loop(), this::currentServer));
+    }
+
     Member self =
         new Member(
             name,
@@ -157,6 +160,11 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     }
     WriterTerm now = term;
     return now == null ? null : now.server();
+  }
+
+  private Optional<MySqlServer> currentServer() {
+    return Optional.ofNullable(server(Endpoint.PRIMARY))
+        .or(() -> Optional.ofNullable(replica.server()));
   }
 
   private List<ServiceInfo> report() {

@@ -6,6 +6,8 @@ import io.polarj.platform.net.MessageHandler;
 import io.polarj.platform.net.Network;
 import io.polarj.replication.failover.PrimaryLease;
 import io.polarj.server.config.StartException;
+import io.polarj.server.monitor.SnapshotCodec;
+import io.polarj.server.monitor.SnapshotService;
 import java.io.UncheckedIOException;
 
 /**
@@ -21,9 +23,18 @@ final class ReplicationPort {
     this.network = network;
   }
 
-  void listen(Address address) {
+  /** Requests for statistics are answered in every role. */
+  void listen(Address address, SnapshotService snapshots) {
     try {
-      network.listen(address, (from, message) -> handler.onMessage(from, message));
+      network.listen(
+          address,
+          (from, message) -> {
+            if (message instanceof SnapshotCodec.Request request) {
+              snapshots.onRequest(from, request);
+            } else {
+              handler.onMessage(from, message);
+            }
+          });
     } catch (UncheckedIOException e) {
       throw new StartException(
           "the replication port " + address + " is taken; stop the program that uses it", e);

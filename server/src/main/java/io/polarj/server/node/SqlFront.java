@@ -63,6 +63,11 @@ final class SqlFront {
     globals.define("polarj_purge_replica_policy", settings.get(Keys.PURGE_REPLICA_POLICY));
     globals.define(
         "polarj_purge_replica_timeout", settings.get(Keys.PURGE_REPLICA_TIMEOUT).toSeconds());
+    globals.define("slow_query_log", settings.get(Keys.SLOW_QUERY_LOG));
+    globals.define("long_query_time", settings.get(Keys.SLOW_QUERY_TIME).toNanos() / 1e9);
+    globals.define(
+        "slow_query_log_file",
+        node.dataDirectory().resolve("log", node.spec().name() + "-slow.log").toString());
     if (tls != null) {
       globals.define("have_ssl", "YES");
       globals.define("have_openssl", "YES");

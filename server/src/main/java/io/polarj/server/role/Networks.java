@@ -25,6 +25,7 @@ import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.Transport;
+import io.polarj.server.monitor.SnapshotCodec;
 import io.polarj.storage.chunkserver.PeerCodec;
 import io.polarj.storage.protocol.StorageCodec;
 import io.polarj.storage.raft.RaftCodec;
@@ -124,6 +125,7 @@ public final class Networks {
         new PeerCodec(),
         new CtrlCodec(),
         new TopologyCodec(),
+        new SnapshotCodec(),
         new ReplicationCodec());
   }
 }

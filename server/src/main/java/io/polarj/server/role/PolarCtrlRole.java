@@ -3,6 +3,7 @@ package io.polarj.server.role;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Network;
+import io.polarj.polarctrl.admin.AdminExtension;
 import io.polarj.polarctrl.admin.AdminServer;
 import io.polarj.polarctrl.jdbc.JdbcCtrlStore;
 import io.polarj.polarctrl.server.PolarCtrlServer;
@@ -18,7 +19,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,14 +38,18 @@ public final class PolarCtrlRole implements Role {
 
   /** With its admin API, unless the settings have it off. */
   public static PolarCtrlRole start(
-      Path dataDirectory, ClusterIdentity cluster, Settings settings, Networks networks) {
-    return start(dataDirectory, cluster, settings, networks, settings.adminApi());
+      Path dataDirectory,
+      ClusterIdentity cluster,
+      Settings settings,
+      Networks networks,
+      AdminExtension console) {
+    return start(dataDirectory, cluster, settings, networks, console, settings.adminApi());
   }
 
   /** Without its admin API, for tools that run a cluster for a moment. */
   public static PolarCtrlRole startAlone(
       Path dataDirectory, ClusterIdentity cluster, Settings settings, Networks networks) {
-    return start(dataDirectory, cluster, settings, networks, false);
+    return start(dataDirectory, cluster, settings, networks, AdminExtension.NONE, false);
   }
 
   private static PolarCtrlRole start(
@@ -53,12 +57,13 @@ public final class PolarCtrlRole implements Role {
       ClusterIdentity cluster,
       Settings settings,
       Networks networks,
+      AdminExtension console,
       boolean withApi) {
     PolarCtrlRole role = new PolarCtrlRole(cluster);
     try {
       role.run(dataDirectory, settings, networks);
       if (withApi) {
-        role.listen(settings.get(Keys.CTRL_HTTP_HOST), settings.get(Keys.CTRL_HTTP_NAMES));
+        role.listen(settings, console);
       }
       return role;
     } catch (RuntimeException e) {
@@ -103,10 +108,17 @@ public final class PolarCtrlRole implements Role {
     running.push(server);
   }
 
-  private void listen(String host, List<String> names) {
+  private void listen(Settings settings, AdminExtension console) {
+    String host = settings.get(Keys.CTRL_HTTP_HOST);
     InetSocketAddress address = new InetSocketAddress(host, cluster.adminPort());
     try {
-      running.push(AdminServer.start(server, address, names));
+      running.push(
+          AdminServer.start(
+              server,
+              address,
+              settings.get(Keys.CTRL_HTTP_NAMES),
+              settings.get(Keys.CTRL_HTTP_TOKEN),
+              console));
       api = ", admin http://" + host + ":" + cluster.adminPort();
     } catch (IOException e) {
       throw new StartException(

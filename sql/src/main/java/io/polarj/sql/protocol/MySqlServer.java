@@ -105,6 +105,10 @@ public final class MySqlServer implements AutoCloseable {
     }
   }
 
+  public ServerContext context() {
+    return context;
+  }
+
   /** Whether no client is connected. */
   public boolean idle() {
     return connections.isEmpty();

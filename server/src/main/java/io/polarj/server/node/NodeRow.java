@@ -1,4 +1,4 @@
-package io.polarj.server.command;
+package io.polarj.server.node;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,7 +8,6 @@ import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.polarctrl.protocol.ServiceStatus;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
-import io.polarj.server.node.NodeReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,7 @@ import java.util.TreeMap;
  *
  * @param pid null for a remote standby and for a node without a process
  */
-record NodeRow(
+public record NodeRow(
     String name,
     String role,
     Address address,
@@ -33,7 +32,7 @@ record NodeRow(
   private static final String STANDBY = "standby";
 
   /** Joins the topology with the nodes' reports. The primary comes first. */
-  static List<NodeRow> of(TopologyView view, List<ServiceStatus> services) {
+  public static List<NodeRow> of(TopologyView view, List<ServiceStatus> services) {
     Map<String, ServiceStatus> reports = new TreeMap<>();
     services.forEach(status -> reports.put(status.service().name(), status));
     long newest =
@@ -105,11 +104,15 @@ record NodeRow(
     };
   }
 
-  boolean takesWrites() {
+  public boolean isRemoteStandby() {
+    return role.equals(STANDBY) && pid == null;
+  }
+
+  public boolean takesWrites() {
     return role.equals(PRIMARY) && !state.equals(NodeReport.WAITING_FOR_STORAGE);
   }
 
-  String text() {
+  public String text() {
     String position =
         role.equals(PRIMARY)
             ? "durable LSN %d, newest LSN %d".formatted(durableLsn, appliedLsn)
@@ -125,7 +128,7 @@ record NodeRow(
     return line.toString();
   }
 
-  void addTo(ArrayNode nodes) {
+  public void addTo(ArrayNode nodes) {
     ObjectNode json =
         nodes
             .addObject()

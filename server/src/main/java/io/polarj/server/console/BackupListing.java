@@ -1,0 +1,50 @@
+package io.polarj.server.console;
+
+import io.polarj.server.backup.Inventory;
+import io.polarj.server.backup.Repository;
+import io.polarj.server.backup.store.ObjectStore;
+import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The backups in the configured target, the newest first. {@code target} is empty if none is set.
+ */
+record BackupListing(
+    String target, List<Backup> backups, List<Inventory.Window> windows, List<String> problems) {
+  record Backup(String id, long millis, long endLsn, long dataBytes, long storedBytes) {}
+
+  static BackupListing read(Settings settings) {
+    String target = Repository.defaultTarget(settings);
+    BackupListing empty = new BackupListing(target, List.of(), List.of(), List.of());
+    if (target.isEmpty()) {
+      return empty;
+    }
+    try {
+      Repository repository = new Repository(ObjectStore.open(target, settings));
+      if (!repository.exists()) {
+        return empty;
+      }
+      Inventory inventory = new Inventory(repository);
+      return new BackupListing(
+          target,
+          inventory.backups().stream()
+              .map(backup ->
+                  new Backup(
+                      backup.id(),
+                      backup.millis(),
+                      backup.endLsn(),
+                      backup.dataBytes(),
+                      backup.storedBytes()))
+              .sorted(Comparator.comparingLong(Backup::millis).reversed())
+              .toList(),
+          inventory.windows(),
+          inventory.damage());
+    } catch (IOException | StartException e) {
+      return new BackupListing(
+          target, List.of(), List.of(), List.of("Cannot list the backups: " + e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package io.polarj.server.console;
+
+import io.polarj.server.node.NodeRow;
+import io.polarj.sql.monitor.LatencyHistogram;
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Renders one scrape of the database nodes in Prometheus's text format. */
+final class DatabaseMetrics {
+  private static final String PREFIX = "polarj_db_";
+  private static final String COMMAND = "Com_";
+  private static final Pattern GAUGE =
+      Pattern.compile(
+          "Uptime|Max_.*|Threads_.*|.*_(lsn|length|size|total|dirty|current_waits|avg|max|backlog|seconds|millis|bytes|serving)");
+
+  private final Map<String, GaugeSnapshot.Builder> gauges = new HashMap<>();
+  private final Map<String, CounterSnapshot.Builder> counters = new HashMap<>();
+  private final HistogramSnapshot.Builder latency =
+      HistogramSnapshot.builder()
+          .name(PREFIX + "statement_duration_seconds")
+          .help("Duration of client statements, including the commit");
+
+  private DatabaseMetrics() {}
+
+  static String render(List<DatabaseProbe.Node> nodes) throws IOException {
+    DatabaseMetrics metrics = new DatabaseMetrics();
+    nodes.forEach(metrics::add);
+    MetricSnapshots.Builder all = MetricSnapshots.builder().metricSnapshot(metrics.latency.build());
+    metrics.gauges.values().forEach(gauge -> all.metricSnapshot(gauge.build()));
+    metrics.counters.values().forEach(counter -> all.metricSnapshot(counter.build()));
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    PrometheusTextFormatWriter.create().write(text, all.build());
+    return text.toString(StandardCharsets.UTF_8);
+  }
+
+  private void add(DatabaseProbe.Node node) {
+    NodeRow row = node.row();
+    Labels labels = Labels.of("node", row.name());
+    gauge("role", "1 for the node's current role", labels.add("role", row.role()), 1);
+    gauge("writable", "1 if the node takes writes", labels, row.takesWrites() ? 1 : 0);
+    gauge("lag_bytes", "Durable redo that the node has not applied", labels, row.lagBytes());
+    if (!row.isRemoteStandby()) {
+      gauge(
+          "up",
+          "1 if the node reported its statistics",
+          labels,
+          node.snapshot().isPresent() ? 1 : 0);
+    }
+    node.snapshot()
+        .ifPresent(snapshot -> {
+          snapshot.status().forEach((variable, value) -> status(variable, labels, value));
+          latency.dataPoint(
+              HistogramSnapshot.HistogramDataPointSnapshot.builder()
+                  .labels(labels)
+                  .sum(snapshot.latency().totalNanos() / 1e9)
+                  .classicHistogramBuckets(
+                      ClassicHistogramBuckets.of(
+                          LatencyHistogram.boundsSeconds(), snapshot.latency().counts()))
+                  .build());
+        });
+  }
+
+  private void status(String variable, Labels labels, long value) {
+    if (variable.equals("Threads_created")) {
+      return; // Prometheus reserves the suffix, and Connections has the same value.
+    }
+    String name = variable.toLowerCase(Locale.ROOT).replaceAll("^polarj_|_total$", "");
+    String help = variable + " of SHOW GLOBAL STATUS";
+    if (variable.startsWith(COMMAND)) {
+      counter(
+          "commands",
+          "Client commands by type",
+          labels.add("command", name.substring(COMMAND.length())),
+          value);
+    } else if (GAUGE.matcher(variable).matches()) {
+      gauge(name, help, labels, value);
+    } else {
+      counter(name, help, labels, value);
+    }
+  }
+
+  private void gauge(String name, String help, Labels labels, long value) {
+    gauges
+        .computeIfAbsent(name, _ -> GaugeSnapshot.builder().name(PREFIX + name).help(help))
+        .dataPoint(
+            GaugeSnapshot.GaugeDataPointSnapshot.builder()
+                .labels(labels)
+                .value((double) value)
+                .build());
+  }
+
+  private void counter(String name, String help, Labels labels, long value) {
+    counters
+        .computeIfAbsent(name, _ -> CounterSnapshot.builder().name(PREFIX + name).help(help))
+        .dataPoint(
+            CounterSnapshot.CounterDataPointSnapshot.builder()
+                .labels(labels)
+                .value((double) value)
+                .build());
+  }
+}

@@ -1,0 +1,115 @@
+package io.polarj.server.console;
+
+import io.polarj.platform.loop.IdleMode;
+import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.platform.net.Address;
+import io.polarj.platform.net.Link;
+import io.polarj.platform.net.Message;
+import io.polarj.platform.net.Network;
+import io.polarj.polarctrl.client.BlockingPolarCtrl;
+import io.polarj.polarctrl.client.PolarCtrlClient;
+import io.polarj.polarctrl.client.TopologyClient;
+import io.polarj.polarctrl.topology.Member;
+import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.monitor.NodeSnapshot;
+import io.polarj.server.monitor.SnapshotCodec;
+import io.polarj.server.monitor.SnapshotCodec.Reply;
+import io.polarj.server.node.NodeRow;
+import io.polarj.server.role.Await;
+import io.polarj.server.role.Networks;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Reads the topology from PolarCtrl and a snapshot from each database node. Thread-safe. */
+final class DatabaseProbe implements AutoCloseable {
+  private static final Duration CTRL_LIMIT = Duration.ofSeconds(10);
+  private static final long NODE_LIMIT_SECONDS = 2;
+
+  /** A remote standby and a node that did not answer in time have no snapshot. */
+  record Node(NodeRow row, Optional<NodeSnapshot> snapshot) {}
+
+  private final ThreadLoop loop = ThreadLoop.start("console", IdleMode.BLOCK);
+  private final Network network;
+  private final BlockingPolarCtrl ctrl;
+  private final TopologyClient topology;
+  private final CompletableFuture<Void> firstView = new CompletableFuture<>();
+  private final AtomicLong lastId = new AtomicLong();
+  private final Map<Long, CompletableFuture<Reply>> pending = new ConcurrentHashMap<>();
+
+  /** On the loop only. */
+  private final Map<Address, Link> links = new HashMap<>();
+
+  private volatile TopologyView view;
+
+  DatabaseProbe(ClusterIdentity cluster, Networks networks) {
+    long clientId = new SecureRandom().nextLong() >>> 1;
+    network = networks.forNode(loop);
+    ctrl = new BlockingPolarCtrl(new PolarCtrlClient(loop, network, cluster.polarCtrl(), clientId));
+    topology =
+        new TopologyClient(
+            loop,
+            network,
+            cluster.polarCtrl(),
+            ClusterIdentity.VOLUME,
+            clientId,
+            next -> {
+              view = next;
+              firstView.complete(null);
+            });
+  }
+
+  /** All nodes, the primary first. */
+  List<Node> nodes() throws IOException {
+    Await.done("PolarCtrl", firstView, CTRL_LIMIT);
+    TopologyView now = view;
+    Map<String, CompletableFuture<Reply>> replies = new HashMap<>();
+    for (Member member : now.topology().members()) {
+      if (now.states().containsKey(member.name())) {
+        replies.put(member.name(), ask(member.replicationAddress()));
+      }
+    }
+    List<Node> nodes = new ArrayList<>();
+    for (NodeRow row : NodeRow.of(now, ctrl.status().services())) {
+      CompletableFuture<Reply> reply = replies.get(row.name());
+      nodes.add(new Node(row, reply == null ? Optional.empty() : reply.join().snapshot()));
+    }
+    return nodes;
+  }
+
+  private CompletableFuture<Reply> ask(Address node) {
+    long id = lastId.incrementAndGet();
+    CompletableFuture<Reply> reply = new CompletableFuture<>();
+    pending.put(id, reply);
+    loop.execute(() ->
+        links
+            .computeIfAbsent(node, _ -> network.connect(node, (_, message) -> received(message)))
+            .send(new SnapshotCodec.Request(id)));
+    return reply
+        .completeOnTimeout(new Reply(id, ""), NODE_LIMIT_SECONDS, TimeUnit.SECONDS)
+        .whenComplete((_, _) -> pending.keySet().remove(id));
+  }
+
+  private void received(Message message) {
+    if (message instanceof Reply reply) {
+      Optional.ofNullable(pending.get(reply.id())).ifPresent(waiting -> waiting.complete(reply));
+    }
+  }
+
+  @Override
+  public void close() {
+    topology.close();
+    network.close();
+    loop.close();
+  }
+}

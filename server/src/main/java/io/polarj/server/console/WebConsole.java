@@ -1,0 +1,161 @@
+package io.polarj.server.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.polarj.polarctrl.admin.AdminExtension;
+import io.polarj.polarctrl.admin.Answer;
+import io.polarj.polarctrl.protocol.CtrlStatus;
+import io.polarj.polarctrl.state.RefusedException;
+import io.polarj.server.backup.Repository;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Keys;
+import io.polarj.server.config.Settings;
+import io.polarj.server.node.NodeRow;
+import io.polarj.server.role.Networks;
+import io.polarj.sql.monitor.LatencyHistogram;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The console's routes on the admin server. It contacts the nodes only to answer a request.
+ * Thread-safe.
+ */
+public final class WebConsole implements AdminExtension {
+  private final Path data;
+  private final ClusterIdentity cluster;
+  private final Settings settings;
+  private final Networks networks;
+  private final Actions actions;
+  private DatabaseProbe probe;
+  private boolean closed;
+
+  /** {@code commandLine} turns the arguments of {@code polarj} into a command that runs them. */
+  public WebConsole(
+      Path data,
+      ClusterIdentity cluster,
+      Settings settings,
+      Networks networks,
+      UnaryOperator<List<String>> commandLine) {
+    this.data = data;
+    this.cluster = cluster;
+    this.settings = settings;
+    this.networks = networks;
+    this.actions = new Actions(commandLine);
+  }
+
+  /** The line that {@code polarj up} prints. */
+  public static String describe(ClusterIdentity cluster, Settings settings) {
+    if (!settings.adminApi()) {
+      return "console              disabled: ctrl.http.host is off";
+    }
+    String host = settings.get(Keys.CTRL_HTTP_HOST);
+    String line =
+        "console              http://%s:%d/"
+            .formatted(
+                host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host,
+                cluster.adminPort());
+    if (!settings.get(Keys.CTRL_HTTP_TOKEN).isEmpty()) {
+      return line + "   (the password is ctrl.http.token)";
+    }
+    return new InetSocketAddress(host, 0).getAddress().isLoopbackAddress()
+        ? line
+        : line + "   (disabled until ctrl.http.token is set)";
+  }
+
+  @Override
+  public Map<String, Route> routes() {
+    Map<String, Route> routes = new HashMap<>(Assets.routes());
+    routes.put("GET /v1/database", _ -> database());
+    routes.put("GET /v1/backups", _ -> Answer.json(200, BackupListing.read(settings)));
+    routes.put("GET /v1/actions", _ -> Answer.json(200, actions.runs()));
+    routes.put("POST /v1/actions/switchover", this::switchOver);
+    routes.put("POST /v1/actions/add-reader", _ -> start("add-reader", "reader", "add"));
+    routes.put("POST /v1/actions/backup", this::backUp);
+    return routes;
+  }
+
+  @Override
+  public String metrics() throws IOException {
+    return DatabaseMetrics.render(probe().nodes());
+  }
+
+  private Answer database() throws IOException {
+    List<DatabaseProbe.Node> nodes = probe().nodes();
+    ObjectNode root =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("writable", nodes.stream().anyMatch(node -> node.row().takesWrites()));
+    root.putPOJO(
+        "latencyBoundsSeconds",
+        LatencyHistogram.boundsSeconds().stream().filter(Double::isFinite).toList());
+    ArrayNode rows = root.putArray("nodes");
+    ObjectNode statistics = root.putObject("statistics");
+    for (DatabaseProbe.Node node : nodes) {
+      node.row().addTo(rows);
+      node.snapshot().ifPresent(snapshot -> statistics.putPOJO(node.row().name(), snapshot));
+    }
+    return Answer.json(200, root);
+  }
+
+  private Answer switchOver(JsonNode body) throws IOException {
+    if (body.isObject() && body.isEmpty()) {
+      return start("switchover", "switchover");
+    }
+    String to = body.path("to").asText();
+    List<String> replicas =
+        probe().nodes().stream()
+            .map(DatabaseProbe.Node::row)
+            .filter(row -> row.role().equals("replica"))
+            .map(NodeRow::name)
+            .toList();
+    if (!replicas.contains(to)) {
+      throw new RefusedException(
+          CtrlStatus.INVALID, "\"to\" must name a serving replica: one of " + replicas);
+    }
+    return start("switchover", "switchover", "--to=" + to);
+  }
+
+  private Answer backUp(JsonNode body) throws IOException {
+    String target = Repository.defaultTarget(settings);
+    if (target.isEmpty() || !body.isEmpty()) {
+      throw new RefusedException(
+          CtrlStatus.INVALID,
+          "a backup takes no parameters and needs the setting backup.target in polarj.conf");
+    }
+    return start("backup", "backup", "create", "--to=" + target);
+  }
+
+  private Answer start(String action, String... command) throws IOException {
+    return Answer.json(
+        202,
+        actions.start(
+            action, Stream.concat(Stream.of(command), Stream.of("--data=" + data)).toList()));
+  }
+
+  private synchronized DatabaseProbe probe() throws IOException {
+    if (closed) {
+      throw new IOException("PolarCtrl is stopping");
+    }
+    if (probe == null) {
+      probe = new DatabaseProbe(cluster, networks);
+    }
+    return probe;
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    actions.close();
+    if (probe != null) {
+      probe.close();
+    }
+  }
+}

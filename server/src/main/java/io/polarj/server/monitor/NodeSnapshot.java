@@ -1,0 +1,79 @@
+package io.polarj.server.monitor;
+
+import io.polarj.engine.api.LockReport;
+import io.polarj.sql.admin.StatusVariables;
+import io.polarj.sql.lex.LexerOptions;
+import io.polarj.sql.monitor.DigestTable;
+import io.polarj.sql.monitor.LatencyHistogram;
+import io.polarj.sql.monitor.NodeStatistics;
+import io.polarj.sql.monitor.StatementDigest;
+import io.polarj.sql.protocol.ServerContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A database node's statistics at one moment. It contains no literals and no row data.
+ *
+ * @param clockMillis the node's monotonic clock, for rates between two snapshots
+ * @param status the numeric values of SHOW GLOBAL STATUS
+ */
+public record NodeSnapshot(
+    long clockMillis,
+    Map<String, Long> status,
+    LatencyHistogram latency,
+    List<DigestTable.Summary> statements,
+    List<LockWait> lockWaits) {
+  private static final int MAX_ROWS = 50;
+
+  /** A connection that waits for a row lock or a metadata lock. */
+  public record LockWait(
+      long connection,
+      String digest,
+      String object,
+      String mode,
+      long millis,
+      List<Long> blockers) {}
+
+  public static NodeSnapshot of(ServerContext server) {
+    NodeStatistics statistics = server.services().sessions().statistics();
+    return new NodeSnapshot(
+        TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+        StatusVariables.global(server.services(), server.engine()),
+        statistics.latency(),
+        statistics.digests().top(MAX_ROWS),
+        server.services().engine().lockMonitor().waits().waiters().stream()
+            .sorted(Comparator.comparing(LockReport.Waiter::since))
+            .limit(MAX_ROWS)
+            .map(NodeSnapshot::lockWait)
+            .toList());
+  }
+
+  private static LockWait lockWait(LockReport.Waiter waiter) {
+    LockReport.Lock lock = waiter.lock();
+    return new LockWait(
+        waiter.owner().connectionId(),
+        digest(Objects.toString(waiter.owner().statement(), "")),
+        Stream.of(lock.schema(), lock.table(), lock.index())
+            .filter(name -> name != null && !name.isEmpty())
+            .collect(Collectors.joining(".")),
+        lock.mode(),
+        Duration.between(waiter.since(), Instant.now()).toMillis(),
+        waiter.blockers().stream()
+            .map(blocker -> blocker.owner().connectionId())
+            .distinct()
+            .toList());
+  }
+
+  /** The waiter's sql_mode is unknown, so a backslash leaves it open where a string ends. */
+  private static String digest(String sql) {
+    String unambiguous = sql.contains("\\") ? sql.replaceFirst("(?s)['\"].*", " ?") : sql;
+    return StatementDigest.of(null, unambiguous, LexerOptions.DEFAULT).text();
+  }
+}

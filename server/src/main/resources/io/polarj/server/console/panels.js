@@ -1,0 +1,178 @@
+// Renders the responses of the admin API.
+import {
+  badge, bar, byId, bytes, count, dateTime, duration, element, show, table,
+} from './view.js';
+
+const MAX_CHUNKS = 256;
+const MAX_PLANS = 50;
+const TONES = {
+  primary: 'accent', replica: 'good', standby: 'good', down: 'error',
+  UP: 'good', LOST: 'error', RUNNING: 'accent', DONE: 'good', SUCCEEDED: 'good', FAILED: 'error',
+};
+const words = constant => constant.toLowerCase().replaceAll(/[_-]/g, ' ');
+const state = name => badge(words(name), TONES[name] ?? 'warn');
+
+export function showStatus(text, tone, problems) {
+  byId('health').className = `badge ${tone}`;
+  show('health', text);
+  show('problems', ...problems.map(problem => element(`p.${tone}`, problem)));
+}
+
+export function showHealth({nodes, writable, statistics}, cluster, servers) {
+  const isStandby = nodes.some(node => node.role === 'standby' && node.pid);
+  const outages = [
+    !writable && !isStandby && 'No node takes writes.',
+    cluster.unavailable && `Chunks without a majority of their replicas: ${cluster.unavailable}.`,
+  ].filter(Boolean);
+  const reduced = cluster.degraded + cluster.underReplicated;
+  const warnings = [
+    ...nodes.flatMap(node => [
+      ['primary', 'replica', 'standby'].includes(node.role)
+        ? node.pid && !statistics[node.name] && `Node ${node.name} did not report its statistics.`
+        : `Node ${node.name} is ${node.role}.`,
+      node.archive_error && `Redo archiving is failing: ${node.archive_error}`,
+    ]),
+    ...servers.filter(server => server.replicas > 0).map(server => server.state === 'UP'
+      ? server.disk !== 'HEALTHY'
+        && `The disk of ChunkServer ${server.node} is ${words(server.disk)}. ${server.diskMessage}`
+      : `ChunkServer ${server.node} is ${words(server.state)}.`),
+    reduced && `Chunks with reduced redundancy: ${reduced}.`,
+    cluster.differing && `Chunks with divergent replicas: ${cluster.differing}.`,
+    cluster.stuck && `Repairs are blocked: ${cluster.message}`,
+  ].filter(Boolean);
+  if (outages.length > 0) {
+    showStatus('Unavailable', 'error', [...outages, ...warnings]);
+  } else if (warnings.length > 0) {
+    showStatus('Degraded', 'warn', warnings);
+  } else {
+    showStatus('Healthy', 'good', []);
+  }
+}
+
+export function showNodes({nodes, statistics}, rates) {
+  const figure = (name, value, format) =>
+    element('div', element('dt', name), element('dd', value === undefined ? '–' : format(value)));
+  show('nodes', ...nodes.map(node => {
+    const status = statistics[node.name]?.status ?? {};
+    return element(`article.node.${node.role}`,
+      element('h3', node.name, state(node.role)),
+      element('small', `${node.address} · ${node.state}`),
+      element('dl',
+        figure('Statements/s', rates.get(node.name), count),
+        figure('Connections', status.Threads_connected, count),
+        figure('Slow queries', status.Slow_queries, count),
+        figure('Uptime', status.Uptime, duration)));
+  }));
+}
+
+/** Shows the selected node's digests, or their totals over all nodes. */
+export function showStatements({nodes, statistics}) {
+  const filter = byId('statement-node');
+  const names = nodes.filter(node => node.pid).map(node => node.name).sort();
+  const selected = names.includes(filter.value) ? filter.value : '';
+  show(filter.id, new Option('All nodes', ''), ...names.map(name => new Option(name)));
+  filter.value = selected;
+
+  const merged = new Map();
+  for (const name of selected ? [selected] : names) {
+    for (const row of statistics[name]?.statements ?? []) {
+      const key = JSON.stringify([row.schema, row.digest]);
+      const other = merged.get(key) ?? {};
+      const total = {...row, maxNanos: Math.max(row.maxNanos, other.maxNanos ?? 0)};
+      for (const field of ['calls', 'errors', 'totalNanos', 'rowsExamined']) {
+        total[field] += other[field] ?? 0;
+      }
+      merged.set(key, total);
+    }
+  }
+  const rows = [...merged.values()].sort((a, b) => b.totalNanos - a.totalNanos);
+  show('statements', table(rows, 'No statements have run yet.', [
+    ['Digest', row => element('code', row.digest), 'wrap'],
+    ['Database', row => row.schema ?? ''],
+    ['Calls', row => count(row.calls), 'number'],
+    ['Errors', row => count(row.errors), 'number'],
+    ['Rows examined', row => count(row.rowsExamined), 'number'],
+    ['Mean', row => duration(row.totalNanos / (row.calls || 1) / 1e9), 'number'],
+    ['Max', row => duration(row.maxNanos / 1e9), 'number'],
+    ['Total time', row => duration(row.totalNanos / 1e9), 'number'],
+    ['', row => bar(row.totalNanos, rows[0].totalNanos)],
+  ]));
+}
+
+export function showLockWaits({statistics}) {
+  const waits = Object.entries(statistics)
+    .flatMap(([node, {lockWaits}]) => lockWaits.map(wait => ({node, ...wait})));
+  show('locks', table(waits, 'No statement is waiting for a lock.', [
+    ['Statement', wait =>
+      [element('code', wait.digest), element('small', `${wait.mode} on ${wait.object}`)], 'wrap'],
+    ['Connection', wait => [wait.connection, element('small', wait.node)], 'number'],
+    ['Blocked by', wait => wait.blockers.join(', '), 'number'],
+    ['Waiting', wait => duration(wait.millis / 1000), 'number'],
+  ]));
+}
+
+function replicaState(chunk, server) {
+  const replica = chunk.replicas.find(({node}) => node === server.node);
+  if (!replica) {
+    return 'absent';
+  }
+  if (replica.lost || replica.nodeState !== 'UP') {
+    return 'offline';
+  }
+  if (chunk.leader === server.node) {
+    return 'leader';
+  }
+  return replica.caughtUp ? 'follower' : 'behind';
+}
+
+export function showPlacement(servers, chunks) {
+  const healthy = chunk => chunk.state === 'HEALTHY';
+  const shown = chunks.toSorted((a, b) => healthy(a) - healthy(b)).slice(0, MAX_CHUNKS);
+  const square = (chunk, replica) => Object.assign(element(`i.chunk.${replica}`),
+    {title: `Chunk ${chunk.chunk} (${words(chunk.state)}): ${replica}`});
+  show('placement',
+    table(servers, 'No ChunkServer has registered.', [
+      ['Server', server => [`ChunkServer ${server.node}`, element('small', server.failureDomain)]],
+      ['State', server => state(server.admin === 'DRAINING' ? server.admin : server.state)],
+      ['Chunks', server => shown.map(chunk => square(chunk, replicaState(chunk, server))), 'wrap'],
+      ['Disk', ({totalBytes, freeBytes}) =>
+        [bar(totalBytes - freeBytes, totalBytes), element('small', `${bytes(freeBytes)} free`)]],
+    ]),
+    element('p.note', `${chunks.filter(healthy).length} of ${chunks.length} chunks are healthy.`,
+      shown.length < chunks.length ? ` Showing ${shown.length}, the unhealthy ones first.` : ''));
+}
+
+export function showRepairs(plans) {
+  const ended = plan => plan.endedMillis > 0;
+  const shown = plans.toSorted((a, b) => ended(a) - ended(b) || b.id - a.id).slice(0, MAX_PLANS);
+  show('repairs', table(shown, 'No chunk is being repaired or moved.', [
+    ['Chunk', plan => plan.chunk],
+    ['Reason', plan => [words(plan.kind), element('small', plan.message)], 'wrap'],
+    ['Servers', plan => `${plan.from || '–'} → ${plan.to || '–'}`],
+    ['State', plan => state(plan.state)],
+    ['Progress', plan => ended(plan) ? dateTime(plan.endedMillis) : bar(plan.percent, 100)],
+  ]));
+}
+
+export function showBackups({target, backups, windows, problems}) {
+  show('backup-target', target);
+  show('backups',
+    ...problems.map(problem => element('p.error', problem)),
+    table(backups, target ? 'No backups.' : 'Set backup.target in polarj.conf to enable backups.', [
+      ['Backup', backup => element('code', backup.id)],
+      ['Taken', backup => dateTime(backup.millis)],
+      ['Data', backup => bytes(backup.dataBytes), 'number'],
+      ['Stored', backup => bytes(backup.storedBytes), 'number'],
+    ]),
+    ...windows.map(({fromMillis, toMillis}) =>
+      element('p.note', `Restorable from ${dateTime(fromMillis)} to ${dateTime(toMillis)}.`)));
+}
+
+export function showRuns(runs) {
+  show('runs', ...runs.map(run => Object.assign(
+    element('article.run',
+      element('h3', byId(run.action).textContent, state(run.state)),
+      element('small', dateTime(run.startedMillis)),
+      element('code', run.output.join('\n'))),
+    {id: `run-${run.action}`})));
+}

@@ -1,0 +1,168 @@
+package io.polarj.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.polarj.server.cluster.Cluster;
+import io.polarj.server.cluster.ClusterStart;
+import io.polarj.server.cluster.TestPorts;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Settings;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+
+/** Operates the console of a cluster of processes in headless Chromium. */
+@Tag("system")
+class ConsoleBrowserTest {
+  private static final String TOKEN = "0123456789abcdef";
+  private static final String MARKUP = "<img src=x onerror=alert(1)>";
+  private static final Duration LIMIT = Duration.ofMinutes(3);
+
+  @TempDir Path data;
+  @TempDir Path backups;
+  private ChromeDriver browser;
+
+  @BeforeEach
+  void startBrowser() {
+    ChromeOptions options =
+        new ChromeOptions()
+            .setBinary(onPath("chromium"))
+            .addArguments(
+                "--headless",
+                "--disable-gpu",
+                "--disable-quic",
+                "--no-first-run",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-sync",
+                "--disable-dev-shm-usage",
+                "--window-size=1440,1200");
+    if (System.getProperty("user.name").equals("root")) {
+      options.addArguments("--no-sandbox");
+    }
+    browser =
+        new ChromeDriver(
+            new ChromeDriverService.Builder()
+                .usingDriverExecutable(onPath("chromedriver"))
+                .withTimeout(LIMIT)
+                .build(),
+            options);
+  }
+
+  private static File onPath(String program) {
+    return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+        .map(directory -> new File(directory, program))
+        .filter(File::canExecute)
+        .findFirst()
+        .orElseThrow(() ->
+            new AssertionError(program + " is not on PATH; install chromium and chromium-driver"));
+  }
+
+  @AfterEach
+  void stopBrowser() {
+    if (browser != null) {
+      browser.quit();
+    }
+  }
+
+  @Test
+  void operatorWatchesAndChangesTheCluster() throws Exception {
+    Files.writeString(
+        data.resolve(Settings.FILE),
+        Tool.SMALL
+            + "replica.buffer.pool.size = 16M\nfailover.timeout = 0\nlock.wait.timeout = 600\nctrl.http.token = "
+            + TOKEN
+            + "\nbackup.target = "
+            + backups);
+    int port = TestPorts.freeBase();
+    try (Cluster _ = new ClusterStart(data, 0, port, true).run(_ -> {})) {
+      browser.get(
+          "http://admin:" + TOKEN + "@127.0.0.1:" + ClusterIdentity.read(data).adminPort() + "/");
+      awaitText("#health", "Healthy");
+      awaitText("#placement", "ChunkServer 3");
+      watchWorkload(
+          "jdbc:mariadb://127.0.0.1:" + port + "/shop?user=root&createDatabaseIfNotExist=true");
+
+      click("#backup");
+      click("#cancel");
+      confirm("add-reader");
+      assertThat(browser.findElements(By.id("run-backup"))).as("the cancelled backup").isEmpty();
+      confirm("backup");
+      awaitScript("document.querySelectorAll('#backups tbody tr').length === 1");
+      confirm("switchover");
+      awaitText("#nodes .node.primary", "replica-1");
+    }
+    awaitText("#health", "Unreachable");
+  }
+
+  private void watchWorkload(String url) throws SQLException {
+    try (SqlSession holder = SqlSession.open(url);
+        SqlSession waiter = SqlSession.open(url)) {
+      String table = "`" + MARKUP + "`";
+      holder.run(
+          "CREATE TABLE " + table + " (k VARCHAR(20) PRIMARY KEY)",
+          "BEGIN",
+          "INSERT " + table + " VALUES ('private')");
+      CompletableFuture<String> delete =
+          waiter.start("DELETE FROM " + table + " WHERE k = 'private'");
+      awaitText("#statements", MARKUP);
+      awaitText("#locks", MARKUP);
+      assertThat(browser.findElements(By.cssSelector("main img"))).isEmpty();
+      assertThat(browser.getPageSource()).doesNotContain("private");
+      holder.run("COMMIT");
+      delete.join();
+      await()
+          .atMost(LIMIT)
+          .until(() -> {
+            holder.run("SELECT 1");
+            return holds(
+                "['throughput', 'latency'].every(id => Chart.getChart(id).data.datasets.some(line => line.data.some(point => point.y > 0)))");
+          });
+    }
+  }
+
+  private void confirm(String action) {
+    click("#" + action);
+    click("#confirm");
+    awaitText("#run-" + action, "succeeded");
+  }
+
+  private void click(String selector) {
+    awaitScript("!document.querySelector('" + selector + "').disabled");
+    browser.findElement(By.cssSelector(selector)).click();
+  }
+
+  private boolean holds(String condition) {
+    return (Boolean) browser.executeScript("return " + condition);
+  }
+
+  private void awaitScript(String condition) {
+    await(condition).atMost(LIMIT).until(() -> holds(condition));
+  }
+
+  private void awaitText(String selector, String expected) {
+    await(selector)
+        .atMost(LIMIT)
+        .pollInterval(Duration.ofMillis(500))
+        .untilAsserted(() ->
+            assertThat(
+                    (String)
+                        browser.executeScript(
+                            "return document.querySelector(arguments[0])?.textContent", selector))
+                .contains(expected));
+  }
+}
