@@ -1,5 +1,6 @@
 package io.polarj.sql.catalog;
 
+import io.polarj.sql.lex.Keywords;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -50,6 +51,10 @@ final class ServerViews {
         VirtualTable.named("PLUGINS")
             .text("PLUGIN_NAME", "PLUGIN_VERSION", "PLUGIN_STATUS", "PLUGIN_TYPE")
             .empty(),
-        VirtualTable.named("KEYWORDS").text("WORD").number("RESERVED").empty());
+        VirtualTable.named("KEYWORDS")
+            .text("WORD")
+            .number("RESERVED")
+            .rows(s ->
+                Keywords.reservedWords().stream().map(word -> new Object[] {word, 1L}).toList()));
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.sql.lex;
 
+import java.util.List;
 import java.util.Set;
 
 /** Words of MySQL 8.0 that can not be names without quotes. */
@@ -35,5 +36,10 @@ public final class Keywords {
 
   public static boolean reserved(String upper) {
     return RESERVED.contains(upper);
+  }
+
+  /** The reserved words in alphabetical order. */
+  public static List<String> reservedWords() {
+    return RESERVED.stream().sorted().toList();
   }
 }
