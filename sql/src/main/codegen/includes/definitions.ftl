@@ -245,13 +245,13 @@ void IndexPart(List<Statement.IndexPart> parts) :
 {
     final String column;
     int length = 0;
+    boolean functional = false;
+    boolean descending = false;
 }
 {
-    <LPAREN> { unsupported("functional indexes"); }
-|
-    column = Name() [ <LPAREN> length = Size() <RPAREN> ]
-    [ <ASC> | <DESC> { unsupported("descending index columns"); } ]
-    { parts.add(new Statement.IndexPart(column, length)); }
+    ( column = ParenthesizedText() { functional = true; } | column = Name() [ <LPAREN> length = Size() <RPAREN> ] )
+    [ <ASC> | <DESC> { descending = true; } ]
+    { parts.add(new Statement.IndexPart(column, length, descending, functional)); }
 }
 
 Statement CreateIndex(boolean unique, IndexKind kind) :
@@ -342,7 +342,20 @@ String ParenthesizedText() :
     final Token first;
 }
 {
-    <LPAREN> { first = token; } Expression(ExprContext.ACCEPT_SUB_QUERY) <RPAREN> { return writtenFrom(first); }
+    <LPAREN> { first = token; } Expression(ExprContext.ACCEPT_SUB_QUERY) <RPAREN> { return portableFrom(first); }
+}
+
+JAVACODE String portableFrom(Token first)
+{
+    final List<io.polarj.sql.lex.Token> tokens = new ArrayList<io.polarj.sql.lex.Token>();
+    for (Token each = first; each != token.next; each = each.next) {
+        if (each.kind == CONCAT) {
+            unsupported("|| as CONCAT in a table definition");
+        }
+        require(each.kind != HOOK);
+        tokens.add((io.polarj.sql.lex.Token) each.getValue());
+    }
+    return io.polarj.sql.lex.PortableText.of(getOriginalSql(), tokens);
 }
 
 /** Adds to {@code elements} what the column says of the table. */
@@ -411,7 +424,12 @@ void ColumnAttribute(ColumnBuilder column, List<AlterAction> elements) :
 |
     [ text = ConstraintName() ] Check(elements, text)
 |
-    ( <GENERATED> | <AS> ) { unsupported("generated columns"); }
+    [ <GENERATED> <ALWAYS> ] <AS> text = ParenthesizedText() { column.generated(text, lexed(1).is("STORED")); }
+    {
+        if (lexed(1).is("STORED") || lexed(1).is("VIRTUAL")) {
+            getNextToken();
+        }
+    }
 }
 
 void CurrentTime() :

@@ -3,6 +3,7 @@ package io.polarj.sql.ast;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.Generation;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.Statement.AlterAction.Place;
 import io.polarj.sql.ast.Statement.AlterAction.PutColumn;
@@ -38,6 +39,7 @@ public final class ColumnBuilder {
   private boolean binary;
   private boolean nullable = true;
   private String defaultSql;
+  private Generation generation;
   private boolean autoIncrement;
   private boolean updatedNow;
   private String comment = "";
@@ -108,6 +110,10 @@ public final class ColumnBuilder {
     defaultSql = sql;
   }
 
+  public void generated(String sql, boolean stored) {
+    generation = new Generation(sql, stored ? Generation.Kind.STORED : Generation.Kind.VIRTUAL);
+  }
+
   public void autoIncrement() {
     autoIncrement = true;
     nullable = false;
@@ -133,6 +139,11 @@ public final class ColumnBuilder {
 
   /** {@code replaced} and {@code place} as in {@link PutColumn}. */
   public PutColumn put(String replaced, Place place) {
+    if (generation != null && (defaultSql != null || autoIncrement || updatedNow)) {
+      throw SqlError.WRONG_USAGE.with(
+          autoIncrement ? "AUTO_INCREMENT" : updatedNow ? "ON UPDATE" : "DEFAULT",
+          "generated column");
+    }
     boolean nothing = "NULL".equalsIgnoreCase(defaultSql);
     if (autoIncrement && !AUTO_INCREMENT_TYPES.contains(type.kind())) {
       throw SqlError.WRONG_FIELD_SPEC.with(name);
@@ -154,7 +165,8 @@ public final class ColumnBuilder {
             autoIncrement,
             updatedNow,
             comment,
-            collated || binary);
+            collated || binary,
+            generation);
     return new PutColumn(replaced, column, collated, indexes, place);
   }
 }

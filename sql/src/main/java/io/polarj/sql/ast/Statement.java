@@ -15,7 +15,7 @@ import org.apache.calcite.sql.SqlNode;
 public sealed interface Statement {
   /** A statement other than a query, DML, EXPLAIN or table DDL. It runs without a plan. */
   sealed interface Command extends Statement
-      permits SessionCommand, ViewCommand, AccountCommand, NamedCommand, Show {}
+      permits SessionCommand, LoadData, ViewCommand, AccountCommand, NamedCommand, Show {}
 
   /** A statement that changes definitions. */
   sealed interface Ddl extends Statement {
@@ -60,8 +60,19 @@ public sealed interface Statement {
     }
   }
 
-  /** A column of an index; {@code length} 0 when no prefix was given. */
-  record IndexPart(String column, int length) {}
+  /**
+   * A column of an index; {@code length} 0 when no prefix was given. In a functional part, {@code
+   * column} is the expression in parentheses.
+   */
+  record IndexPart(String column, int length, boolean descending, boolean functional) {
+    public IndexPart(String column, int length) {
+      this(column, length, false, false);
+    }
+
+    public IndexPart withColumn(String name) {
+      return new IndexPart(name, length, descending, false);
+    }
+  }
 
   /** Where the rows of CREATE TABLE ... SELECT come from. */
   record Rows(SqlNode query, InsertMode mode) {}

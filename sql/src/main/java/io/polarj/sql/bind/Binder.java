@@ -13,20 +13,16 @@ import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.ParameterType;
-import io.polarj.sql.validate.PolarTable;
 import io.polarj.sql.validate.TableLookup;
-import io.polarj.sql.validate.TableNames;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlWith;
-import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
  * Has a statement validated, makes relational algebra of it and types its expressions. Any thread;
@@ -88,14 +84,7 @@ public final class Binder {
 
   /** Binds a condition over a row of the table, which need not exist. */
   public RexNode bindCondition(SqlNode condition, TableDef table, SessionContext session) {
-    BindSession bind = new BindSession(TableLookup.of(table), session, List.of());
-    QueryBinder queries = new QueryBinder(bind);
-    SqlIdentifier name =
-        new SqlIdentifier(List.of(table.schema(), table.name()), SqlParserPos.ZERO);
-    SqlNode validated = bind.validator.expressions(List.of(condition), name).get(0);
-    PolarTable found = bind.validator.table(TableNames.of(name));
-    FromResult row = new FromBinder(bind, queries, null).scan(found, table.name());
-    return new ExpressionBinder(bind, queries, RowScope.over(bind, null, row)).condition(validated);
+    return TableExpressions.bind(condition, table, session, ExpressionBinder::condition);
   }
 
   private static BoundQuery query(

@@ -22,6 +22,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalProject;
@@ -112,7 +113,7 @@ final class DmlBinder {
   private static List<Integer> targets(TableDef def, List<String> names) {
     List<Integer> targets = new ArrayList<>();
     if (names.isEmpty()) {
-      for (int i = 0; i < def.columns().size(); i++) {
+      for (int i = 0; i < def.columns().size() && !def.columns().get(i).hidden(); i++) {
         targets.add(i);
       }
       return targets;
@@ -183,7 +184,10 @@ final class DmlBinder {
     return expression -> {
       if (expression instanceof SqlCall call && call.getOperator() == MySqlOperators.DEFAULT_OF) {
         int column = column(call.operand(0));
-        RexNode value = defaultOf(def.columns().get(column));
+        RexNode value = defaultOf(def, def.columns().get(column));
+        if (value != null && !RelOptUtil.InputFinder.bits(value).isEmpty()) {
+          throw SqlError.DEFAULT_OF_EXPRESSION.with();
+        }
         if (value == null) {
           throw SqlError.NO_DEFAULT_FOR_FIELD.with(def.columns().get(column).name());
         }
@@ -201,7 +205,7 @@ final class DmlBinder {
   private List<RexNode> defaults(TableDef def) {
     List<RexNode> defaults = new ArrayList<>(def.columns().size());
     for (ColumnDef column : def.columns()) {
-      RexNode value = defaultOf(column);
+      RexNode value = defaultOf(def, column);
       boolean first = value == null && column.type().kind() == TypeKind.ENUM;
       defaults.add(first ? bind.rex.constant(column.type().members().get(0)) : value);
     }
@@ -213,13 +217,17 @@ final class DmlBinder {
     List<RexNode> defaults = new ArrayList<>(Collections.nCopies(def.columns().size(), null));
     for (BoundAssignment assignment : assignments) {
       if (assignment.value() == null) {
-        defaults.set(assignment.column(), defaultOf(def.columns().get(assignment.column())));
+        defaults.set(assignment.column(), defaultOf(def, def.columns().get(assignment.column())));
       }
     }
     return defaults;
   }
 
-  private RexNode defaultOf(ColumnDef column) {
+  /** An expression default is over a row of the table. */
+  private RexNode defaultOf(TableDef table, ColumnDef column) {
+    if (column.hasExpressionDefault()) {
+      return TableExpressions.bind(column.defaultSql(), table, bind.session);
+    }
     if (column.defaultSql() == null) {
       return column.nullable() ? bind.rex.constant(null) : null;
     }

@@ -274,7 +274,7 @@ final class CatalogViews {
     views.asTables(session).forEach(tables::add);
     tables.forEach(table -> {
       TableDef shown = TimestampDefaults.inZone(table, session.timeZone());
-      for (int i = 0; i < table.columns().size(); i++) {
+      for (int i = 0; i < table.columns().size() && !table.columns().get(i).hidden(); i++) {
         rows.add(columnRow(shown, i));
       }
     });
@@ -319,7 +319,7 @@ final class CatalogViews {
       TableDescription.extra(column),
       "select,insert,update,references",
       column.comment(),
-      "",
+      TableDescription.expression(column),
       GeometryType.srid(type)
     };
   }
@@ -385,8 +385,8 @@ final class CatalogViews {
             table.schema(),
             name(index),
             position + 1L,
-            column.name(),
-            index.kind() == IndexKind.FULLTEXT ? null : "A",
+            column.hidden() ? null : column.name(),
+            index.kind() == IndexKind.FULLTEXT ? null : part.descending() ? "D" : "A",
             null,
             part.prefixLength() > 0 ? (Long) (long) part.prefixLength() : null,
             null,
@@ -395,7 +395,7 @@ final class CatalogViews {
             "",
             index.options().comment(),
             index.options().visible() ? "YES" : "NO",
-            null
+            column.hidden() ? TableDescription.expression(column) : null
           });
     });
     return rows;

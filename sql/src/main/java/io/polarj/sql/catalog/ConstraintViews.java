@@ -2,6 +2,7 @@ package io.polarj.sql.catalog;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.CheckConstraint;
+import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
@@ -66,7 +67,11 @@ record ConstraintViews(Catalog catalog) {
   private static void keyColumns(TableDef table, Rows rows) {
     for (IndexDef index : uniqueKeys(table)) {
       for (int i = 0; i < index.columns().size(); i++) {
-        String column = table.columns().get(index.columns().get(i).column()).name();
+        ColumnDef part = table.columns().get(index.columns().get(i).column());
+        if (part.hidden()) {
+          continue;
+        }
+        String column = part.name();
         rows.add(
             index.name(),
             CATALOG,

@@ -64,7 +64,7 @@ public final class CreateStatements {
   public String createTable(TableDef table, long nextAutoIncrement) {
     Collation collation = TableOptions.collation(table, catalog);
     List<String> lines = new ArrayList<>();
-    for (ColumnDef column : table.columns()) {
+    for (ColumnDef column : table.declaredColumns()) {
       lines.add("  " + columnLine(TimestampDefaults.inZone(column, zone), collation));
     }
     for (IndexDef index : TableDescription.orderedIndexes(table)) {
@@ -105,6 +105,12 @@ public final class CreateStatements {
     if (MySqlTypes.isText(column.type().kind())) {
       line.append(collationClause(column, tableCollation));
     }
+    if (column.generated()) {
+      line.append(" GENERATED ALWAYS AS ")
+          .append(column.generation().sql())
+          .append(' ')
+          .append(column.generation().kind());
+    }
     if (!column.nullable()) {
       line.append(" NOT NULL");
     } else if (column.type().kind() == TypeKind.TIMESTAMP) {
@@ -116,7 +122,7 @@ public final class CreateStatements {
     }
     if (column.defaultSql() != null) {
       line.append(" DEFAULT ").append(defaultClause(column));
-    } else if (column.nullable() && takesDefault(column.type())) {
+    } else if (column.nullable() && !column.generated() && takesDefault(column.type())) {
       line.append(" DEFAULT NULL");
     }
     if (column.onUpdateNow()) {
@@ -167,10 +173,13 @@ public final class CreateStatements {
     line.append(" (");
     for (int i = 0; i < index.columns().size(); i++) {
       IndexColumn part = index.columns().get(i);
-      line.append(i == 0 ? "" : ",").append(name(table.columns().get(part.column()).name()));
+      ColumnDef column = table.columns().get(part.column());
+      line.append(i == 0 ? "" : ",")
+          .append(column.hidden() ? column.generation().sql() : name(column.name()));
       if (part.prefixLength() > 0) {
         line.append('(').append(part.prefixLength()).append(')');
       }
+      line.append(part.descending() ? " DESC" : "");
     }
     IndexOptions options = index.options();
     line.append(options.usingBtree() ? ") USING BTREE" : ")");

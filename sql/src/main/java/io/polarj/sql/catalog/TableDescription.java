@@ -23,7 +23,7 @@ public final class TableDescription {
    */
   public static List<Object[]> columns(TableDef table, boolean full) {
     List<Object[]> rows = new ArrayList<>();
-    for (int i = 0; i < table.columns().size(); i++) {
+    for (int i = 0; i < table.columns().size() && !table.columns().get(i).hidden(); i++) {
       ColumnDef column = table.columns().get(i);
       List<Object> row = new ArrayList<>();
       row.add(column.name());
@@ -116,10 +116,19 @@ public final class TableDescription {
     return sql.startsWith("(") ? sql.substring(1, sql.length() - 1) : sql;
   }
 
+  /** The generation expression without its parentheses, or an empty string. */
+  static String expression(ColumnDef column) {
+    String sql = column.generated() ? column.generation().sql() : "()";
+    return sql.substring(1, sql.length() - 1);
+  }
+
   static String extra(ColumnDef column) {
     List<String> words = new ArrayList<>();
     if (column.autoIncrement()) {
       words.add("auto_increment");
+    }
+    if (column.generated()) {
+      words.add(column.generation().kind() + " GENERATED");
     }
     boolean generated =
         column.defaultSql() != null
@@ -147,8 +156,8 @@ public final class TableDescription {
               index.unique() ? 0L : 1L,
               index.primary() ? "PRIMARY" : index.name(),
               i + 1L,
-              column.name(),
-              index.kind() == IndexKind.FULLTEXT ? null : "A",
+              column.hidden() ? null : column.name(),
+              index.kind() == IndexKind.FULLTEXT ? null : part.descending() ? "D" : "A",
               null,
               part.prefixLength() > 0 ? (long) part.prefixLength() : null,
               null,
@@ -157,7 +166,7 @@ public final class TableDescription {
               "",
               index.options().comment(),
               index.options().visible() ? "YES" : "NO",
-              null
+              column.hidden() ? expression(column) : null
             });
       }
     }

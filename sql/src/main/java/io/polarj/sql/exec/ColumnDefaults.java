@@ -43,7 +43,7 @@ final class ColumnDefaults implements Defaults {
   @Override
   public ColumnDef checked(ColumnDef column, SessionContext session) {
     String sql = column.defaultSql();
-    if (sql == null) {
+    if (sql == null || column.hasExpressionDefault()) {
       return column;
     }
     Object value;
@@ -59,7 +59,7 @@ final class ColumnDefaults implements Defaults {
       boolean plain = digits == null || digits.isEmpty() || digits.equals("0");
       return column.withDefault("CURRENT_TIMESTAMP" + (plain ? "" : "(" + digits + ")"));
     }
-    return sql.startsWith("(") || value == null
+    return value == null
         ? column
         : TimestampDefaults.withOffset(column.withDefault(literal(value, column.type())));
   }

@@ -4,6 +4,7 @@ import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.Statement.InsertMode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.write.TableWriter;
@@ -20,6 +21,9 @@ import java.util.List;
 final class InsertRun {
   /** Stands for the keyword DEFAULT. */
   static final Object DEFAULT = new Object();
+
+  /** Stands for the implicit default of the column's type, such as 0. */
+  static final Object ZERO = new Object();
 
   private final InsertTarget target;
   private final TableDef def;
@@ -87,9 +91,14 @@ final class InsertRun {
 
   /** Inserts a row of these values for the target columns; the others get their defaults. */
   void insert(int[] columns, Object[] values) {
+    insert(columns, values, List.of());
+  }
+
+  /** {@code assignments} are the SET list of LOAD DATA, which reads the new row. */
+  void insert(int[] columns, Object[] values, List<RowChange.Assignment> assignments) {
     records++;
     extraFields = Arrays.asList(values).subList(columns.length, values.length);
-    Object[] row = row(columns, values);
+    Object[] row = row(columns, values, assignments);
     lastRow = row;
     if (writer.insert(row, onConflict)) {
       countStored(1);
@@ -103,28 +112,51 @@ final class InsertRun {
     storedAny = true;
   }
 
-  private Object[] row(int[] columns, Object[] values) {
-    int width = def.columns().size();
-    Object[] row = new Object[width];
-    if (columns.length < width) {
-      Arrays.fill(row, DEFAULT);
-    }
+  /** Expression defaults come last, because they can read the other columns. */
+  private Object[] row(int[] columns, Object[] values, List<RowChange.Assignment> assignments) {
+    Object[] given = new Object[def.columns().size()];
+    Arrays.fill(given, DEFAULT);
     for (int i = 0; i < columns.length; i++) {
-      row[columns[i]] = values[i];
+      given[columns[i]] = values[i];
     }
-    for (int i = 0; i < width; i++) {
-      boolean generated = i == autoIncrement && (row[i] == DEFAULT || row[i] == null);
-      row[i] = generated ? null : stored(i, row[i]);
+    Object[] row = new Object[given.length];
+    for (int i = 0; i < row.length; i++) {
+      if (!usesExpressionDefault(i, given)) {
+        row[i] = stored(i, given[i], row);
+      }
+    }
+    for (RowChange.Assignment assignment : assignments) {
+      int column = assignment.column();
+      given[column] = assignment.value().eval(row, execution);
+      row[column] = stored(column, given[column], row);
+    }
+    for (int i = 0; i < row.length; i++) {
+      if (usesExpressionDefault(i, given)) {
+        target.rows().generated().computeBefore(i, row, execution, records, target.ignore());
+        row[i] = stored(i, DEFAULT, row);
+      }
     }
     return row;
   }
 
-  private Object stored(int column, Object value) {
+  private boolean usesExpressionDefault(int column, Object[] given) {
+    return DEFAULT.equals(given[column]) && def.columns().get(column).hasExpressionDefault();
+  }
+
+  /** Returns null for the values that the {@link TableWriter} generates. */
+  private Object stored(int column, Object value, Object[] row) {
     ColumnDef definition = def.columns().get(column);
+    if (definition.generated()
+        || (column == autoIncrement && (DEFAULT.equals(value) || value == null))) {
+      return null;
+    }
+    if (ZERO.equals(value)) {
+      return definition.type().kind() == TypeKind.ENUM ? "" : ImplicitDefault.of(definition.type());
+    }
     Object given = value;
-    if (value == DEFAULT) {
+    if (DEFAULT.equals(value)) {
       if (target.defaults()[column] != null) {
-        given = target.defaults()[column].eval(Execution.NO_ROW, execution);
+        given = target.defaults()[column].eval(row, execution);
       } else if (definition.nullable()) {
         return null;
       } else if (session.strictMode() && !target.ignore()) {

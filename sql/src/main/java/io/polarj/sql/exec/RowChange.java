@@ -28,9 +28,10 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
     return assignments.stream().anyMatch(a -> columns.contains(a.column()));
   }
 
-  /** Whether one of the columns is set to the time of a change. */
+  /** Whether one of the columns can change without being assigned. */
   boolean stamps(List<Integer> columns) {
-    return columns.stream().anyMatch(c -> table.columns().get(c).onUpdateNow());
+    return columns.stream()
+        .anyMatch(c -> table.columns().get(c).onUpdateNow() || table.columns().get(c).generated());
   }
 
   /**

@@ -10,6 +10,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.temporary.TemporaryUndo;
+import io.polarj.sql.ast.LoadData;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.BoundQuery;
@@ -26,6 +27,7 @@ import io.polarj.sql.expr.StatementMemory;
 import io.polarj.sql.lex.Digest;
 import io.polarj.sql.lex.DigestedStatement;
 import io.polarj.sql.lex.StatementLimits;
+import io.polarj.sql.load.FileSource;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
@@ -110,6 +112,7 @@ public final class SqlEngine {
             yield List.of();
           }
           case Statement.Explain explain -> Explanation.columns(explain);
+          case LoadData _ -> throw SqlError.UNSUPPORTED_PS.with();
           case Statement.Ddl _, Statement.Command _ -> List.of();
         };
     return new PreparedStatementPlan(
@@ -208,6 +211,20 @@ public final class SqlEngine {
         sink,
         fresh ->
             plan(session, digest.text(), statement, parameters, engine.catalog().version(), fresh));
+  }
+
+  public void load(SessionContext session, LoadData load, FileSource files, ResultSink sink) {
+    LoadPlan.declareVariables(load, session);
+    Statement insert = new Statement.Dml(load.insert());
+    run(
+        session,
+        NO_PARAMETERS,
+        sink,
+        _ ->
+            new LoadPlan(
+                load,
+                (InsertPlan) planned(session, insert, NO_PARAMETERS, engine.catalog().version()),
+                files));
   }
 
   private void unplanned(
@@ -345,6 +362,7 @@ public final class SqlEngine {
   private static String written(StatementPlan plan) {
     return switch (plan) {
       case InsertPlan insert -> insert.target().table().name();
+      case LoadPlan load -> written(load.insert());
       case UpdatePlan update -> update.table().name();
       case null, default -> "";
     };

@@ -2,6 +2,7 @@ package io.polarj.sql.exec;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.TableDef;
@@ -16,6 +17,7 @@ import io.polarj.sql.bind.BoundStatement;
 import io.polarj.sql.bind.BoundUpdate;
 import io.polarj.sql.catalog.InformationSchema;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.exec.write.GeneratedColumns;
 import io.polarj.sql.exec.write.RowChecks;
 import io.polarj.sql.exec.write.WriteTarget;
 import io.polarj.sql.expr.Expr;
@@ -102,7 +104,10 @@ final class StatementPlanner {
   private static StatementPlan.Basis basis(
       BoundStatement bound, PlanContext context, long catalogVersion) {
     return new StatementPlan.Basis(
-        catalogVersion, context.tables(), bound.tablesForUpdate(), bound.cacheable());
+        catalogVersion,
+        context.tables(),
+        bound.tablesForUpdate(),
+        bound.cacheable() && context.reusable());
   }
 
   private StatementPlan query(BoundQuery query, PlanContext context, long catalogVersion) {
@@ -179,6 +184,7 @@ final class StatementPlanner {
     WriteTarget table =
         target(
             def, viewChecks(insert.table(), context), insert.mode() == InsertMode.IGNORE, context);
+    requireNoGeneratedValues(insert);
     Expr[] defaults = expressions(insert.defaults(), context);
     InsertTarget target =
         new InsertTarget(
@@ -213,6 +219,19 @@ final class StatementPlanner {
         source,
         types,
         TableScans.of(insert.table(), insert.source(), values) > 0);
+  }
+
+  private static void requireNoGeneratedValues(BoundInsert insert) {
+    TableDef table = insert.table().def();
+    for (int i = 0; i < insert.targetColumns().size(); i++) {
+      int position = i;
+      ColumnDef column = table.columns().get(insert.targetColumns().get(i));
+      if (column.generated()
+          && (insert.source() != null
+              || insert.rows().stream().anyMatch(row -> row.get(position) != null))) {
+        throw SqlError.VALUE_FOR_GENERATED_COLUMN.with(column.name(), table.name());
+      }
+    }
   }
 
   private static Set<TableAccess> accesses(PlanNode node) {
@@ -257,7 +276,13 @@ final class StatementPlanner {
   private WriteTarget target(
       TableDef def, RowChecks viewChecks, boolean ignore, PlanContext context) {
     RowChecks checks = viewChecks.andThen(RowChecks.of(def, binder, context.peek().session()));
-    return new WriteTarget(engine, def, context.ordinal(def), checks, ignore);
+    return new WriteTarget(
+        engine,
+        def,
+        context.ordinal(def),
+        new GeneratedColumns(def, context.peek().session()),
+        checks,
+        ignore);
   }
 
   private RowChange change(
@@ -268,18 +293,28 @@ final class StatementPlanner {
       PlanContext context) {
     List<RowChange.Assignment> compiled = new ArrayList<>();
     for (BoundAssignment assignment : assignments) {
+      ColumnDef column = def.columns().get(assignment.column());
+      if (column.generated()) {
+        if (assignment.value() != null) {
+          throw SqlError.VALUE_FOR_GENERATED_COLUMN.with(column.name(), def.name());
+        }
+        continue;
+      }
       Expr value =
           assignment.value() != null
               ? toStore(assignment.value(), context)
-              : defaultOf(def, assignment.column(), defaults);
+              : defaultOf(def, offset, assignment.column(), defaults);
       compiled.add(new RowChange.Assignment(assignment.column(), value));
     }
     return new RowChange(def, offset, compiled);
   }
 
-  private static Expr defaultOf(TableDef def, int column, Expr[] defaults) {
+  private static Expr defaultOf(TableDef def, int offset, int column, Expr[] defaults) {
     if (defaults[column] != null) {
-      return defaults[column];
+      return offset == 0
+          ? defaults[column]
+          : (row, execution) ->
+              defaults[column].eval(Arrays.copyOfRange(row, offset, row.length), execution);
     }
     if (!def.columns().get(column).nullable()) {
       throw SqlError.NO_DEFAULT_FOR_FIELD.with(def.columns().get(column).name());

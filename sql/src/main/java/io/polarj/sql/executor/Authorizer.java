@@ -33,6 +33,7 @@ import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.AccountCommand;
 import io.polarj.sql.ast.AccountReference;
 import io.polarj.sql.ast.Assignment;
+import io.polarj.sql.ast.LoadData;
 import io.polarj.sql.ast.NamedCommand;
 import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.ast.Show;
@@ -66,6 +67,8 @@ final class Authorizer {
     switch (statement) {
       case Statement.Query _, Statement.Dml _, Statement.Explain _ -> {} // checked by the binder
       case NamedCommand _ -> {} // the prepared statement is checked when it runs
+      case LoadData load when load.local() -> {} // the binder checks the table
+      case LoadData _ -> privileges.requireGlobal(Privilege.FILE);
       case Statement.Ddl ddl -> ddl(ddl);
       case SessionCommand command -> sessionCommand(command);
       case AccountCommand command -> account(command);

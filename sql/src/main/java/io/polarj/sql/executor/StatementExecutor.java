@@ -7,6 +7,7 @@ import io.polarj.sql.admin.SessionStatements;
 import io.polarj.sql.admin.ShowStatement;
 import io.polarj.sql.admin.ViewStatements;
 import io.polarj.sql.ast.AccountCommand;
+import io.polarj.sql.ast.LoadData;
 import io.polarj.sql.ast.NamedCommand;
 import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.ast.Show;
@@ -20,10 +21,13 @@ import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.StatementKind;
 import io.polarj.sql.lex.StatementLimits;
+import io.polarj.sql.load.FileSource;
+import io.polarj.sql.load.ServerFiles;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.variable.TableVariables;
 import java.io.UncheckedIOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +44,7 @@ public final class StatementExecutor {
 
   private final SqlEngine engine;
   private final Session session;
+  private final FileSource clientFiles;
   private final StrandedWriter stranded;
   private final SessionStatements sessionStatements;
   private final NamedStatements named;
@@ -49,6 +54,16 @@ public final class StatementExecutor {
   private SqlException lastError;
 
   public StatementExecutor(SqlEngine engine, Session session) {
+    this(
+        engine,
+        session,
+        _ -> {
+          throw SqlError.LOCAL_FILES_DISABLED.with();
+        });
+  }
+
+  public StatementExecutor(SqlEngine engine, Session session, FileSource clientFiles) {
+    this.clientFiles = clientFiles;
     this.engine = engine;
     this.session = session;
     this.stranded = new StrandedWriter(engine.server(), session);
@@ -136,6 +151,14 @@ public final class StatementExecutor {
       case ViewCommand command -> views.run(command, sink);
       case Statement.RenameTable rename when views.renamesViews(rename) ->
           views.rename(rename, sink);
+      case LoadData load ->
+          engine.load(
+              session,
+              load,
+              load.local()
+                  ? clientFiles
+                  : new ServerFiles(session.variable(TableVariables.SECURE_FILE_PRIV)),
+              sink);
       case NamedCommand command -> named.run(command, sink);
       case Show show -> new ShowStatement(show, session, engine).run(sink);
       case Statement.Query _, Statement.Dml _, Statement.Explain _, Statement.Ddl _ ->

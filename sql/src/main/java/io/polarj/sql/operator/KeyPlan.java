@@ -2,6 +2,7 @@ package io.polarj.sql.operator;
 
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.IndexColumn;
 import io.polarj.sql.expr.Expr;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,10 +22,10 @@ public final class KeyPlan {
 
   /**
    * A column that equals one of some values. {@code nullSafe}: NULL equals NULL ({@code <=>}, IS
-   * NULL). {@code prefixLength}: of the index part, 0 for all.
+   * NULL).
    */
   public record Equality(
-      ColumnType column, int prefixLength, List<Value> values, boolean nullSafe) {
+      ColumnType column, IndexColumn part, List<Value> values, boolean nullSafe) {
     public Equality {
       values = List.copyOf(values);
     }
@@ -128,7 +129,7 @@ public final class KeyPlan {
     if (given == null) {
       return equality.nullSafe() ? null : KeyConversion.NOTHING;
     }
-    return source.conversion().equal(given, equality.prefixLength(), execution);
+    return source.conversion().equal(given, equality.part().prefixLength(), execution);
   }
 
   /** Null when any value may match. */
@@ -155,7 +156,7 @@ public final class KeyPlan {
         distinct.add(value);
       }
     }
-    return distinct;
+    return equality.part().descending() ? distinct.reversed() : distinct;
   }
 
   private KeyRange bounded(Object[] prefix, Object[] outer, Execution execution) {

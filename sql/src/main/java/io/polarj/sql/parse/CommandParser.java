@@ -79,11 +79,11 @@ final class CommandParser {
       case "EXECUTE" -> this::execute;
       case "DEALLOCATE", "DROP" ->
           tokens.accept("PREPARE") ? () -> new NamedCommand.Deallocate(statementName()) : null;
+      case "LOAD" -> new LoadDataParser(tokens)::parse;
       case "STANDBY" -> this::standby;
       case "CHECKSUM",
           "REPAIR",
           "HANDLER",
-          "LOAD",
           "CALL",
           "RESET",
           "SHUTDOWN",

@@ -192,7 +192,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
   private int operator(String text) {
     if (text.equals("(")) {
       depth++;
-      if (definition && (after("DEFAULT") || after("CHECK"))) {
+      if (definition && opensExpression()) {
         expressionDepth = Math.min(expressionDepth, depth);
       }
     } else if (text.equals(")")) {
@@ -204,6 +204,18 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
           : SqlParserImplConstants.OR;
     }
     return KINDS.getOrDefault(text, SqlParserImplConstants.RESERVED);
+  }
+
+  /** In DDL: a default, a CHECK, a generated column or a functional key part. */
+  private boolean opensExpression() {
+    if (!after("AS") && !before(1).isOperator("(") && !before(1).isOperator(",")) {
+      return after("DEFAULT") || after("CHECK");
+    }
+    int first = 1;
+    while (ahead(first).isOperator("(")) {
+      first++;
+    }
+    return Stream.of("SELECT", "WITH", "VALUES").noneMatch(ahead(first)::is);
   }
 
   private static RuntimeException unsupported(String what) {

@@ -187,4 +187,8 @@ final class TokenCursor {
             sql, Stream.concat(part.stream(), Stream.of(tokens.getLast())).toList(), options)
         .statement();
   }
+
+  ParserOptions options() {
+    return options;
+  }
 }

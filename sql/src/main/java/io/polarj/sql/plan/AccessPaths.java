@@ -95,6 +95,8 @@ final class AccessPaths {
       double rowsRead) {
     Sarg.Finder finder = new Sarg.Finder(offset, types, known, compilation.outer());
     List<Sarg> sargs = new ArrayList<>(finder.find(conditions));
+    sargs.addAll(
+        finder.find(IndexedExpressions.implied(conditions, def, offset, context, compilation)));
     if (locks()) {
       sargs.addAll(finder.findSubQueries(conditions));
     }
@@ -408,7 +410,7 @@ final class AccessPaths {
           || parts.get(at).prefixLength() > 0) {
         return 0;
       }
-      int wantedDirection = wanted.descending() ? -1 : 1;
+      int wantedDirection = wanted.descending() != parts.get(at).descending() ? -1 : 1;
       if (direction != 0 && direction != wantedDirection) {
         return 0;
       }
@@ -444,7 +446,7 @@ final class AccessPaths {
       equal.add(
           new KeyPlan.Equality(
               types.get(sarg.column()),
-              index.columns().get(i).prefixLength(),
+              index.columns().get(i),
               values,
               sarg.kind() == Sarg.Kind.NULL_SAFE_EQUAL));
     }

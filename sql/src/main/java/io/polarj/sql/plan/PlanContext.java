@@ -5,6 +5,7 @@ import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.bind.TableExpressions;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.VirtualScanNode;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rex.RexNode;
 
 /**
  * What the planning of one statement shares: the tables it found so far (their places in the list
@@ -20,6 +22,8 @@ import org.apache.calcite.rel.RelNode;
  * they are known, and where figures about tables come from. One thread, one use.
  */
 public final class PlanContext {
+  private record ColumnOf(long table, int column) {}
+
   private final Execution peek;
   private final boolean parametersKnown;
   private final Function<TableDef, Table> opener;
@@ -30,6 +34,8 @@ public final class PlanContext {
   private final ScanLocking locking;
   private final Engine engine;
   private boolean keysFirst;
+  private boolean reusable = true;
+  private final Map<ColumnOf, RexNode> generations = new HashMap<>();
   private int slots;
   private final Map<RelNode, Integer> sharedSlots = new HashMap<>();
 
@@ -109,5 +115,23 @@ public final class PlanContext {
   /** The slot through which two operators share the rows of a table. */
   int slotOf(RelNode table) {
     return sharedSlots.computeIfAbsent(table, _ -> newSlot());
+  }
+
+  /** The bound expression of a generated column. */
+  RexNode generation(TableDef table, int column) {
+    return generations.computeIfAbsent(
+        new ColumnOf(table.id(), column),
+        _ ->
+            TableExpressions.bind(
+                table.columns().get(column).generation().sql(), table, peek.session()));
+  }
+
+  /** Whether the plan is also correct for other parameter values. */
+  public boolean reusable() {
+    return reusable;
+  }
+
+  void dependsOnParameterValues() {
+    reusable = false;
   }
 }

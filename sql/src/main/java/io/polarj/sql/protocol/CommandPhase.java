@@ -58,7 +58,8 @@ final class CommandPhase {
     this.session = session;
     this.handshake = handshake;
     this.reply = new ReplyWriter(channel.writer(), caps);
-    StatementExecutor statements = new StatementExecutor(server.engine(), session);
+    StatementExecutor statements =
+        new StatementExecutor(server.engine(), session, ClientFile.source(channel, session, caps));
     this.executor = new MeasuredStatements(statements, session);
     this.prepared = new PreparedStatements(reply, session, statements);
     this.foundRows = (caps & Capabilities.FOUND_ROWS) != 0;
@@ -228,7 +229,7 @@ final class CommandPhase {
     if (definition == null) {
       throw SqlError.NO_SUCH_TABLE.with(schema, table);
     }
-    for (ColumnDef column : definition.columns()) {
+    for (ColumnDef column : definition.declaredColumns()) {
       if (!session.privileges().sees(resource.withColumn(column.name()))) {
         continue;
       }

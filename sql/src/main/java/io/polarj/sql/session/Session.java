@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * A client's session. It holds the account, the current database and the statement counters, and
@@ -289,6 +290,11 @@ public final class Session implements SessionContext, Client {
   @Override
   public <T> T variable(SystemVariable<T> variable) {
     return variables.get(variable);
+  }
+
+  @Override
+  public <T> T withDefaultVariables(Supplier<T> work) {
+    return variables.withBuiltInDefaults(work);
   }
 
   @Override

@@ -21,6 +21,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** What running statements see of their session. One thread at a time. */
 public interface SessionContext {
@@ -68,6 +69,11 @@ public interface SessionContext {
 
   private <T> Object sqlValue(SystemVariable<T> variable) {
     return variable.type().toSql(variable(variable));
+  }
+
+  /** Runs the work as if every session variable had its built-in default. */
+  default <T> T withDefaultVariables(Supplier<T> work) {
+    return work.get();
   }
 
   /** The value of @name, null when unset. */

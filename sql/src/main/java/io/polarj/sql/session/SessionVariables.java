@@ -8,6 +8,7 @@ import io.polarj.sql.variable.Variables;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** A session's system variables and user variables. Used by the connection's thread only. */
 public final class SessionVariables {
@@ -52,5 +53,15 @@ public final class SessionVariables {
 
   void user(String name, UserVariable value) {
     userVariables.put(name.toLowerCase(Locale.ROOT), value);
+  }
+
+  <T> T withBuiltInDefaults(Supplier<T> work) {
+    VariableValues own = values;
+    values = VariableValues.DEFAULTS;
+    try {
+      return work.get();
+    } finally {
+      values = own;
+    }
   }
 }

@@ -76,7 +76,9 @@ record FromColumns(
   static FromColumns of(Item item) {
     List<Column> star = new ArrayList<>();
     for (int i = 0; i < item.rowType().getFieldCount(); i++) {
-      star.add(new Column(item, i));
+      if (item.table() == null || !item.table().def().columns().get(i).hidden()) {
+        star.add(new Column(item, i));
+      }
     }
     return new FromColumns(List.of(item), star, Map.of(), List.of());
   }

@@ -101,8 +101,6 @@ final class CompatibilityVariables {
           readOnly("innodb_file_per_table", GLOBAL, BOOLEAN, true),
           readOnly("innodb_flush_log_at_trx_commit", GLOBAL, UNSIGNED, 1L),
           readOnly("sync_binlog", GLOBAL, UNSIGNED, 1L),
-          readOnly("local_infile", GLOBAL, BOOLEAN, false),
-          readOnly("secure_file_priv", GLOBAL, TEXT, ""),
           readOnly("basedir", GLOBAL, TEXT, "/"),
           readOnly("socket", GLOBAL, TEXT, ""));
 

@@ -47,7 +47,8 @@ class BindTest {
       TableDefinition.of(
           (Statement.CreateTable)
               MySqlParser.parse("CREATE TABLE sbtest1 (id INT PRIMARY KEY, extra INT)"),
-          "other");
+          "other",
+          null);
 
   static final TableLookup TABLES =
       new TableLookup() {
@@ -70,7 +71,7 @@ class BindTest {
       };
 
   private static TableDef define(String sql) {
-    return TableDefinition.of((Statement.CreateTable) MySqlParser.parse(sql), "test");
+    return TableDefinition.of((Statement.CreateTable) MySqlParser.parse(sql), "test", null);
   }
 
   static BoundStatement bind(String sql) {

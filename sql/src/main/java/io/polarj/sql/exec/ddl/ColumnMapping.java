@@ -38,7 +38,8 @@ record ColumnMapping(TableDef before, TableDef after, List<Integer> sources) {
     ColumnDef column = after.columns().get(ordinal);
     return sources.get(ordinal) == ordinal
         && old.type().equals(column.type())
-        && old.nullable() == column.nullable();
+        && old.nullable() == column.nullable()
+        && (!column.generated() || column.generation().equals(old.generation()));
   }
 
   boolean addsAutoIncrement() {
@@ -52,6 +53,7 @@ record ColumnMapping(TableDef before, TableDef after, List<Integer> sources) {
     ColumnDef old = before.columns().get(before.column(oldName));
     ColumnDef column = successor(oldName);
     return (column.autoIncrement() && !old.autoIncrement())
+        || (column.generated() && !column.generation().equals(old.generation()))
         || (!strict && old.nullable() && !column.nullable())
         || !includes(column.type(), old.type());
   }

@@ -114,6 +114,7 @@ record ConstraintRules(
   }
 
   private void validateChild(TableDef child, ForeignKey key, boolean added) {
+    new ColumnExpressions(child, session).validateForeignKey(key);
     int[] columns = child.ordinals(key.columns());
     for (int ordinal : columns) {
       ColumnDef column = child.columns().get(ordinal);
@@ -144,6 +145,9 @@ record ConstraintRules(
       }
       ColumnDef referencing = child.columns().get(child.column(key.columns().get(i)));
       ColumnDef referenced = parent.columns().get(columns[i]);
+      if (referenced.virtual()) {
+        throw SqlError.FK_VIRTUAL_COLUMN.with(key.name(), referenced.name());
+      }
       if (!compatible(referencing.type(), referenced.type())) {
         throw SqlError.FK_INCOMPATIBLE_COLUMNS.with(
             referencing.name(), referenced.name(), key.name());

@@ -204,7 +204,8 @@ public final class DdlExecutor {
                 TableOptions.withCollation(create.options(), collation),
                 create.collated(),
                 null),
-            schema);
+            schema,
+            session);
     create(store(create.temporary()), definition, create.constraints());
   }
 

@@ -9,13 +9,17 @@ import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.Statement.AlterAction;
 import io.polarj.sql.ast.Statement.CreateTable;
-import io.polarj.sql.ast.Statement.IndexPart;
 import io.polarj.sql.ast.Statement.IndexSpec;
 import io.polarj.sql.ast.TableName;
+import io.polarj.sql.bind.TableExpressions;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.exec.write.GeneratedColumns;
 import io.polarj.sql.exec.write.GeneratedIds;
+import io.polarj.sql.expr.EvalContext;
+import io.polarj.sql.expr.Expr;
+import io.polarj.sql.expr.RexCompiler;
 import io.polarj.sql.expr.StoreConversion;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.Collations;
@@ -29,6 +33,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -69,9 +74,7 @@ final class TableAlteration {
     this.session = session;
     this.defaults = defaults;
     this.options = new LinkedHashMap<>(old.options());
-    for (int i = 0; i < old.columns().size(); i++) {
-      parts.add(new Part(old.columns().get(i), i));
-    }
+    old.declaredColumns().forEach(column -> parts.add(new Part(column, parts.size())));
     for (IndexDef index : old.indexes()) {
       keptIndexes.put(index.name(), index);
       if (!index.columns().isEmpty()) {
@@ -188,6 +191,9 @@ final class TableAlteration {
     if (put.replaced() != null) {
       at = find(put.replaced());
       source = parts.get(at).source();
+      if (parts.get(at).column().virtual() != column.virtual()) {
+        throw SqlError.UNSUPPORTED_FOR_GENERATED_COLUMN.with("Changing the STORED status");
+      }
       renameInIndexes(parts.remove(at).column().name(), column.name());
     }
     if (put.place() != null) {
@@ -229,7 +235,7 @@ final class TableAlteration {
             index.primary(),
             index.unique(),
             index.parts().stream()
-                .map(p -> p.column().equalsIgnoreCase(from) ? new IndexPart(to, p.length()) : p)
+                .map(p -> p.column().equalsIgnoreCase(from) ? p.withColumn(to) : p)
                 .toList(),
             index.options()));
   }
@@ -242,6 +248,9 @@ final class TableAlteration {
   /** The validated new definition, still without constraints. */
   ColumnMapping result() {
     TableDef table = definition();
+    table.columns().stream()
+        .filter(ColumnDef::hidden)
+        .forEach(column -> parts.add(new Part(column, old.columns().indexOf(column))));
     List<IndexDef> identified = table.indexes().stream().map(this::withExistingId).toList();
     return new ColumnMapping(
         old, table.withIndexes(identified), parts.stream().map(Part::source).toList());
@@ -275,6 +284,7 @@ final class TableAlteration {
             .map(column ->
                 old.columns().contains(column) ? column : defaults.checked(column, session))
             .toList();
+    new ColumnExpressions(old, session).requireInputsRemain(columns, indexes);
     return TableDefinition.of(
         new CreateTable(
             new TableName(old.schema(), old.name()),
@@ -286,7 +296,8 @@ final class TableAlteration {
             TableOptions.withCollation(options, collation),
             Set.of(),
             null),
-        old.schema());
+        old.schema(),
+        session);
   }
 
   /**
@@ -308,6 +319,7 @@ final class TableAlteration {
     for (int i = 0; i < parts.size(); i++) {
       values.add(value(parts.get(i).source(), target.columns().get(i), number));
     }
+    ObjIntConsumer<Object[]> expressions = expressions(target);
     Consumer<Object[]> checks = defaults.checks(target, session);
     return row -> {
       number[0]++;
@@ -319,13 +331,46 @@ final class TableAlteration {
         ids.assign(made);
         ids.inserted(made);
       }
+      expressions.accept(made, number[0]);
       checks.accept(made);
       return made;
     };
   }
 
+  /**
+   * Computes the expression defaults of added columns and all generated columns, given the row's
+   * number.
+   */
+  private ObjIntConsumer<Object[]> expressions(TableDef target) {
+    Map<Integer, Expr> added = new TreeMap<>();
+    for (int i = 0; i < parts.size(); i++) {
+      ColumnDef column = target.columns().get(i);
+      if (parts.get(i).source() < 0 && column.hasExpressionDefault()) {
+        added.put(
+            i,
+            new RexCompiler(null)
+                .toStore(TableExpressions.bind(column.defaultSql(), target, session)));
+      }
+    }
+    GeneratedColumns generated = new GeneratedColumns(target, session);
+    EvalContext context = new EvalContext(null, session);
+    context.strict(true);
+    return (row, number) -> {
+      added.forEach((column, value) -> {
+        generated.computeBefore(column, row, context, number, false);
+        row[column] =
+            StoreConversion.toColumn(
+                value.eval(row, context), target.columns().get(column), session, number, false);
+      });
+      generated.compute(row, context, number, false);
+    };
+  }
+
   /** What a column gets of an old row; {@code number} holds the row's place. */
   private Function<Object[], Object> value(int source, ColumnDef column, int[] number) {
+    if (column.generated() || (source < 0 && column.hasExpressionDefault())) {
+      return _ -> null;
+    }
     if (source < 0) {
       Supplier<Object> added =
           column.autoIncrement() ? () -> null : defaults.values(column, session);

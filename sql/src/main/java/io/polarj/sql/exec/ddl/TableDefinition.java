@@ -10,6 +10,7 @@ import io.polarj.sql.ast.Statement.CreateTable;
 import io.polarj.sql.ast.Statement.IndexPart;
 import io.polarj.sql.ast.Statement.IndexSpec;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.session.SessionContext;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,7 +23,7 @@ import java.util.Set;
 
 /** Checks what CREATE TABLE and CREATE INDEX say, and makes definitions of it. Stateless. */
 public final class TableDefinition {
-  private static final int MAX_KEY_BYTES = 3072;
+  static final int MAX_KEY_BYTES = 3072;
   private static final int MAX_ROW_BYTES = 65535;
 
   private static final String PRIMARY = "PRIMARY";
@@ -33,7 +34,7 @@ public final class TableDefinition {
   /**
    * The checked definition with ids 0; the primary index is first, hidden when none was written.
    */
-  public static TableDef of(CreateTable create, String schema) {
+  public static TableDef of(CreateTable create, String schema, SessionContext session) {
     if (create.columns().isEmpty()) {
       throw SqlError.TABLE_MUST_HAVE_COLUMNS.with();
     }
@@ -48,6 +49,19 @@ public final class TableDefinition {
       }
     }
     checkRowSize(columns);
+    ColumnExpressions expressions =
+        new ColumnExpressions(
+            new TableDef(
+                0,
+                0,
+                schema,
+                create.name().name(),
+                columns,
+                List.of(new IndexDef(0, HIDDEN, true, true, List.of())),
+                Map.of()),
+            session);
+    expressions.validate();
+    columns.addAll(FunctionalIndexes.hiddenColumns(create.indexes(), expressions));
     List<IndexDef> indexes = new ArrayList<>();
     for (int i = 0; i < create.indexes().size(); i++) {
       if (!isRedundant(create.indexes(), i)) {
@@ -103,9 +117,17 @@ public final class TableDefinition {
         index.primary(),
         index.unique(),
         index.columns().stream()
-            .map(p -> new IndexPart(table.columns().get(p.column()).name(), p.prefixLength()))
+            .map(part -> written(part, table.columns().get(part.column())))
             .toList(),
         index.options());
+  }
+
+  private static IndexPart written(IndexColumn part, ColumnDef column) {
+    return new IndexPart(
+        column.hidden() ? column.generation().sql() : column.name(),
+        part.prefixLength(),
+        part.descending(),
+        column.hidden());
   }
 
   private static void checkNames(List<ColumnDef> columns) {
@@ -133,20 +155,26 @@ public final class TableDefinition {
   static IndexDef index(IndexSpec spec, List<ColumnDef> columns, List<IndexDef> existing) {
     IndexKind kind =
         SearchIndexes.kind(
-            spec,
-            spec.parts().stream()
-                .map(part -> columns.get(ordinal(columns, part.column())))
-                .toList());
+            spec, spec.parts().stream().map(part -> columns.get(ordinal(columns, part))).toList());
     List<IndexColumn> parts = new ArrayList<>();
     int bytes = 0;
     for (IndexPart part : spec.parts()) {
-      int ordinal = ordinal(columns, part.column());
+      int ordinal = ordinal(columns, part);
       ColumnDef column = columns.get(ordinal);
+      if (spec.primary() && column.virtual()) {
+        throw column.hidden()
+            ? SqlError.FUNCTIONAL_PRIMARY_KEY.with()
+            : SqlError.UNSUPPORTED_FOR_GENERATED_COLUMN.with(
+                "Defining a virtual generated column as primary key");
+      }
       if (parts.stream().anyMatch(p -> p.column() == ordinal)) {
         throw SqlError.DUP_FIELDNAME.with(column.name());
       }
       parts.add(
-          new IndexColumn(ordinal, kind == IndexKind.BTREE ? prefix(column, part.length()) : 0));
+          new IndexColumn(
+              ordinal,
+              kind == IndexKind.BTREE ? prefix(column, part.length()) : 0,
+              part.descending()));
       bytes += keyBytes(column.type(), parts.getLast().prefixLength());
     }
     if (kind == IndexKind.BTREE && bytes > MAX_KEY_BYTES) {
@@ -174,7 +202,11 @@ public final class TableDefinition {
         spec.options().withKind(kind));
   }
 
-  private static int ordinal(List<ColumnDef> columns, String name) {
+  private static int ordinal(List<ColumnDef> columns, IndexPart part) {
+    String name = part.column();
+    if (part.functional()) {
+      return FunctionalIndexes.ordinal(columns, name);
+    }
     for (int i = 0; i < columns.size(); i++) {
       if (columns.get(i).name().equalsIgnoreCase(name)) {
         return i;
@@ -185,7 +217,10 @@ public final class TableDefinition {
 
   private static String chosenName(
       IndexSpec spec, List<ColumnDef> columns, List<IndexDef> existing) {
-    String base = columns.get(ordinal(columns, spec.parts().get(0).column())).name();
+    String base =
+        spec.parts().getFirst().functional()
+            ? FunctionalIndexes.DEFAULT_NAME
+            : columns.get(ordinal(columns, spec.parts().get(0))).name();
     String name = base;
     for (int i = 2; taken(name, existing); i++) {
       name = base + "_" + i;

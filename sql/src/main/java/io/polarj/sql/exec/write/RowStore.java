@@ -161,6 +161,7 @@ final class RowStore {
     private final Reference reference;
     private final ForeignKey key;
     private final KeyColumns parentColumns;
+    private GeneratedColumns generated;
 
     Children(Reference reference) {
       this.reference = reference;
@@ -225,12 +226,20 @@ final class RowStore {
           } else if (!columns.copyChanges(parentColumns, before, after, values)) {
             throw violation();
           }
+          generated(child.def()).compute(values, execution, 1, false);
           store.update(row, values);
         }
       } catch (DuplicateKey e) {
         throw SqlError.FOREIGN_DUPLICATE_KEY.with(
             table.def().name(), keyText(after), child.def().name(), e.index());
       }
+    }
+
+    private GeneratedColumns generated(TableDef child) {
+      if (generated == null) {
+        generated = new GeneratedColumns(child, execution.session());
+      }
+      return generated;
     }
 
     /** Applies InnoDB's limits: the depth, and no update of a table that is being updated. */

@@ -31,6 +31,7 @@ public final class TableWriter {
   private final Table table;
   private final RowStore store;
   private final GeneratedIds ids;
+  private int rowNumber;
 
   TableWriter(WriteTarget target, Execution execution, int expectedInserts) {
     this.target = target;
@@ -50,6 +51,7 @@ public final class TableWriter {
   public boolean insert(Object[] row, ConflictHandler onConflict) {
     boolean inserted =
         write(() -> {
+          target.generated().compute(row, execution, ++rowNumber, target.ignore());
           target.checks().require(row, execution);
           ids.assign(row);
           if (onConflict != null) {
@@ -66,6 +68,7 @@ public final class TableWriter {
 
   public boolean update(Row current, Object[] row) {
     return write(() -> {
+      target.generated().compute(row, execution, ++rowNumber, target.ignore());
       target.checks().require(row, execution);
       store.update(current, row);
       ids.updated(current, row);

@@ -11,7 +11,13 @@ import io.polarj.sql.operator.Execution;
  * @param ignore whether a row that violates a constraint is skipped with a warning
  */
 public record WriteTarget(
-    Engine engine, TableDef table, int ordinal, RowChecks checks, boolean ignore) {
+    Engine engine,
+    TableDef table,
+    int ordinal,
+    GeneratedColumns generated,
+    RowChecks checks,
+    boolean ignore) {
+
   public TableWriter open(Execution execution) {
     return open(execution, 0);
   }

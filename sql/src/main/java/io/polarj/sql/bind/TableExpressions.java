@@ -1,0 +1,41 @@
+package io.polarj.sql.bind;
+
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.parse.MySqlParser;
+import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.validate.TableLookup;
+import io.polarj.sql.validate.TableNames;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.parser.SqlParserPos;
+
+/** Binds the expressions in a table's definition over one of its rows. The table need not exist. */
+public final class TableExpressions {
+  private TableExpressions() {}
+
+  /** Binds with default variables, so that the types do not depend on the writer's session. */
+  public static RexNode bind(String sql, TableDef table, SessionContext session) {
+    return session.withDefaultVariables(
+        () -> bind(MySqlParser.parseExpression(sql), table, session, ExpressionBinder::bind));
+  }
+
+  static RexNode bind(
+      SqlNode expression,
+      TableDef table,
+      SessionContext session,
+      BiFunction<ExpressionBinder, SqlNode, RexNode> binding) {
+    BindSession bind = new BindSession(TableLookup.of(table), session, List.of());
+    QueryBinder queries = new QueryBinder(bind);
+    SqlIdentifier name =
+        new SqlIdentifier(List.of(table.schema(), table.name()), SqlParserPos.ZERO);
+    SqlNode validated = bind.validator.expressions(List.of(expression), name).getFirst();
+    FromResult row =
+        new FromBinder(bind, queries, null)
+            .scan(bind.validator.table(TableNames.of(name)), table.name());
+    return binding.apply(
+        new ExpressionBinder(bind, queries, RowScope.over(bind, null, row)), validated);
+  }
+}

@@ -1,0 +1,79 @@
+package io.polarj.sql.exec;
+
+import io.polarj.engine.schema.CharacterSet;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.ast.LoadData;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.load.FileSource;
+import io.polarj.sql.operator.Execution;
+import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.UserVariable;
+import io.polarj.sql.variable.CharsetVariables;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Objects;
+
+/** LOAD DATA: the plan of {@link LoadData#insert}, with its rows from a file. Never cached. */
+record LoadPlan(LoadData statement, InsertPlan insert, FileSource files) implements StatementPlan {
+  static CharacterSet charset(LoadData statement, SessionContext session) {
+    CharacterSet charset =
+        Objects.requireNonNullElse(
+            statement.charset(), session.variable(CharsetVariables.CHARACTER_SET_DATABASE));
+    if (charset.minBytes() > 1) {
+      throw SqlError.NOT_SUPPORTED_YET.with("LOAD DATA from a file in " + charset.sqlName());
+    }
+    return charset;
+  }
+
+  /** Gives the variables the type of a field, which the SET list is then bound with. */
+  static void declareVariables(LoadData statement, SessionContext session) {
+    CharacterSet charset = charset(statement, session);
+    for (LoadData.Field field : statement.fields()) {
+      if (field.variable()) {
+        session.userVariable(
+            field.name(), variable(charset == CharacterSet.BINARY ? new byte[0] : "", charset));
+      }
+    }
+  }
+
+  static UserVariable variable(Object value, CharacterSet charset) {
+    return new UserVariable(value, value instanceof String ? charset.defaultCollation() : null);
+  }
+
+  @Override
+  public Basis basis() {
+    return insert.basis();
+  }
+
+  @Override
+  public boolean writes() {
+    return true;
+  }
+
+  @Override
+  public boolean changes(TableDef def) {
+    return insert.changes(def);
+  }
+
+  @Override
+  public boolean stores() {
+    return insert.stores();
+  }
+
+  @Override
+  public List<ResultColumn> columns() {
+    return List.of();
+  }
+
+  @Override
+  public void run(Execution execution, ResultSink sink) {
+    try (InputStream file = files.open(statement.file())) {
+      new LoadRun(statement, insert, file, execution).run(sink);
+    } catch (IOException e) {
+      throw SqlError.ERROR_ON_READ.with(statement.file(), e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package io.polarj.sql.exec.ddl;
+
+import io.polarj.engine.schema.Coercibility;
+import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.Generation;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.ast.Statement.IndexPart;
+import io.polarj.sql.ast.Statement.IndexSpec;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.type.MySqlTypes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+
+/** Represents each distinct expression in a table's indexes by a hidden generated column. */
+final class FunctionalIndexes {
+  static final String DEFAULT_NAME = "functional_index";
+
+  private FunctionalIndexes() {}
+
+  /**
+   * Maps each expression to an index that has it. The order is independent of the order of the
+   * indexes.
+   */
+  static SortedMap<String, IndexSpec> expressions(List<IndexSpec> indexes) {
+    SortedMap<String, IndexSpec> expressions = new TreeMap<>();
+    for (IndexSpec index : indexes) {
+      index.parts().stream()
+          .filter(IndexPart::functional)
+          .forEach(part -> expressions.putIfAbsent(part.column(), index));
+    }
+    return expressions;
+  }
+
+  static List<ColumnDef> hiddenColumns(List<IndexSpec> indexes, ColumnExpressions rules) {
+    List<ColumnDef> hidden = new ArrayList<>();
+    expressions(indexes)
+        .forEach((sql, index) -> {
+          RexNode expression =
+              rules.checked(
+                  sql,
+                  ColumnExpressions.Use.KEY_PART,
+                  Objects.requireNonNullElse(index.name(), DEFAULT_NAME));
+          if (expression instanceof RexInputRef) {
+            throw SqlError.FUNCTIONAL_ON_COLUMN.with();
+          }
+          hidden.add(
+              ColumnDef.of(
+                      "!hidden!" + hidden.size(),
+                      keyType(MySqlTypes.columnType(expression.getType())),
+                      true)
+                  .withGeneration(new Generation(sql, Generation.Kind.KEY_PART)));
+        });
+    return hidden;
+  }
+
+  static int ordinal(List<ColumnDef> columns, String expression) {
+    return columns.stream()
+        .map(ColumnDef::generation)
+        .toList()
+        .indexOf(new Generation(expression, Generation.Kind.KEY_PART));
+  }
+
+  /** A type that holds every value of the expression unchanged. */
+  private static ColumnType keyType(ColumnType type) {
+    return switch (type.kind()) {
+      case TINYINT, SMALLINT, MEDIUMINT, INT, BIGINT, YEAR ->
+          type.unsigned() ? MySqlTypes.UNSIGNED_BIGINT : MySqlTypes.BIGINT;
+      case DECIMAL -> MySqlTypes.decimal(type.length(), type.scale());
+      case FLOAT, DOUBLE -> MySqlTypes.DOUBLE;
+      case CHAR, VARCHAR, ENUM, SET -> string(TypeKind.VARCHAR, type);
+      case BINARY, VARBINARY -> string(TypeKind.VARBINARY, type);
+      case BIT, DATE, TIME, DATETIME, TIMESTAMP -> type.withCoercibility(Coercibility.IMPLICIT);
+      case JSON -> throw SqlError.FUNCTIONAL_ON_JSON.with();
+      default -> throw SqlError.FUNCTIONAL_ON_LOB.with();
+    };
+  }
+
+  private static ColumnType string(TypeKind kind, ColumnType type) {
+    if (MySqlTypes.length(type) > TableDefinition.MAX_KEY_BYTES) {
+      throw SqlError.FUNCTIONAL_ON_LOB.with();
+    }
+    return new ColumnType(
+        kind, false, MySqlTypes.length(type), 0, type.collation().current(), List.of());
+  }
+}

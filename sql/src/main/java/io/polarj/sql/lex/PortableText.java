@@ -1,0 +1,50 @@
+package io.polarj.sql.lex;
+
+import java.util.List;
+
+/**
+ * Rewrites an expression for the dictionary, where it is read without the session's sql_mode and
+ * under any table name.
+ */
+public final class PortableText {
+  private PortableText() {}
+
+  /** {@code tokens} are those of the expression, in order, with offsets into {@code sql}. */
+  public static String of(String sql, List<Token> tokens) {
+    StringBuilder text = new StringBuilder();
+    int copied = tokens.getFirst().start();
+    for (int i = 0; i < tokens.size(); i++) {
+      Token token = tokens.get(i);
+      text.append(sql, copied, token.start());
+      copied = token.end();
+      if (!qualifiesColumn(tokens, i)) {
+        text.append(
+            portable(
+                token,
+                sql.substring(token.start(), token.end()),
+                i > 0 && qualifiesColumn(tokens, i - 1)));
+      }
+    }
+    return text.toString();
+  }
+
+  private static boolean qualifiesColumn(List<Token> tokens, int position) {
+    int dot = tokens.get(position).isOperator(".") ? position : position + 1;
+    return dot + 2 < tokens.size()
+        && tokens.get(dot).isOperator(".")
+        && !tokens.get(dot + 2).isOperator("(");
+  }
+
+  private static String portable(Token token, String written, boolean qualified) {
+    if (qualified || token.kind() == TokenKind.QUOTED_IDENTIFIER) {
+      return "`" + token.text().replace("`", "``") + "`";
+    }
+    if (token.kind() == TokenKind.STRING
+        && token.introducer() == null
+        && token.value() instanceof String value
+        && (written.startsWith("\"") || value.contains("\\"))) {
+      return "'" + value.replace("\\", "\\\\").replace("'", "''") + "'";
+    }
+    return written;
+  }
+}
