@@ -46,6 +46,10 @@
     <json-schema.version>2.0.8</json-schema.version>
     <fmpp.version>0.9.16</fmpp.version>
     <hikaricp.version>7.1.0</hikaricp.version>
+    <jts.version>1.20.0</jts.version>
+    <flyway.version>11.14.1</flyway.version>
+    <!-- Liquibase 5 is not open source. -->
+    <liquibase.version>4.33.0</liquibase.version>
     <hibernate.version>7.1.4.Final</hibernate.version>
     <mariadb-client.version>3.5.11</mariadb-client.version>
     <postgresql-client.version>42.7.13</postgresql-client.version>
@@ -127,6 +131,9 @@
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikaricp.version}</version></dependency>
       <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>${mariadb-client.version}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql-client.version}</version></dependency>
+      <dependency><groupId>org.locationtech.jts</groupId><artifactId>jts-core</artifactId><version>${jts.version}</version></dependency>
+      <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-mysql</artifactId><version>${flyway.version}</version></dependency>
+      <dependency><groupId>org.liquibase</groupId><artifactId>liquibase-core</artifactId><version>${liquibase.version}</version></dependency>
       <dependency><groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><version>${hibernate.version}</version></dependency>
       <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><version>${mysql-client.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
