@@ -290,6 +290,9 @@ SqlNode UnaryExpression(ExprContext exprContext) :
     LOOKAHEAD(1)
     <PLUS> e = UnaryExpression(ExprContext.ACCEPT_SUB_QUERY) { return e; }
 |
+    LOOKAHEAD(1)
+    e = OdbcTemporalLiteral() { return e; }
+|
     <BIT_NOT> e = UnaryExpression(ExprContext.ACCEPT_SUB_QUERY) { return call(MySqlOperators.BIT_NOT, e); }
 |
     <BANG> e = UnaryExpression(ExprContext.ACCEPT_SUB_QUERY) { return call(SqlStdOperatorTable.NOT, e); }
@@ -361,6 +364,23 @@ SqlNode TemporalLiteral() :
         final ColumnType type = TemporalWords.literal(kind, token.image);
         return SqlStdOperatorTable.CAST.createCall(pos, value, CastType.spec(type, pos));
     }
+}
+
+/** The ODBC escapes d, t and ts. */
+SqlNode OdbcTemporalLiteral() :
+{
+    final String kind;
+    final SqlNode value;
+    final ColumnType type;
+}
+{
+    <LBRACE>
+    {
+        require(lexed(1).is("D") || lexed(1).is("T") || lexed(1).is("TS"));
+        kind = lexed(1).is("D") ? "DATE" : lexed(1).is("T") ? "TIME" : "TIMESTAMP";
+    }
+    <IDENTIFIER> value = StringLiteral() { type = TemporalWords.literal(kind, token.image); } <RBRACE>
+    { return SqlStdOperatorTable.CAST.createCall(getPos(), value, CastType.spec(type, getPos())); }
 }
 
 /** INTERVAL value unit, an operand of date arithmetic. */

@@ -33,6 +33,7 @@ final class InsertRun {
   private final SessionContext session;
   private final int autoIncrement;
   private final boolean several;
+  private final boolean severalValueRows;
 
   /** The fields of the source row that only ON DUPLICATE KEY UPDATE reads. */
   private List<Object> extraFields;
@@ -51,6 +52,7 @@ final class InsertRun {
     this.session = execution.session();
     this.autoIncrement = def.autoIncrementColumn();
     this.several = rowsExpected != 1;
+    this.severalValueRows = rowsExpected > 1;
     if (target.mode() == InsertMode.REPLACE) {
       onConflict = this::replace;
     } else {
@@ -197,7 +199,9 @@ final class InsertRun {
     Object[] both = Arrays.copyOf(changed, row.length * 2 + extraFields.size());
     System.arraycopy(extraFields.toArray(), 0, both, row.length * 2, extraFields.size());
     System.arraycopy(row, 0, both, row.length, row.length);
-    if (!target.onDuplicate().apply(both, changed, execution, records, target.ignore())) {
+    boolean adjusts = target.ignore() || (severalValueRows && !session.strictMode());
+    Object[] assigned = target.onDuplicate().convertedValues(both, execution, records, adjusts);
+    if (!target.onDuplicate().set(assigned, changed, execution)) {
       affected += session.countsFoundRows() ? 1 : 0;
     } else if (writer.update(existing, changed)) {
       countStored(2);

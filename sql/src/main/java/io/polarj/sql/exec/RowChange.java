@@ -45,6 +45,11 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
 
   /** The first half of {@link #apply}: a value for each assignment. */
   Object[] values(Object[] row, Execution execution, int rowNumber, boolean ignore) {
+    return convertedValues(row, execution, rowNumber, ignore || !execution.session().strictMode());
+  }
+
+  /** Unless {@code adjusts} is set, NULL for a NOT NULL column is an error in any sql_mode. */
+  Object[] convertedValues(Object[] row, Execution execution, int rowNumber, boolean adjusts) {
     SessionContext session = execution.session();
     Object[] values = new Object[assignments.size()];
     for (int i = 0; i < values.length; i++) {
@@ -55,7 +60,7 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
               table.columns().get(assignment.column()),
               session,
               rowNumber,
-              ignore || !session.strictMode());
+              adjusts);
       row[offset + assignment.column()] = values[i];
     }
     return values;

@@ -336,6 +336,7 @@ public final class SqlEngine {
     try (StatementMemory kept = new StatementMemory(memory)) {
       execution.memory(kept);
       execution.strict(plan.stores());
+      execution.ignore(!plan.reads() && !plan.stores());
       plan.run(execution, sink);
     }
   }

@@ -8,13 +8,8 @@ import java.util.List;
 import org.apache.calcite.rex.RexCall;
 
 /** The implementation of a function that depends on the types of a call's operands and result. */
-interface CallCompiler extends FunctionDef.Implementation {
+non-sealed interface CallCompiler extends FunctionDef.Body {
   Expr compile(RexCall call, List<Expr> operands);
-
-  @Override
-  default Object apply(Object[] arguments, EvalContext context) {
-    throw new IllegalStateException("the function must be compiled for its call");
-  }
 
   /**
    * A function that receives each argument in the form of its parameter. The result is NULL if an

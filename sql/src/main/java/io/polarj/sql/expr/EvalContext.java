@@ -15,6 +15,7 @@ public class EvalContext {
   private Object[][] outerRows = new Object[0][];
   private IdentityHashMap<Object, Object> states;
   private boolean strict;
+  private boolean ignore;
   private StatementMemory memory;
 
   public EvalContext(Object[] parameters, SessionContext session) {
@@ -35,6 +36,19 @@ public class EvalContext {
    */
   public void strict(boolean stores) {
     strict = stores && session.strictMode();
+  }
+
+  /** Marks the statement as INSERT, UPDATE or DELETE with IGNORE. */
+  public void ignore(boolean ignoresErrors) {
+    ignore = ignoresErrors;
+  }
+
+  /** Raises an error that IGNORE turns into a warning. */
+  public void failUnlessIgnored(SqlError error) {
+    if (!ignore) {
+      throw error.with();
+    }
+    session.warn(error);
   }
 
   /** Something of a value was lost: a warning, or the statement's error. */

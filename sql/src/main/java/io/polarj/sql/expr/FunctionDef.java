@@ -15,7 +15,7 @@ public record FunctionDef(
     TypeRule type,
     boolean strict,
     boolean stable,
-    Implementation implementation) {
+    Body implementation) {
 
   /** Whether the type rule derives a string result's collation from the arguments. */
   public boolean derivesCollation() {
@@ -48,9 +48,14 @@ public record FunctionDef(
     }
   }
 
+  /**
+   * How a function is evaluated: directly from its arguments, or by code compiled for each call.
+   */
+  public sealed interface Body permits Implementation, CallCompiler {}
+
   /** Computes the result; values are as {@link Values} describes. */
   @FunctionalInterface
-  public interface Implementation {
+  public non-sealed interface Implementation extends Body {
     Object apply(Object[] arguments, EvalContext context);
   }
 }

@@ -35,20 +35,35 @@ final class FunctionLibrary {
 
   /** A function of its arguments alone that is NULL when one of them is. */
   static void strict(
-      String name, int min, int max, FunctionDef.TypeRule type, FunctionDef.Implementation body) {
+      String name, int min, int max, FunctionDef.TypeRule type, FunctionDef.Body body) {
     ALL.put(name, new FunctionDef(name, min, max, type, true, true, body));
+  }
+
+  static void strict(
+      String name, int min, int max, FunctionDef.TypeRule type, FunctionDef.Implementation body) {
+    strict(name, min, max, type, (FunctionDef.Body) body);
   }
 
   /** A function of its arguments alone that takes NULLs. */
   static void lenient(
-      String name, int min, int max, FunctionDef.TypeRule type, FunctionDef.Implementation body) {
+      String name, int min, int max, FunctionDef.TypeRule type, FunctionDef.Body body) {
     ALL.put(name, new FunctionDef(name, min, max, type, false, true, body));
+  }
+
+  static void lenient(
+      String name, int min, int max, FunctionDef.TypeRule type, FunctionDef.Implementation body) {
+    lenient(name, min, max, type, (FunctionDef.Body) body);
   }
 
   /** A function of more than its arguments: time, session, chance. It takes NULLs. */
   static void unstable(
-      String name, int min, int max, FunctionDef.TypeRule type, FunctionDef.Implementation body) {
+      String name, int min, int max, FunctionDef.TypeRule type, FunctionDef.Body body) {
     ALL.put(name, new FunctionDef(name, min, max, type, false, false, body));
+  }
+
+  static void unstable(
+      String name, int min, int max, FunctionDef.TypeRule type, FunctionDef.Implementation body) {
+    unstable(name, min, max, type, (FunctionDef.Body) body);
   }
 
   static void alias(String name, String other) {

@@ -346,7 +346,8 @@ public final class RexCompiler {
     if (function.def().implementation() instanceof CallCompiler compiler) {
       return compiler.compile(call, operands);
     }
-    FunctionDef.Implementation implementation = function.def().implementation();
+    FunctionDef.Implementation implementation =
+        (FunctionDef.Implementation) function.def().implementation();
     boolean strict = function.def().strict();
     Expr[] arguments = operands.toArray(new Expr[0]);
 

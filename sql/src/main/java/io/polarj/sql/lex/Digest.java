@@ -162,10 +162,12 @@ public final class Digest {
     signAllowed = !operator.equals(")");
     afterAsOrComma = operator.equals(",");
     typeWord = false;
-    literalNext = operator.startsWith("->");
+    literalNext = operator.startsWith("->") || operator.equals("{");
   }
 
   private void word() {
+    boolean odbcEscape =
+        literalNext && (lexer.isWord("D") || lexer.isWord("T") || lexer.isWord("TS"));
     copy();
     signAt = -1;
     literalNext = false;
@@ -181,6 +183,7 @@ public final class Digest {
     afterAsOrComma = lexer.isWord("AS");
     boolean qualifiedName = lexer.start() > 0 && sql.charAt(lexer.start() - 1) == '.';
     signAllowed = !qualifiedName && clause();
+    literalNext |= odbcEscape;
     // A subquery in the select list names its column with its text.
     literal[depth] |= depth > 0 && literal[depth - 1];
   }

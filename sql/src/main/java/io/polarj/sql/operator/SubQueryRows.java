@@ -84,7 +84,8 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read) {
                 return null;
               }
               if (rows.next() != null) {
-                throw SqlError.SUBQUERY_NO_1_ROW.with();
+                context.failUnlessIgnored(SqlError.SUBQUERY_NO_1_ROW);
+                return null;
               }
               return first[0];
             });

@@ -222,4 +222,16 @@ class WireProtocolTest {
         .isEqualTo(1235);
     assertThat(client.run("SELECT @@global.wait_timeout").values()).containsExactly("28800");
   }
+
+  /** JDBC drivers rewrite these escapes and insist on UTF-8, so the corpus cannot test them. */
+  @Test
+  void odbcLiteralsAndLatin1TextReachTheServer() throws IOException {
+    assertThat(
+            client
+                .run("SELECT {t '1:02:03'} + 0 WHERE {d '2020-1-2'} = {ts '2020-01-02 00:00:00'}")
+                .values())
+        .containsExactly("10203");
+    client.run("SET NAMES latin1");
+    assertThat(client.run("SELECT CHAR_LENGTH('é') AS n").values()).containsExactly("2");
+  }
 }

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Executes one ALTER TABLE as a single atomic change. The table is copied only if its rows change
@@ -34,6 +35,8 @@ final class AlterTableRun {
   private final ObjectName newName;
   private final CatalogEdit edit;
   private final ConstraintRules rules;
+  private long copiedRows;
+  private long verifiedRows;
 
   AlterTableRun(
       TableStore store,
@@ -51,7 +54,8 @@ final class AlterTableRun {
     rules = new ConstraintRules(edit, old.temporary(), session, defaults);
   }
 
-  void run(List<AlterAction> actions, int waitSeconds) {
+  /** Returns the affected rows: all rows where MySQL needs ALGORITHM=COPY, and otherwise 0. */
+  long run(List<AlterAction> actions, int waitSeconds) {
     ConstraintAlteration constraints = new ConstraintAlteration(old, edit, rules);
     Collation collation =
         TableAlteration.defaultCollation(actions, TableOptions.collation(old, edit));
@@ -72,13 +76,39 @@ final class AlterTableRun {
     List<Constraint> added = constraints.apply(columns);
     if (alteration.rebuildRequested() || !columns.keepsRows()) {
       TableDef definition = edit.table(old.schema(), old.name());
-      edit.redefine(definition, alteration.conversion(definition, columns.addsAutoIncrement()));
+      UnaryOperator<Object[]> conversion =
+          alteration.conversion(definition, columns.addsAutoIncrement());
+      edit.redefine(
+          definition,
+          row -> {
+            copiedRows++;
+            return conversion.apply(row);
+          });
     }
     if (renamed) {
       edit.rename(oldName, newName);
       rules.validate(edit.table(newName.schema(), newName.table()), List.of());
     }
     store.alterTables(edit.changes(), tables -> verify(added, tables), waitSeconds);
+    TableDef result = edit.table(newName.schema(), newName.table());
+    boolean dropsKey = result.primary().columns().isEmpty() && !old.primary().columns().isEmpty();
+    return Math.max(
+        verifiedRows,
+        dropsKey || actions.stream().anyMatch(action -> changesType(action, result))
+            ? copiedRows
+            : 0);
+  }
+
+  private boolean changesType(AlterAction action, TableDef result) {
+    if (!(action instanceof AlterAction.PutColumn put) || put.replaced() == null) {
+      return action instanceof AlterAction.Convert;
+    }
+    int before = old.column(put.replaced());
+    int after = result.column(put.column().name());
+    return before >= 0
+        && after >= 0
+        && (!old.columns().get(before).type().equals(result.columns().get(after).type())
+            || old.columns().get(before).autoIncrement() != put.column().autoIncrement());
   }
 
   /** Checks the existing rows against the added constraints, in one pass. */
@@ -100,6 +130,7 @@ final class AlterTableRun {
           .apply(newName)
           .forEachRow(row -> {
             session.checkInterrupted();
+            verifiedRows++;
             checks.forEach(check -> check.accept(row));
           });
     }

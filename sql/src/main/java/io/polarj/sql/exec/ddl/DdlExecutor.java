@@ -80,7 +80,9 @@ public final class DdlExecutor {
           alter(create.table(), List.of(new AlterAction.AddIndex(create.index())));
       case DropIndex drop -> alter(drop.table(), List.of(new AlterAction.DropIndex(drop.index())));
       case RenameTable rename -> rename(rename);
-      case AlterTable alter -> alter(alter.table(), alter.actions());
+      case AlterTable alter -> {
+        return alter(alter.table(), alter.actions());
+      }
     }
     return 0;
   }
@@ -295,7 +297,7 @@ public final class DdlExecutor {
     return new ObjectName(schema(name), name.name());
   }
 
-  private void alter(TableName name, List<AlterAction> actions) {
+  private long alter(TableName name, List<AlterAction> actions) {
     TableDef table = existing(name);
     ObjectName newName = ObjectName.of(table);
     for (AlterAction action : actions) {
@@ -303,9 +305,9 @@ public final class DdlExecutor {
         newName = qualified(rename.name());
       }
     }
-    if (!actions.isEmpty()) {
-      new AlterTableRun(store(table.temporary()), session, defaults, table, newName)
-          .run(actions, waitSeconds);
-    }
+    return actions.isEmpty()
+        ? 0
+        : new AlterTableRun(store(table.temporary()), session, defaults, table, newName)
+            .run(actions, waitSeconds);
   }
 }
