@@ -53,10 +53,13 @@ public final class Tokenizer {
   public record Word(EncodedKey key, boolean indexed) {}
 
   private final CollationTable weights;
+  private final boolean foldsCase;
   private final Set<EncodedKey> stopwords;
 
   private Tokenizer(Collation collation) {
     weights = CollationTable.of(collation);
+    // As in InnoDB, only binary collations keep the case of words.
+    foldsCase = collation.sqlName().endsWith("_cs");
     stopwords = Arrays.stream(STOPWORDS.split(" ")).map(this::key).collect(Collectors.toSet());
   }
 
@@ -113,7 +116,12 @@ public final class Tokenizer {
 
   private EncodedKey key(String word) {
     ByteSink sink = new ByteSink(word.length());
-    weights.writeWordKey(sink, word);
+    weights.writeWordKey(sink, foldsCase ? lowerCase(word) : word);
     return new EncodedKey(sink.toArray());
+  }
+
+  private String lowerCase(String word) {
+    int[] lower = word.codePoints().map(weights::toLowerCase).toArray();
+    return new String(lower, 0, lower.length);
   }
 }

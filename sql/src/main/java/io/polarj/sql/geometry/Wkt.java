@@ -13,6 +13,7 @@ import org.locationtech.jts.geom.GeometryCollection;
 import org.locationtech.jts.geom.Polygon;
 import org.locationtech.jts.io.ParseException;
 import org.locationtech.jts.io.WKTReader;
+import org.locationtech.jts.util.AssertionFailedException;
 
 /** MySQL's dialect of well-known text. */
 public final class Wkt {
@@ -36,7 +37,7 @@ public final class Wkt {
     try {
       // The round trip applies the same validation as to binary input.
       return Geometries.fromWkb(Geometries.toWkb(reader.read(text)), function);
-    } catch (ParseException | IllegalArgumentException e) {
+    } catch (ParseException | IllegalArgumentException | AssertionFailedException e) {
       throw Geometries.invalid(function, e);
     }
   }
