@@ -310,7 +310,7 @@ SqlNode PostfixExpression(ExprContext exprContext) :
     SqlNode right;
 }
 {
-    e = Expression3(exprContext) { e = OverOpt(e); }
+    e = Expression3(exprContext) { e = variables().resolve(e); } { e = OverOpt(e); }
     (
         LOOKAHEAD(1)
         <COLLATE> ( <MYSQL_STRING> | <IDENTIFIER> | <BINARY> )

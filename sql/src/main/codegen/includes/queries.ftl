@@ -126,7 +126,7 @@ void LimitClause(Span s, SqlNode[] offsetFetch) :
     ]
 }
 
-/** An integer or a parameter. */
+/** An integer, a parameter or a variable. */
 SqlNode RowCount() :
 {
     final SqlNode e;
@@ -135,6 +135,8 @@ SqlNode RowCount() :
     <UNSIGNED_INTEGER_LITERAL> { return SqlLiteral.createExactNumeric(token.image, getPos()); }
 |
     e = DynamicParam() { return e; }
+|
+    <IDENTIFIER> { return variables().rowCount(new SqlIdentifier(token.image, getPos())); }
 }
 
 /** FOR UPDATE, FOR SHARE, LOCK IN SHARE MODE. */

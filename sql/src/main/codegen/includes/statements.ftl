@@ -1,7 +1,7 @@
 // What a statement is: its first word says which productions read it.
 
 /** {@code targets}: filled with the variables of INTO while the tokens are read. */
-Statement StatementEof(List<String> targets) :
+Statement StatementEof(List<VariableTarget> targets) :
 {
     final Statement statement;
 }
@@ -12,7 +12,7 @@ Statement StatementEof(List<String> targets) :
 }
 
 /** What reads or changes rows. */
-Statement RowStatement(List<String> targets) :
+Statement RowStatement(List<VariableTarget> targets) :
 {
     final SqlNode node;
 }
@@ -71,7 +71,7 @@ SqlNode QueryStatement() :
     query = OrderedQueryOrExpr(ExprContext.ACCEPT_QUERY) { return query; }
 }
 
-Statement ExplainStatement(List<String> targets) :
+Statement ExplainStatement(List<VariableTarget> targets) :
 {
     boolean analyze = false;
     String format = "TRADITIONAL";
@@ -112,6 +112,10 @@ JAVACODE String Word()
     final TokenKind kind = lexed(1).kind();
     require(kind == TokenKind.WORD || kind == TokenKind.QUOTED_IDENTIFIER || kind == TokenKind.STRING);
     return getNextToken().image;
+}
+
+JAVACODE VariableResolver variables() {
+    return (VariableResolver) token_source;
 }
 
 JAVACODE void unsupported(String what)

@@ -17,7 +17,8 @@ final class ShowFilter {
     if (show.like() != null) {
       Pattern pattern = like(show.like());
       table.filteredBy(show.like());
-      return row -> row[0] != null && pattern.matcher(row[0].toString()).matches();
+      int column = table.patternColumn();
+      return row -> row[column] != null && pattern.matcher(row[column].toString()).matches();
     }
     if (show.where() == null) {
       return row -> true;

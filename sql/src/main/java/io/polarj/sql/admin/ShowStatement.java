@@ -14,6 +14,7 @@ import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.object.ViewDefinition;
+import io.polarj.sql.program.RoutineKind;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.ReportedVariables;
@@ -60,9 +61,13 @@ public final class ShowStatement {
       case CREATE_VIEW -> createView();
       case COLUMNS -> columns(show.full());
       case INDEXES -> indexes();
-      case TRIGGERS -> triggers();
+      case TRIGGERS -> programs().triggers(sortedTables(schemaClause()));
+      case CREATE_TRIGGER -> programs().createTrigger(show.object());
       case EVENTS -> events();
-      case PROCEDURE_STATUS, FUNCTION_STATUS -> routines();
+      case PROCEDURE_STATUS -> programs().status(RoutineKind.PROCEDURE);
+      case CREATE_PROCEDURE -> programs().createRoutine(RoutineKind.PROCEDURE, show.object());
+      case FUNCTION_STATUS -> programs().status(RoutineKind.FUNCTION);
+      case CREATE_FUNCTION -> programs().createRoutine(RoutineKind.FUNCTION, show.object());
       case GLOBAL_VARIABLES -> variables(true);
       case VARIABLES -> variables(false);
       case GLOBAL_STATUS -> StatusVariables.table(session, engine, true);
@@ -360,11 +365,8 @@ public final class ShowStatement {
     return table;
   }
 
-  private ShowTable triggers() {
-    return new ShowTable()
-        .text("Trigger", "Event", "Table", "Statement", "Timing", "Created", "sql_mode")
-        .text("Definer", "character_set_client", "collation_connection")
-        .text("Database Collation");
+  private ShowPrograms programs() {
+    return new ShowPrograms(session, catalog);
   }
 
   private ShowTable events() {
@@ -373,12 +375,5 @@ public final class ShowStatement {
         .text("Interval value", "Interval field", "Starts", "Ends", "Status")
         .number("Originator")
         .text("character_set_client", "collation_connection", "Database Collation");
-  }
-
-  private ShowTable routines() {
-    return new ShowTable()
-        .text("Db", "Name", "Type", "Definer", "Modified", "Created", "Security_type")
-        .text("Comment", "character_set_client", "collation_connection")
-        .text("Database Collation");
   }
 }

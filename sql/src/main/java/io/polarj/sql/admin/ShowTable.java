@@ -5,6 +5,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,6 +14,7 @@ final class ShowTable {
   private final List<ResultColumn> columns = new ArrayList<>();
   private final List<Object[]> rows = new ArrayList<>();
   private boolean namesPattern;
+  private int patternColumn;
 
   ShowTable text(String... names) {
     for (String name : names) {
@@ -39,6 +41,21 @@ final class ShowTable {
       columns.add(ResultColumn.of(name, ColumnType.of(TypeKind.BIGINT)));
     }
     return this;
+  }
+
+  ShowTable time(String name, int fractionDigits) {
+    columns.add(ResultColumn.of(name, MySqlTypes.temporal(TypeKind.DATETIME, fractionDigits)));
+    return this;
+  }
+
+  /** Makes LIKE match the column that was just added instead of the first one. */
+  ShowTable matchesPattern() {
+    patternColumn = columns.size() - 1;
+    return this;
+  }
+
+  int patternColumn() {
+    return patternColumn;
   }
 
   ShowTable row(Object... values) {

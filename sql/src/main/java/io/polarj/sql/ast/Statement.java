@@ -4,6 +4,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.IndexOptions;
+import io.polarj.sql.program.VariableTarget;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,9 +14,22 @@ import org.apache.calcite.sql.SqlNode;
 
 /** The syntax tree of a statement. */
 public sealed interface Statement {
+  /** Whether the statement reports the warnings of the previous one instead of clearing them. */
+  default boolean readsDiagnostics() {
+    return this instanceof SessionCommand.Diagnostics
+        || this instanceof ProgramCommand.GetDiagnostics;
+  }
+
   /** A statement other than a query, DML, EXPLAIN or table DDL. It runs without a plan. */
   sealed interface Command extends Statement
-      permits SessionCommand, LoadData, ViewCommand, AccountCommand, NamedCommand, Show {}
+      permits SessionCommand,
+          ProgramCommand,
+          ProgramDdl,
+          LoadData,
+          ViewCommand,
+          AccountCommand,
+          NamedCommand,
+          Show {}
 
   /** A statement that changes definitions. */
   sealed interface Ddl extends Statement {
@@ -29,7 +43,7 @@ public sealed interface Statement {
    * SELECT, UNION, WITH, VALUES: Calcite's tree with the operators of {@link MySqlOperators}.
    * {@code targets}: the variables of INTO.
    */
-  record Query(SqlNode node, List<String> targets) implements Statement {}
+  record Query(SqlNode node, List<VariableTarget> targets) implements Statement {}
 
   /** {@link MySqlInsert}, {@link MySqlUpdate} or {@link MySqlDelete}. */
   record Dml(SqlNode node) implements Statement {}

@@ -1,5 +1,6 @@
 package io.polarj.sql.bind;
 
+import io.polarj.sql.program.VariableTarget;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.validate.PolarTable;
 import java.util.List;
@@ -16,7 +17,7 @@ public record BoundQuery(
     RelNode rel,
     List<ResultColumn> columns,
     boolean calcFoundRows,
-    List<String> targets,
+    List<VariableTarget> targets,
     int parameterCount,
     List<PolarTable> tables,
     boolean cacheable)

@@ -6,6 +6,7 @@ import io.polarj.sql.ast.CastType;
 import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.MySqlFunction;
+import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.type.MySqlType;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.ColumnName;
@@ -98,6 +99,8 @@ final class ExpressionBinder {
       case SqlCase e ->
           functions.caseOf(e, e.getWhenOperands(), e.getThenOperands(), e.getElseOperand());
       case SqlCall e when MatchBinder.accepts(e) -> new MatchBinder(bind, scope, this).match(e);
+      case SqlCall e when e.getOperator() instanceof ProgramOperator operator ->
+          bind.rex.makeCall(operator, bindAll(e.getOperandList()));
       case SqlCall e -> call(e);
       default -> throw SqlError.OPERAND_COLUMNS.with(1);
     };

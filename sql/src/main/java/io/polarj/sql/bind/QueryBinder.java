@@ -149,10 +149,13 @@ final class QueryBinder {
         rel, RelCollations.of(distinct), limitValue(offset), limitValue(limit));
   }
 
-  /** A parameter or a number of rows; a number too big for a Long is no limit. */
+  /** A variable, a parameter or a number of rows; a number too big for a Long is no limit. */
   private RexNode limitValue(SqlNode value) {
     if (value == null) {
       return null;
+    }
+    if (value instanceof SqlCall variable) {
+      return bind.rex.makeCall(variable.getOperator());
     }
     if (value instanceof SqlDynamicParam parameter) {
       return bind.parameter(parameter.getIndex());

@@ -2,7 +2,12 @@ package io.polarj.sql.catalog;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.ast.Program;
 import io.polarj.sql.object.ViewDefinition;
+import io.polarj.sql.parse.Programs;
+import io.polarj.sql.program.ProgramOperator;
+import io.polarj.sql.program.Routine;
+import io.polarj.sql.program.RoutineKind;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.validate.TableLookup;
 
@@ -57,5 +62,16 @@ public final class CatalogTables implements TableLookup {
   @Override
   public ViewDefinition view(String schema, String name) {
     return ViewDefinition.TYPE.find(catalog.objects(), schema, name);
+  }
+
+  @Override
+  public ProgramOperator.FunctionCall function(String schema, String name) {
+    Routine function = RoutineKind.FUNCTION.find(catalog.objects(), schema, name);
+    if (function == null) {
+      return null;
+    }
+    Program program = Programs.of(function);
+    return new ProgramOperator.FunctionCall(
+        function, program.parameters().size(), program.result().type());
   }
 }

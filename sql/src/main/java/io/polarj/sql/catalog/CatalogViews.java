@@ -2,7 +2,6 @@ package io.polarj.sql.catalog;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.Engine;
-import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
@@ -10,12 +9,10 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.geometry.GeometryType;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.temporal.TimestampDefaults;
 import io.polarj.sql.type.Collations;
-import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +52,7 @@ final class CatalogViews {
     tables.add(columnsTable());
     tables.add(statisticsTable());
     tables.addAll(new ConstraintViews(catalog).tables());
+    tables.addAll(new ProgramViews(catalog).tables());
     tables.addAll(emptyTables());
     return tables;
   }
@@ -124,34 +122,6 @@ final class CatalogViews {
             .text("SCHEMA_NAME", "TABLE_NAME", "COLUMN_NAME")
             .longText("HISTOGRAM")
             .empty(),
-        routines(),
-        VirtualTable.named("PARAMETERS")
-            .text("SPECIFIC_CATALOG", "SPECIFIC_SCHEMA", "SPECIFIC_NAME")
-            .number("ORDINAL_POSITION")
-            .text("PARAMETER_MODE", "PARAMETER_NAME", "DATA_TYPE")
-            .number(
-                "CHARACTER_MAXIMUM_LENGTH",
-                "CHARACTER_OCTET_LENGTH",
-                "NUMERIC_PRECISION",
-                "NUMERIC_SCALE",
-                "DATETIME_PRECISION")
-            .text("CHARACTER_SET_NAME", "COLLATION_NAME", "DTD_IDENTIFIER", "ROUTINE_TYPE")
-            .empty(),
-        VirtualTable.named("TRIGGERS")
-            .text(
-                "TRIGGER_CATALOG",
-                "TRIGGER_SCHEMA",
-                "TRIGGER_NAME",
-                "EVENT_MANIPULATION",
-                "EVENT_OBJECT_CATALOG",
-                "EVENT_OBJECT_SCHEMA",
-                "EVENT_OBJECT_TABLE")
-            .number("ACTION_ORDER")
-            .longText("ACTION_STATEMENT")
-            .text("ACTION_TIMING")
-            .time("CREATED")
-            .text("SQL_MODE", "DEFINER")
-            .empty(),
         VirtualTable.named("EVENTS")
             .text("EVENT_CATALOG", "EVENT_SCHEMA", "EVENT_NAME", "DEFINER", "STATUS")
             .empty(),
@@ -173,36 +143,6 @@ final class CatalogViews {
             .number("PARTITION_ORDINAL_POSITION")
             .text("PARTITION_METHOD", "TABLESPACE_NAME")
             .empty());
-  }
-
-  private static VirtualTable routines() {
-    return VirtualTable.named("ROUTINES")
-        .text(
-            "SPECIFIC_NAME",
-            "ROUTINE_CATALOG",
-            "ROUTINE_SCHEMA",
-            "ROUTINE_NAME",
-            "ROUTINE_TYPE",
-            "DATA_TYPE")
-        .number(
-            "CHARACTER_MAXIMUM_LENGTH",
-            "CHARACTER_OCTET_LENGTH",
-            "NUMERIC_PRECISION",
-            "NUMERIC_SCALE",
-            "DATETIME_PRECISION")
-        .text("CHARACTER_SET_NAME", "COLLATION_NAME", "DTD_IDENTIFIER", "ROUTINE_BODY")
-        .longText("ROUTINE_DEFINITION")
-        .text(
-            "EXTERNAL_NAME",
-            "EXTERNAL_LANGUAGE",
-            "PARAMETER_STYLE",
-            "IS_DETERMINISTIC",
-            "SQL_DATA_ACCESS",
-            "SQL_PATH",
-            "SECURITY_TYPE")
-        .time("CREATED", "LAST_ALTERED")
-        .text("SQL_MODE", "ROUTINE_COMMENT", "DEFINER")
-        .empty();
   }
 
   private List<Object[]> schemata() {
@@ -284,73 +224,21 @@ final class CatalogViews {
   private static Object[] columnRow(TableDef table, int ordinal) {
     ColumnDef column = table.columns().get(ordinal);
     ColumnType type = column.type();
-    boolean string = MySqlTypes.isString(type);
-    CharacterSet charset = type.collation().characterSet();
-    Long characters = null;
-    Long octets = null;
-    if (string && type.kind() != TypeKind.JSON && type.kind() != TypeKind.GEOMETRY) {
-      long length = characters(type);
-      characters = isText(type) ? length / charset.minBytes() : length;
-      octets = isText(type) ? length : length * charset.maxBytes();
-    }
-    boolean temporal = MySqlTypes.isTemporal(type) && type.kind() != TypeKind.DATE;
-    boolean scaled =
-        precision(type) != null
-            && type.kind() != TypeKind.BIT
-            && (MySqlTypes.isInteger(type) || type.length() > 0);
-    return new Object[] {
-      CATALOG,
-      table.schema(),
-      table.name(),
-      column.name(),
-      ordinal + 1L,
-      TableDescription.defaultValue(column),
-      column.nullable() ? "YES" : "NO",
-      TypeText.name(type),
-      characters,
-      octets,
-      precision(type),
-      scaled ? (Long) (long) type.scale() : null,
-      temporal ? (Long) (long) type.scale() : null,
-      MySqlTypes.isText(type.kind()) ? charset.sqlName() : null,
-      TableDescription.collationName(type),
-      TypeText.full(type),
-      TableDescription.key(table, ordinal),
-      TableDescription.extra(column),
-      "select,insert,update,references",
-      column.comment(),
-      TableDescription.expression(column),
-      GeometryType.srid(type)
-    };
-  }
-
-  private static boolean isText(ColumnType type) {
-    return switch (type.kind()) {
-      case TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT -> true;
-      default -> false;
-    };
-  }
-
-  private static Long characters(ColumnType type) {
-    return switch (type.kind()) {
-      case LONGTEXT, LONGBLOB -> 4294967295L;
-      case SET -> MySqlTypes.length(type) - 1L;
-      default -> (long) MySqlTypes.length(type);
-    };
-  }
-
-  private static Long precision(ColumnType type) {
-    return switch (type.kind()) {
-      case TINYINT -> 3L;
-      case SMALLINT -> 5L;
-      case MEDIUMINT -> 7L;
-      case INT -> 10L;
-      case BIGINT -> type.unsigned() ? 20L : 19L;
-      case DECIMAL, BIT -> (long) type.length();
-      case FLOAT -> type.length() > 0 ? type.length() : 12L;
-      case DOUBLE -> type.length() > 0 ? type.length() : 22L;
-      default -> null;
-    };
+    return TypeColumns.row(
+        CATALOG,
+        table.schema(),
+        table.name(),
+        column.name(),
+        ordinal + 1L,
+        TableDescription.defaultValue(column),
+        column.nullable() ? "YES" : "NO",
+        TypeColumns.values(type),
+        TableDescription.key(table, ordinal),
+        TableDescription.extra(column),
+        "select,insert,update,references",
+        column.comment(),
+        TableDescription.expression(column),
+        GeometryType.srid(type));
   }
 
   private interface IndexPart {

@@ -10,6 +10,7 @@ import io.polarj.sql.ast.WindowFrame;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.MatchFunction;
 import io.polarj.sql.expr.MySqlFunction;
+import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.ColumnName;
 import io.polarj.sql.validate.Expressions;
@@ -64,6 +65,11 @@ final class ExpressionText {
       case OuterExpression outer ->
           Objects.requireNonNullElseGet(
               alias(outer.owner(), outer.expression()), () -> of(outer.expression()));
+      case SqlCall call when call.getOperator() instanceof ProgramOperator.FunctionCall stored ->
+          queries.object(stored.function().schema(), stored.function().name())
+              + "("
+              + list(call.getOperandList())
+              + ")";
       case SqlCase choice -> choice(choice);
       case SqlCall call when WindowCall.is(call) -> window(WindowCall.of(call));
       case SqlCall call when having != null && Expressions.isAggregate(call) ->
@@ -232,10 +238,7 @@ final class ExpressionText {
                 && call.getFunctionQuantifier().getValue() == SqlSelectKeyword.DISTINCT
             ? "distinct "
             : "";
-    SqlIdentifier id = call.getOperator().getNameAsId();
-    if (!id.isSimple()) {
-      return queries.object(id.names.getFirst(), id.names.getLast()) + "(" + list(arguments) + ")";
-    }
+
     return switch (name) {
       case "EXTRACT" -> "extract(" + word(call, 0) + " from " + operand(call, 1) + ")";
       case "TIMESTAMPADD", "TIMESTAMPDIFF", "GET_FORMAT" ->

@@ -11,6 +11,7 @@ import io.polarj.sql.bind.ViewQuery;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.object.ViewDefinition;
+import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.validate.TableLookup;
@@ -47,6 +48,11 @@ public final class StoredViews {
     @Override
     public ViewDefinition view(String schema, String name) {
       return tables.view(schema, name);
+    }
+
+    @Override
+    public ProgramOperator.FunctionCall function(String schema, String name) {
+      return tables.function(schema, name);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.write.TableWriter;
 import io.polarj.sql.expr.StoreConversion;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.program.Trigger;
 import io.polarj.sql.session.SessionContext;
 import java.util.Arrays;
 import java.util.List;
@@ -124,7 +125,7 @@ final class InsertRun {
     Object[] row = new Object[given.length];
     for (int i = 0; i < row.length; i++) {
       if (!usesExpressionDefault(i, given)) {
-        row[i] = stored(i, given[i], row);
+        row[i] = isLeftToTriggers(i, given) ? null : stored(i, given[i], row);
       }
     }
     for (RowChange.Assignment assignment : assignments) {
@@ -138,7 +139,37 @@ final class InsertRun {
         row[i] = stored(i, DEFAULT, row);
       }
     }
+    if (writer.triggers().any()) {
+      fireBeforeInsert(given, row);
+    }
     return row;
+  }
+
+  /** BEFORE INSERT may supply a value that is missing or NULL, so NOT NULL is checked after it. */
+  private boolean isLeftToTriggers(int column, Object[] given) {
+    return writer.triggers().any()
+        && (given[column] == null
+            || (DEFAULT.equals(given[column]) && target.defaults()[column] == null));
+  }
+
+  /** A trigger sees 0 in an AUTO_INCREMENT column whose value is still to be generated. */
+  private void fireBeforeInsert(Object[] given, Object[] row) {
+    Object noId =
+        autoIncrement >= 0 && row[autoIncrement] == null
+            ? ImplicitDefault.of(def.columns().get(autoIncrement).type())
+            : null;
+    if (noId != null) {
+      row[autoIncrement] = noId;
+    }
+    writer.fireBefore(Trigger.Point.BEFORE_INSERT, null, row);
+    if (noId != null && noId.equals(row[autoIncrement])) {
+      row[autoIncrement] = null;
+    }
+    for (int i = 0; i < row.length; i++) {
+      if (row[i] == null) {
+        row[i] = stored(i, isLeftToTriggers(i, given) ? given[i] : null, row);
+      }
+    }
   }
 
   private boolean usesExpressionDefault(int column, Object[] given) {
@@ -180,7 +211,8 @@ final class InsertRun {
 
   /** Whether MySQL would turn the replacement into an update that changes nothing. */
   private boolean replacesItself(Row existing, Object[] row) {
-    return Arrays.deepEquals(existing.toArray(), row)
+    return !writer.triggers().any()
+        && Arrays.deepEquals(existing.toArray(), row)
         && def.indexes().stream().filter(i -> i.unique() && !i.columns().isEmpty()).count() == 1
         && target.rows().engine().catalog().referencesTo(ObjectName.of(def)).isEmpty();
   }
@@ -201,10 +233,11 @@ final class InsertRun {
     System.arraycopy(row, 0, both, row.length, row.length);
     boolean adjusts = target.ignore() || (severalValueRows && !session.strictMode());
     Object[] assigned = target.onDuplicate().convertedValues(both, execution, records, adjusts);
-    if (!target.onDuplicate().set(assigned, changed, execution)) {
-      affected += session.countsFoundRows() ? 1 : 0;
-    } else if (writer.update(existing, changed)) {
+    if (target.onDuplicate().set(assigned, changed)
+        && target.onDuplicate().write(writer, existing, changed, session, target.ignore())) {
       countStored(2);
+    } else if (session.countsFoundRows() && Arrays.deepEquals(existing.toArray(), changed)) {
+      affected++;
     }
     return false;
   }

@@ -1,15 +1,14 @@
 package io.polarj.sql.exec;
 
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.expr.StoreConversion;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.program.VariableTarget;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
-import io.polarj.sql.session.UserVariable;
 import java.util.List;
 
 /** SELECT ... INTO @a, @b: the one row of a query goes into variables. */
-record IntoVariablesPlan(QueryPlan query, List<String> variables) implements StatementPlan {
+record IntoVariablesPlan(QueryPlan query, List<VariableTarget> variables) implements StatementPlan {
   IntoVariablesPlan {
     if (variables.size() != query.columns().size()) {
       throw SqlError.WRONG_NUMBER_OF_COLUMNS_IN_SELECT.with();
@@ -66,10 +65,8 @@ record IntoVariablesPlan(QueryPlan query, List<String> variables) implements Sta
       return;
     }
     for (int i = 0; i < variables.size(); i++) {
-      Object value = StoreConversion.toVariable(found[0][i], query.columns().get(i).type());
-      execution
-          .session()
-          .userVariable(variables.get(i), UserVariable.of(value, query.columns().get(i).type()));
+      ResultValues.assign(
+          variables.get(i), found[0][i], query.columns().get(i).type(), execution.session());
     }
     sink.ok(1, 0, "");
   }

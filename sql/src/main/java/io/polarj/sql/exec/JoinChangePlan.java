@@ -121,8 +121,7 @@ record JoinChangePlan(
     return key;
   }
 
-  private static boolean changed(
-      TableWriter writer, RowChange change, Found found, Execution execution) {
+  private boolean changed(TableWriter writer, RowChange change, Found found, Execution execution) {
     Row current = writer.find(found.key());
     if (current == null || found.values() == null) {
       return false;
@@ -131,6 +130,7 @@ record JoinChangePlan(
       return writer.delete(current);
     }
     Object[] row = current.toArray();
-    return change.set(found.values(), row, execution) && writer.update(current, row);
+    return change.set(found.values(), row)
+        && change.write(writer, current, row, execution.session(), ignore);
   }
 }

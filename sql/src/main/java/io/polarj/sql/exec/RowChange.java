@@ -1,11 +1,15 @@
 package io.polarj.sql.exec;
 
+import io.polarj.engine.api.Row;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.exec.write.TableWriter;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.StoreConversion;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.program.TableTriggers;
+import io.polarj.sql.program.Trigger;
 import io.polarj.sql.session.SessionContext;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -36,11 +40,11 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
 
   /**
    * Computes the assigned values over {@code row}, which takes each of them, and sets them in
-   * {@code stored}, the table's own columns. Returns whether a value changed . With {@code ignore},
-   * invalid values are adjusted with a warning.
+   * {@code stored}, the table's own columns. Returns whether {@link #write} must be called. With
+   * {@code ignore}, invalid values are adjusted with a warning.
    */
   boolean apply(Object[] row, Object[] stored, Execution execution, int rowNumber, boolean ignore) {
-    return set(values(row, execution, rowNumber, ignore), stored, execution);
+    return set(values(row, execution, rowNumber, ignore), stored);
   }
 
   /** The first half of {@link #apply}: a value for each assignment. */
@@ -57,7 +61,9 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
       values[i] =
           StoreConversion.toColumn(
               assignment.value().eval(row, execution),
-              table.columns().get(assignment.column()),
+              hasTriggers()
+                  ? table.columns().get(assignment.column()).withNullable(true)
+                  : table.columns().get(assignment.column()),
               session,
               rowNumber,
               adjusts);
@@ -67,23 +73,54 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
   }
 
   /** The second half of {@link #apply}. */
-  boolean set(Object[] values, Object[] stored, Execution execution) {
+  boolean set(Object[] values, Object[] stored) {
     boolean changed = false;
     for (int i = 0; i < values.length; i++) {
       int column = assignments.get(i).column();
       changed |= !same(stored[column], values[i]);
       stored[column] = values[i];
     }
-    if (changed) {
-      stamp(stored, execution.session());
-    }
-    return changed;
+    return changed || hasTriggers();
   }
 
-  private void stamp(Object[] stored, SessionContext session) {
+  private boolean hasTriggers() {
+    return !TableTriggers.of(table).all().isEmpty();
+  }
+
+  /**
+   * Writes the row if it has changed. Triggers also fire for an unchanged row, and NOT NULL is
+   * checked after BEFORE UPDATE.
+   */
+  boolean write(
+      TableWriter writer, Row current, Object[] row, SessionContext session, boolean ignore) {
+    boolean changedBySet = !writer.triggers().any() || !Arrays.deepEquals(current.toArray(), row);
+    if (changedBySet) {
+      stamp(current, row, session);
+    }
+    if (writer.triggers().any()) {
+      writer.fireBefore(Trigger.Point.BEFORE_UPDATE, current, row);
+      for (int i = 0; i < row.length; i++) {
+        if (row[i] == null) {
+          row[i] =
+              StoreConversion.toColumn(
+                  null, table.columns().get(i), session, 1, ignore || !session.strictMode());
+        }
+      }
+      if (Arrays.deepEquals(current.toArray(), row)) {
+        writer.triggers().fire(Trigger.Point.AFTER_UPDATE, current, row);
+        return false;
+      }
+      if (!changedBySet) {
+        stamp(current, row, session);
+      }
+    }
+    return writer.update(current, row);
+  }
+
+  private void stamp(Row current, Object[] stored, SessionContext session) {
     for (int i = 0; i < stored.length; i++) {
       ColumnDef column = table.columns().get(i);
-      if (column.onUpdateNow() && !assigned(i)) {
+      if (column.onUpdateNow() && !assigned(i) && same(current.get(i), stored[i])) {
         stored[i] = now(column, session);
       }
     }

@@ -34,6 +34,7 @@ import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.StoredPrograms;
 import io.polarj.sql.type.ParameterType;
 import io.polarj.sql.variable.Variables;
 import java.util.Arrays;
@@ -309,7 +310,7 @@ public final class SqlEngine {
             StatementTables.open(engine, session, transaction, defs, plan::locksToWrite);
         if (tables != null) {
           if (plan.writes()) {
-            before = transaction.savepoint();
+            before = session.beforeWrites();
           }
           run(plan, new Execution(parameters, session, transaction, tables), sink);
           return;
@@ -333,12 +334,24 @@ public final class SqlEngine {
     if (plan.reads() && !plan.writes()) {
       execution.session().limitTime();
     }
-    try (StatementMemory kept = new StatementMemory(memory)) {
+    StoredPrograms programs = execution.session().programs();
+    if (programs != null) {
+      programs.enterPlan(plan.basis().tables(), plan::changes);
+    }
+    try (StatementMemory kept = newMemory()) {
       execution.memory(kept);
       execution.strict(plan.stores());
       execution.ignore(!plan.reads() && !plan.stores());
       plan.run(execution, sink);
+    } finally {
+      if (programs != null) {
+        programs.leavePlan();
+      }
     }
+  }
+
+  public StatementMemory newMemory() {
+    return new StatementMemory(memory);
   }
 
   private void requireWritable(SessionContext session, StatementPlan plan) {
@@ -376,7 +389,7 @@ public final class SqlEngine {
   }
 
   /** Commits the open transaction and checks that the session may change the catalog. */
-  private void beginDdl(SessionContext session) {
+  public void beginDdl(SessionContext session) {
     session.implicitCommit();
     if (engine.readOnly() || session.refusesWrites()) {
       throw EngineErrors.readOnly(null, server.primaryAddress());

@@ -34,6 +34,7 @@ import io.polarj.sql.operator.VirtualScanNode;
 import io.polarj.sql.plan.PlanContext;
 import io.polarj.sql.plan.QueryPlanner;
 import io.polarj.sql.plan.ScanLocking;
+import io.polarj.sql.program.VariableTarget;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.PolarTable;
@@ -46,6 +47,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexNode;
@@ -88,6 +90,10 @@ final class StatementPlanner {
                     : engine.openTable(transaction, def.schema(), def.name()),
             this::virtualScan);
     return switch (bound) {
+      case BoundQuery query
+          when !query.targets().isEmpty()
+              && query.targets().getFirst() instanceof VariableTarget.Caller caller ->
+          value(query, caller.stores(), context, catalogVersion);
       case BoundQuery query -> query(query, context, catalogVersion);
       case BoundInsert insert -> insert(insert, context, catalogVersion);
       case BoundUpdate update -> update(update, context, catalogVersion);
@@ -108,6 +114,16 @@ final class StatementPlanner {
         context.tables(),
         bound.tablesForUpdate(),
         bound.cacheable() && context.reusable());
+  }
+
+  private static StatementPlan value(
+      BoundQuery query, boolean stores, PlanContext context, long catalogVersion) {
+    if (!(query.rel() instanceof Project project && project.getInput().getInputs().isEmpty())) {
+      throw SqlError.INVALID_GROUP_FUNC_USE.with();
+    }
+    Expr value = toStore(project.getProjects().getFirst(), context);
+    return new ValuePlan(
+        basis(query, context, catalogVersion), value, query.hasLockingClause(), stores);
   }
 
   private StatementPlan query(BoundQuery query, PlanContext context, long catalogVersion) {

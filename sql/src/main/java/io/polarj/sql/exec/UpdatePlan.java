@@ -9,6 +9,7 @@ import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.SessionContext;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -65,10 +66,10 @@ record UpdatePlan(
         if (matched <= readAhead) {
           execution.keep(values);
         } else {
-          changed += store(found, writer);
+          changed += store(found, writer, execution.session());
         }
       }
-      changed += store(found, writer);
+      changed += store(found, writer, execution.session());
     }
     sink.ok(
         execution.session().countsFoundRows() ? matched : changed,
@@ -82,10 +83,11 @@ record UpdatePlan(
   }
 
   /** Empties the list and returns the number of rows changed. */
-  private static int store(List<Change> changes, TableWriter writer) {
+  private int store(List<Change> changes, TableWriter writer, SessionContext session) {
     int changed = 0;
     for (Change next : changes) {
-      changed += writer.update(next.current(), next.values()) ? 1 : 0;
+      changed +=
+          change.write(writer, next.current(), next.values(), session, target.ignore()) ? 1 : 0;
     }
     changes.clear();
     return changed;

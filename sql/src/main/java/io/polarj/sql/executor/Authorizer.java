@@ -35,12 +35,15 @@ import io.polarj.sql.ast.AccountReference;
 import io.polarj.sql.ast.Assignment;
 import io.polarj.sql.ast.LoadData;
 import io.polarj.sql.ast.NamedCommand;
+import io.polarj.sql.ast.ProgramCommand;
+import io.polarj.sql.ast.ProgramDdl;
 import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.ast.Show;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.ast.ViewCommand;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.program.RoutineKind;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.VariableScope;
 import java.util.ArrayList;
@@ -72,6 +75,10 @@ final class Authorizer {
       case Statement.Ddl ddl -> ddl(ddl);
       case SessionCommand command -> sessionCommand(command);
       case AccountCommand command -> account(command);
+      case ProgramDdl ddl -> programDdl(ddl);
+      case ProgramCommand.Call call ->
+          privileges.require(Privilege.EXECUTE, routine(RoutineKind.PROCEDURE, call.name()));
+      case ProgramCommand.Signal _, ProgramCommand.GetDiagnostics _ -> {}
       case Show show -> show(show);
       case ViewCommand.Define define when define.mode() == ViewCommand.Mode.CREATE ->
           require(define.name(), Privilege.CREATE_VIEW);
@@ -183,6 +190,29 @@ final class Authorizer {
     }
   }
 
+  private Resource routine(RoutineKind kind, TableName name) {
+    return kind.resource(table(name).schema(), name.name());
+  }
+
+  private void programDdl(ProgramDdl ddl) {
+    switch (ddl) {
+      case ProgramDdl.CreateRoutine create -> {
+        privileges.require(Privilege.CREATE_ROUTINE, database(create.name().schema()));
+        privileges.requireDefiner(create.definer().resolve(privileges.account()));
+      }
+      case ProgramDdl.AlterRoutine alter ->
+          privileges.require(Privilege.ALTER_ROUTINE, routine(alter.kind(), alter.name()));
+      case ProgramDdl.DropRoutine drop ->
+          privileges.require(Privilege.ALTER_ROUTINE, routine(drop.kind(), drop.name()));
+      case ProgramDdl.CreateTrigger create -> {
+        privileges.require(
+            Privilege.TRIGGER, table(create.table().qualified(table(create.name()).schema())));
+        privileges.requireDefiner(create.definer().resolve(privileges.account()));
+      }
+      case ProgramDdl.DropTrigger _ -> {} // checked once the trigger's table is known
+    }
+  }
+
   private void sessionCommand(SessionCommand command) {
     switch (command) {
       case SessionCommand.Begin _,
@@ -246,7 +276,15 @@ final class Authorizer {
           case REPLICA_STATUS, SLAVE_STATUS, MASTER_STATUS, BINARY_LOGS ->
               () -> privileges.requireGlobal(SUPER, REPLICATION_CLIENT);
           // These list only the rows that the account may see.
-          case DATABASES, OPEN_TABLES, PROCESSLIST, PROCEDURE_STATUS, FUNCTION_STATUS -> () -> {};
+          case DATABASES,
+              OPEN_TABLES,
+              PROCESSLIST,
+              CREATE_PROCEDURE,
+              CREATE_FUNCTION,
+              CREATE_TRIGGER,
+              PROCEDURE_STATUS,
+              FUNCTION_STATUS ->
+              () -> {};
           case GLOBAL_VARIABLES,
               GLOBAL_STATUS,
               VARIABLES,

@@ -1,6 +1,7 @@
 package io.polarj.sql.executor;
 
 import io.polarj.sql.ast.NamedCommand;
+import io.polarj.sql.ast.ProgramCommand;
 import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.PreparedPlan;
@@ -8,6 +9,7 @@ import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.CharsetVariables;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -29,15 +31,24 @@ final class NamedStatements {
         sink.ok(0, 0, "");
       }
       case NamedCommand.Execute execute ->
-          executor.run(
-              require(execute.name(), "EXECUTE"),
-              execute.variables().stream().map(session::userVariable).toArray(),
-              sink);
+          execute(require(execute.name(), "EXECUTE"), execute.variables(), sink);
       case NamedCommand.Deallocate deallocate -> {
         require(deallocate.name(), "DEALLOCATE PREPARE");
         statements.remove(deallocate.name());
         sink.ok(0, 0, "");
       }
+    }
+  }
+
+  private void execute(PreparedPlan prepared, List<String> variables, ResultSink sink) {
+    Object[] values = variables.stream().map(session::userVariable).toArray();
+    if (prepared.statement() instanceof ProgramCommand.Call call
+        && call.parameterCount() == values.length) {
+      session.inSchema(
+          prepared.schema(),
+          () -> executor.run(prepared.sql(), call.returningTo(variables), values, sink));
+    } else {
+      executor.run(prepared, values, sink);
     }
   }
 

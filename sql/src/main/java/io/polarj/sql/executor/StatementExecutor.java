@@ -3,12 +3,15 @@ package io.polarj.sql.executor;
 import io.polarj.engine.error.EngineException;
 import io.polarj.sql.account.Passwords;
 import io.polarj.sql.admin.AccountStatements;
+import io.polarj.sql.admin.ProgramStatements;
 import io.polarj.sql.admin.SessionStatements;
 import io.polarj.sql.admin.ShowStatement;
 import io.polarj.sql.admin.ViewStatements;
 import io.polarj.sql.ast.AccountCommand;
 import io.polarj.sql.ast.LoadData;
 import io.polarj.sql.ast.NamedCommand;
+import io.polarj.sql.ast.ProgramCommand;
+import io.polarj.sql.ast.ProgramDdl;
 import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.ast.Show;
 import io.polarj.sql.ast.Statement;
@@ -18,6 +21,8 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.PreparedPlan;
 import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.interpreter.ProgramRuntime;
+import io.polarj.sql.interpreter.StatementHost;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.StatementKind;
 import io.polarj.sql.lex.StatementLimits;
@@ -27,6 +32,7 @@ import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Warnings;
 import io.polarj.sql.variable.TableVariables;
 import java.io.UncheckedIOException;
 import org.slf4j.Logger;
@@ -48,6 +54,7 @@ public final class StatementExecutor {
   private final StrandedWriter stranded;
   private final SessionStatements sessionStatements;
   private final NamedStatements named;
+  private final ProgramRuntime programs;
   private final ViewStatements views;
 
   /** Keeps an error that passes through several nested statements from being recorded twice. */
@@ -70,6 +77,20 @@ public final class StatementExecutor {
     this.sessionStatements = new SessionStatements(engine, session);
     this.views = new ViewStatements(engine, session);
     this.named = new NamedStatements(this, session);
+    this.programs = new ProgramRuntime(engine, session, new Host());
+    session.programs(programs);
+  }
+
+  private final class Host implements StatementHost {
+    @Override
+    public void asStatement(String text, Runnable work) {
+      around(text, true, work);
+    }
+
+    @Override
+    public void run(String planKey, Statement statement, ResultSink sink) {
+      StatementExecutor.this.run(planKey, statement, NO_PARAMETERS, sink);
+    }
   }
 
   SqlEngine engine() {
@@ -100,8 +121,11 @@ public final class StatementExecutor {
 
   public PreparedPlan prepare(String sql) {
     PreparedPlan[] prepared = new PreparedPlan[1];
-    boolean show = StatementKind.of(sql, LexerOptions.DEFAULT) == StatementKind.SHOW;
-    around(sql, show, () -> prepared[0] = engine.prepare(session, sql));
+    StatementKind kind = StatementKind.of(sql, LexerOptions.DEFAULT);
+    around(
+        sql,
+        kind == StatementKind.SHOW || kind == StatementKind.GET,
+        () -> prepared[0] = engine.prepare(session, sql));
     return prepared[0];
   }
 
@@ -126,7 +150,7 @@ public final class StatementExecutor {
   }
 
   private static boolean keepsWarnings(Statement statement) {
-    return statement instanceof SessionCommand.Diagnostics;
+    return statement != null && statement.readsDiagnostics();
   }
 
   void run(PreparedPlan prepared, Object[] parameters, ResultSink sink) {
@@ -143,7 +167,7 @@ public final class StatementExecutor {
     }
   }
 
-  private void run(String sql, Statement statement, Object[] parameters, ResultSink sink) {
+  void run(String sql, Statement statement, Object[] parameters, ResultSink sink) {
     new Authorizer(session).check(statement);
     switch (statement) {
       case AccountCommand command -> new AccountStatements(engine, session).run(command, sink);
@@ -160,6 +184,8 @@ public final class StatementExecutor {
                   : new ServerFiles(session.variable(TableVariables.SECURE_FILE_PRIV)),
               sink);
       case NamedCommand command -> named.run(command, sink);
+      case ProgramCommand command -> programs.run(command, parameters, sink);
+      case ProgramDdl ddl -> new ProgramStatements(engine, session).run(ddl, sink);
       case Show show -> new ShowStatement(show, session, engine).run(sink);
       case Statement.Query _, Statement.Dml _, Statement.Explain _, Statement.Ddl _ ->
           engine.execute(session, sql, statement, parameters, sink);
@@ -222,7 +248,7 @@ public final class StatementExecutor {
                 e);
           }
         };
-    session.recordError(told.code(), told.getMessage());
+    session.warnings().add(Warnings.Entry.of(told));
     session.rowCount(-1);
     lastError = stranded.redirect(told);
     return lastError;

@@ -3,6 +3,7 @@ package io.polarj.sql.expr;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.type.MySqlTypes;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
@@ -97,6 +98,8 @@ public final class RexCompiler {
         switch (node) {
           case RexInputRef reference -> column(reference);
           case RexFieldAccess access -> outer(access);
+          case RexCall call when call.getOperator() instanceof ProgramOperator.Read read ->
+              ProgramCalls.compile(read, List.of());
           default -> null;
         };
     return stored == null
@@ -151,7 +154,10 @@ public final class RexCompiler {
           @Override
           public Void visitCall(RexCall call) {
             String name = call.getOperator().getName();
-            if (name.equals("RAND") || name.equals("UUID") || name.equals("SLEEP")) {
+            if (ProgramOperator.isVolatile(call.getOperator())
+                || name.equals("RAND")
+                || name.equals("UUID")
+                || name.equals("SLEEP")) {
               constant[0] = false;
             }
             return super.visitCall(call);
@@ -171,6 +177,11 @@ public final class RexCompiler {
       }
       case RexFieldAccess access -> input(outer(access), access.getType());
       case RexSubQuery subQuery -> subQuery(subQuery);
+      case RexCall call when call.getOperator() instanceof ProgramOperator operator ->
+          input(
+              ProgramCalls.compile(
+                  operator, call.getOperands().stream().map(this::toStore).toList()),
+              call.getType());
       case RexCall call -> call(call);
       default -> throw SqlError.INTERNAL.with("no evaluation for " + node);
     };

@@ -39,6 +39,10 @@ public final class StatementMemory implements AutoCloseable {
     this.budget = budget;
   }
 
+  public void keepRow(Object[] row) {
+    keep(size(row));
+  }
+
   void keep(long bytes) {
     used += bytes;
     if (used > taken) {

@@ -16,7 +16,7 @@ import java.util.Locale;
  */
 public final class Lexer {
   /** Version comments up to this version are opened. */
-  private static final int VERSION = 80099;
+  static final int VERSION = 80099;
 
   private static final String[] LONG_OPERATORS = {
     "<=>", "->>", "<=", ">=", "<>", "!=", "<<", ">>", "&&", "||", ":=", "->"

@@ -41,6 +41,7 @@ public enum StatementKind {
   EXECUTE,
   DEALLOCATE,
   CALL,
+  GET,
   DO,
   GRANT,
   REVOKE,

@@ -2,6 +2,7 @@ package io.polarj.sql.lex;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToIntFunction;
 
 /**
  * Splits a text into statements one at a time, because one can change the sql_mode for the next.
@@ -45,7 +46,19 @@ public final class StatementSplitter {
 
   /** The next statement. Call {@link #hasNext} first. */
   public String next(LexerOptions options) {
-    int end = sql.indexOf(';', position) < 0 ? sql.length() : statementEnd(options);
+    return next(options, _ -> 0);
+  }
+
+  /**
+   * {@code programLength} gives the length of the stored program, if any, that starts a text. Its
+   * semicolons do not split.
+   */
+  public String next(LexerOptions options, ToIntFunction<String> programLength) {
+    int end = sql.indexOf(';', position) < 0 ? sql.length() : statementEnd(options, position);
+    if (end < sql.length()
+        && StatementKind.of(sql.substring(position, end), options) == StatementKind.CREATE) {
+      end = statementEnd(options, position + programLength.applyAsInt(rest()));
+    }
     String statement = sql.substring(position, end);
     position = end;
     return statement;
@@ -56,8 +69,8 @@ public final class StatementSplitter {
     return sql.substring(position);
   }
 
-  private int statementEnd(LexerOptions options) {
-    Lexer lexer = new Lexer(sql, position, options);
+  private int statementEnd(LexerOptions options, int from) {
+    Lexer lexer = new Lexer(sql, from, options);
     try {
       while (lexer.advance() != TokenKind.END) {
         if (lexer.operator().equals(";")) {

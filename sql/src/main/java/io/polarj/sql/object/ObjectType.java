@@ -8,8 +8,11 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.ObjectKey;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.schema.TableDef;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Typed access to one kind of catalog object. A definition is an immutable record that is stored as
@@ -51,11 +54,26 @@ public final class ObjectType<T extends Record> {
 
   /** Adds or replaces a definition, for use in {@code Engine.changeObjects}. */
   public CatalogObjects put(CatalogObjects objects, String schema, String name, T definition) {
+    return objects.with(new ObjectKey(kind, schema, name), encode(definition));
+  }
+
+  /** The definition that is stored in a table's options, or null. */
+  public T attachedTo(TableDef table) {
+    String text = table.options().get(kind.name());
+    return text == null ? null : decoded.get(text, this::decode);
+  }
+
+  /** Stores a definition in a table's options, or removes it if it is null. */
+  public TableDef attach(TableDef table, T definition) {
+    Map<String, String> options = new LinkedHashMap<>(table.options());
+    options.compute(kind.name(), (_, _) -> definition == null ? null : encode(definition));
+    return table.withOptions(options);
+  }
+
+  private String encode(T definition) {
     try {
       // The byte form escapes lone surrogates, which stand for raw bytes in SQL text.
-      return objects.with(
-          new ObjectKey(kind, schema, name),
-          new String(JSON.writeValueAsBytes(definition), StandardCharsets.UTF_8));
+      return new String(JSON.writeValueAsBytes(definition), StandardCharsets.UTF_8);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("cannot encode a " + kind, e);
     }

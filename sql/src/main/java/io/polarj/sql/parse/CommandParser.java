@@ -40,7 +40,7 @@ final class CommandParser {
     if (production == null) {
       return null;
     }
-    if (tokens.hasParameters()) {
+    if (tokens.hasParameters() && !tokens.peek(-1).is("CALL")) {
       throw SqlError.UNSUPPORTED_PS.with(); // makes drivers substitute the values
     }
     Statement.Command command = production.get();
@@ -57,7 +57,14 @@ final class CommandParser {
     if (view != null) {
       return view;
     }
+    Supplier<Statement.Command> program = new ProgramDdlParser(tokens).production(first);
+    if (program != null) {
+      return program;
+    }
     return switch (first) {
+      case "CALL" -> () -> CallParser.parse(tokens);
+      case "SIGNAL", "RESIGNAL" -> () -> ConditionParser.signal(tokens, first.equals("RESIGNAL"));
+      case "GET" -> () -> ConditionParser.getDiagnostics(tokens);
       case "BEGIN" -> () -> TransactionParser.begin(tokens);
       case "START" -> () -> TransactionParser.start(tokens);
       case "COMMIT", "ROLLBACK" -> () -> TransactionParser.complete(tokens, first.equals("COMMIT"));
@@ -81,15 +88,7 @@ final class CommandParser {
           tokens.accept("PREPARE") ? () -> new NamedCommand.Deallocate(statementName()) : null;
       case "LOAD" -> new LoadDataParser(tokens)::parse;
       case "STANDBY" -> this::standby;
-      case "CHECKSUM",
-          "REPAIR",
-          "HANDLER",
-          "CALL",
-          "RESET",
-          "SHUTDOWN",
-          "INSTALL",
-          "UNINSTALL",
-          "HELP" ->
+      case "CHECKSUM", "REPAIR", "HANDLER", "RESET", "SHUTDOWN", "INSTALL", "UNINSTALL", "HELP" ->
           throw SqlError.NOT_SUPPORTED_YET.with(first);
       default -> null;
     };

@@ -1,10 +1,12 @@
 package io.polarj.sql.parse;
 
 import io.polarj.sql.ast.Expression;
+import io.polarj.sql.ast.ProgramCommand;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.DigestedStatement;
+import io.polarj.sql.lex.StatementSplitter;
 import org.apache.calcite.sql.SqlNode;
 
 /**
@@ -31,7 +33,8 @@ public final class MySqlParser {
   public static Parsed parse(String sql, ParserOptions options) {
     Statement.Command command = CommandParser.parse(sql, options);
     if (command != null) {
-      return new Parsed(command, 0);
+      return new Parsed(
+          command, command instanceof ProgramCommand.Call call ? call.parameterCount() : 0);
     }
     GeneratedParser parser = new GeneratedParser(sql, options);
     return new Parsed(parser.statement(), parser.parameters());
@@ -51,7 +54,9 @@ public final class MySqlParser {
   public static Expression parseValue(String text, ParserOptions options) {
     String sql = "SELECT (" + text + ") AS v LIMIT 1"; // LIMIT overrides sql_select_limit
     return new Expression(
-        text, sql, (Statement.Query) new GeneratedParser(sql, options).statement());
+        text,
+        options.planKey(sql),
+        (Statement.Query) new GeneratedParser(sql, options).statement());
   }
 
   /** Parses a scalar expression, such as a column's default. */
@@ -61,5 +66,12 @@ public final class MySqlParser {
 
   public static SqlNode parseExpression(String sql) {
     return parseExpression(sql, ParserOptions.DEFAULT);
+  }
+
+  /**
+   * The next statement of a script, in which the body of a stored program may contain semicolons.
+   */
+  public static String nextStatement(StatementSplitter script, ParserOptions options) {
+    return script.next(options.lexer(), rest -> ProgramDdlParser.length(rest, options));
   }
 }

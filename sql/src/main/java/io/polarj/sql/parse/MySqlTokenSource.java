@@ -1,12 +1,15 @@
 package io.polarj.sql.parse;
 
 import io.polarj.engine.schema.CharacterSet;
+import io.polarj.sql.ast.VariableResolver;
 import io.polarj.sql.charset.ConnectionCharsets;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.parse.generated.SqlParserImplConstants;
 import io.polarj.sql.parse.generated.SqlParserImplTokenManager;
+import io.polarj.sql.program.ProgramVariable;
+import io.polarj.sql.program.VariableTarget;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SqlModes;
 import java.util.ArrayList;
@@ -21,7 +24,7 @@ import java.util.stream.Stream;
  * keyword only where MySQL has it as one, else a name: Calcite's reserved words are not ours.
  * Positions are offsets: column 1 is the statement's first character, whatever its line. One use.
  */
-final class MySqlTokenSource extends SqlParserImplTokenManager {
+final class MySqlTokenSource extends SqlParserImplTokenManager implements VariableResolver {
 
   /** Reserved words that the grammar knows. */
   private static final Set<String> KEYWORDS =
@@ -51,7 +54,8 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
   private final List<Token> tokens;
   private final ConnectionCharsets charsets;
   private final SqlModes modes;
-  private final List<String> targets = new ArrayList<>();
+  private final VariableResolver variables;
+  private final List<VariableTarget> targets = new ArrayList<>();
   private boolean definition;
   private boolean inserts;
   private int expressionDepth = NO_DEPTH;
@@ -66,6 +70,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
   MySqlTokenSource(List<Token> tokens, ParserOptions parserOptions) {
     super(null);
     this.tokens = tokens;
+    this.variables = parserOptions.variables();
     this.modes = parserOptions.modes();
     this.charsets = parserOptions.charsets();
     this.definition =
@@ -155,6 +160,12 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
         token.start(),
         token.end(),
         introducer);
+  }
+
+  /** The expressions in a table definition refer to its columns, even inside a stored program. */
+  @Override
+  public ProgramVariable variable(List<String> name) {
+    return definition ? null : variables.variable(name);
   }
 
   private Token ahead(int distance) {
@@ -363,17 +374,20 @@ final class MySqlTokenSource extends SqlParserImplTokenManager {
   private void readTargets() {
     while (tokens.get(index).is("INTO") && depth == 0 && !intoTable()) {
       do {
-        if (ahead(1).kind() != TokenKind.USER_VARIABLE) {
+        if (!ahead(1).isName() || ahead(1).is("DUMPFILE")) {
           refuse("INTO");
         }
-        targets.add(ahead(1).text());
+        targets.add(
+            ahead(1).kind() == TokenKind.USER_VARIABLE
+                ? new VariableTarget.User(ahead(1).text())
+                : requireVariable(ahead(1).text()));
         index += 2;
       } while (tokens.get(index).isOperator(","));
     }
   }
 
   /** The variables that the query's row goes into: all of them when it has been parsed. */
-  List<String> targets() {
+  List<VariableTarget> targets() {
     return targets;
   }
 

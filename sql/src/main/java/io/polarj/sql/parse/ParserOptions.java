@@ -1,5 +1,6 @@
 package io.polarj.sql.parse;
 
+import io.polarj.sql.ast.VariableResolver;
 import io.polarj.sql.charset.ConnectionCharsets;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.session.SessionContext;
@@ -8,10 +9,20 @@ import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SqlModes;
 import io.polarj.sql.variable.Variables;
 
-/** The sql_mode and character sets under which a statement is parsed. */
-public record ParserOptions(SqlModes modes, ConnectionCharsets charsets) {
+/** The sql_mode, character sets and program variables under which a statement is parsed. */
+public record ParserOptions(
+    SqlModes modes, ConnectionCharsets charsets, VariableResolver variables) {
   public static final ParserOptions DEFAULT =
       new ParserOptions(SqlModes.DEFAULT, ConnectionCharsets.UTF8);
+
+  public ParserOptions(SqlModes modes, ConnectionCharsets charsets) {
+    this(modes, charsets, _ -> null);
+  }
+
+  /** The key under which the plan for a text is cached. */
+  String planKey(String text) {
+    return variables instanceof ProgramScope ? ProgramScope.uniquePlanKey() : text;
+  }
 
   public static ParserOptions of(SessionContext session) {
     return new ParserOptions(

@@ -7,6 +7,7 @@ import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.variable.VariableReference;
 import io.polarj.sql.variable.VariableScope;
+import java.util.List;
 
 /** Parses the assignments of SET. Single use. */
 final class SetParser {
@@ -66,7 +67,9 @@ final class SetParser {
 
   private Assignment.Value value() {
     equalsSign();
-    if (!endsAt(tokens.peek(1))) {
+    if (!endsAt(tokens.peek(1))
+        || (tokens.peek().isName()
+            && tokens.options().variables().variable(List.of(tokens.peek().text())) != null)) {
       return new Assignment.Computed(tokens.expression());
     }
     return switch (tokens.peek().kind()) {

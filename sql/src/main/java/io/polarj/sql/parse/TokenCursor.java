@@ -3,12 +3,15 @@ package io.polarj.sql.parse;
 import io.polarj.sql.ast.Expression;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
+import io.polarj.sql.ast.VariableResolver;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.Lexer;
+import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.lex.UnterminatedException;
+import io.polarj.sql.lex.VersionComments;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,34 +23,82 @@ import java.util.stream.Stream;
  */
 final class TokenCursor {
   private final String sql;
-  private final ParserOptions options;
-  private final List<Token> tokens;
+  private final Lexer lexer;
+
+  /** Read on demand, because the text may continue with further statements. */
+  private final List<Token> tokens = new ArrayList<>();
+
+  private ParserOptions options;
   private int position;
 
   TokenCursor(String sql, ParserOptions options) {
     this.options = options;
     this.sql = sql;
-    try {
-      this.tokens = Lexer.tokens(sql, options.lexer());
-    } catch (UnterminatedException e) {
-      throw SqlError.syntax(sql, e.offset());
-    }
+    this.lexer = new Lexer(sql, options.lexer());
+  }
+
+  /** Makes the following expressions see the variables of a stored program. */
+  void resolveIn(VariableResolver variables) {
+    options = new ParserOptions(options.modes(), options.charsets(), variables);
   }
 
   Token peek() {
-    return tokens.get(position);
+    return peek(0);
   }
 
   Token peek(int ahead) {
+    try {
+      while (tokens.size() <= position + ahead && lexer.kind() != TokenKind.END) {
+        lexer.advance();
+        tokens.add(lexer.token());
+        StatementLimits.checkSize(tokens.size());
+      }
+    } catch (UnterminatedException e) {
+      throw SqlError.syntax(sql, e.offset());
+    }
     return tokens.get(Math.min(position + ahead, tokens.size() - 1));
   }
 
   Token next() {
     Token token = peek();
-    if (position < tokens.size() - 1) {
+    if (token.kind() != TokenKind.END) {
       position++;
     }
     return token;
+  }
+
+  int mark() {
+    return position;
+  }
+
+  void rewind(int mark) {
+    position = mark;
+  }
+
+  /** The text of the tokens that were read since the mark. */
+  String textFrom(int mark) {
+    StringBuilder text = new StringBuilder();
+    for (int i = mark; i < position; i++) {
+      Token token = tokens.get(i);
+      if (i > mark) {
+        text.append(VersionComments.strip(sql.substring(tokens.get(i - 1).end(), token.start())));
+      }
+      text.append(sql, token.start(), token.end());
+    }
+    return text.toString();
+  }
+
+  int parametersFrom(int mark) {
+    return (int)
+        tokens.subList(mark, position).stream()
+            .filter(token -> token.kind() == TokenKind.PARAMETER)
+            .count();
+  }
+
+  /** A name with an optional qualifier. */
+  List<String> nameParts() {
+    String first = name();
+    return acceptSymbol(".") ? List.of(first, name()) : List.of(first);
   }
 
   /** Whether nothing follows but perhaps a semicolon. */
@@ -174,6 +225,8 @@ final class TokenCursor {
   }
 
   boolean hasParameters() {
+    peek(sql.length()); // reads all tokens
+
     return tokens.stream().anyMatch(token -> token.kind() == TokenKind.PARAMETER);
   }
 

@@ -39,6 +39,7 @@ final class Compilation {
     References references = References.of(node, outer);
     return references.fields().isEmpty()
         && !references.hasSubQuery()
+        && !references.callsStoredFunction()
         && references.movable()
         && noOuterField(node);
   }

@@ -1,5 +1,6 @@
 package io.polarj.sql.plan;
 
+import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.rel.LateralJoin;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,7 @@ final class References {
 
   private ImmutableBitSet fields = ImmutableBitSet.of();
   private boolean subQuery;
+  private boolean storedFunction;
   private boolean correlated;
   private boolean repeatable = true;
 
@@ -65,6 +67,10 @@ final class References {
 
   ImmutableBitSet fields() {
     return fields;
+  }
+
+  boolean callsStoredFunction() {
+    return storedFunction;
   }
 
   boolean hasSubQuery() {
@@ -97,7 +103,10 @@ final class References {
 
     @Override
     public Void visitCall(RexCall call) {
-      repeatable &= !VOLATILE.contains(call.getOperator().getName());
+      repeatable &=
+          !VOLATILE.contains(call.getOperator().getName())
+              && !ProgramOperator.isVolatile(call.getOperator());
+      storedFunction |= call.getOperator() instanceof ProgramOperator.FunctionCall;
       return super.visitCall(call);
     }
 

@@ -9,6 +9,7 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.executor.StatementExecutor;
 import io.polarj.sql.lex.StatementSplitter;
 import io.polarj.sql.monitor.StatusCounter;
+import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.Session;
@@ -201,7 +202,7 @@ final class CommandPhase {
       reply.ok(session, 0, 0, 0, ""); // only comments
     }
     while (more) {
-      String statement = statements.next(ParserOptions.of(session).lexer());
+      String statement = MySqlParser.nextStatement(statements, ParserOptions.of(session));
       more = statements.hasNext();
       if (more && !multiStatements) {
         throw SqlError.syntax(text, statement.length() + 1);

@@ -2,6 +2,7 @@ package io.polarj.sql.protocol;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.ast.ProgramCommand;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.PreparedPlan;
@@ -88,7 +89,8 @@ final class PreparedStatements {
     } finally {
       handle.reset(); // long data must not carry over into the next execution
     }
-    if ((flags & CURSOR_READ_ONLY) != 0) {
+    if ((flags & CURSOR_READ_ONLY) != 0
+        && !(handle.statement().statement() instanceof ProgramCommand.Call)) {
       executeWithCursor(handle, parameters);
       return;
     }

@@ -14,6 +14,7 @@ final class ReplyWriter {
   private static final int IN_TRANSACTION = 1;
   private static final int AUTOCOMMIT = 2;
   static final int MORE_RESULTS = 8;
+  static final int OUT_PARAMETERS = 0x1000;
   static final int CURSOR_EXISTS = 64;
   static final int LAST_ROW_SENT = 128;
   private static final int SESSION_STATE_CHANGED = 1 << 14;
@@ -33,6 +34,10 @@ final class ReplyWriter {
 
   PacketWriter out() {
     return out;
+  }
+
+  boolean acceptsSeveralResults() {
+    return (capabilities & (Capabilities.MULTI_RESULTS | Capabilities.MULTI_STATEMENTS)) != 0;
   }
 
   boolean deprecatesEof() {

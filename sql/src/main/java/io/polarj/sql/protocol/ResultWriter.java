@@ -1,5 +1,6 @@
 package io.polarj.sql.protocol;
 
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
@@ -19,6 +20,10 @@ final class ResultWriter implements ResultSink {
   private final ResultEncoding encoding;
   private List<ResultColumn> columns;
   private boolean ended;
+
+  /** The status flags of an additional result set, which is not held back; otherwise 0. */
+  private int additionalStatus;
+
   private long affected;
   private long lastInsertId;
   private String info = "";
@@ -37,7 +42,7 @@ final class ResultWriter implements ResultSink {
     for (ResultColumn column : resultColumns) {
       reply.column(session, column);
     }
-    reply.endOfDefinitions(session, 0);
+    reply.endOfDefinitions(session, additionalStatus);
   }
 
   @Override
@@ -49,6 +54,20 @@ final class ResultWriter implements ResultSink {
   @Override
   public void end() {
     ended = true;
+    if (additionalStatus != 0) {
+      finish(additionalStatus);
+    }
+  }
+
+  @Override
+  public ResultSink additionalResult(boolean outParameters) {
+    if (!reply.acceptsSeveralResults()) {
+      throw SqlError.SP_BADSELECT.with();
+    }
+    ResultWriter result = new ResultWriter(reply, session, rows);
+    result.additionalStatus =
+        ReplyWriter.MORE_RESULTS | (outParameters ? ReplyWriter.OUT_PARAMETERS : 0);
+    return result;
   }
 
   @Override

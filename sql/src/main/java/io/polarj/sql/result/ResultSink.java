@@ -1,5 +1,6 @@
 package io.polarj.sql.result;
 
+import io.polarj.sql.error.SqlError;
 import java.util.List;
 
 /**
@@ -21,4 +22,9 @@ public interface ResultSink {
    * 0}, or empty.
    */
   void ok(long affectedRows, long lastInsertId, String info);
+
+  /** A sink for a result set that a procedure sends before the outcome of its CALL. */
+  default ResultSink additionalResult(boolean outParameters) {
+    throw SqlError.SP_BADSELECT.with();
+  }
 }

@@ -5,6 +5,7 @@ import io.polarj.engine.api.LockMonitor;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.MetadataLockInfo;
 import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.engine.schema.Collation;
@@ -54,6 +55,7 @@ public final class Session implements SessionContext, Client {
   private final SessionStatistics statistics = new SessionStatistics();
   private volatile String user = "";
   private volatile String currentSchema;
+  private StoredPrograms programs;
   private boolean countsFoundRows;
   private long lastInsertId;
   private boolean lastInsertIdGiven;
@@ -466,9 +468,34 @@ public final class Session implements SessionContext, Client {
     warnings.note(error, arguments);
   }
 
-  /** A failed statement's error shows up in SHOW WARNINGS too. */
-  public void recordError(int code, String message) {
-    warnings.error(code, message);
+  @Override
+  public StoredPrograms programs() {
+    return programs;
+  }
+
+  public void programs(StoredPrograms interpreter) {
+    programs = interpreter;
+  }
+
+  /** Runs a function or trigger, which leaves the counters of the calling statement unchanged. */
+  public void asSubstatement(Runnable body) {
+    long id = lastInsertId;
+    boolean idGiven = lastInsertIdGiven;
+    long changed = rowCount;
+    long found = foundRows;
+    try {
+      transaction.asSubstatement(body);
+    } finally {
+      lastInsertId = id;
+      lastInsertIdGiven = idGiven;
+      rowCount = changed;
+      foundRows = found;
+    }
+  }
+
+  @Override
+  public Savepoint beforeWrites() {
+    return transaction.beforeWrites();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.polarj.sql.session;
 import io.polarj.engine.api.LockMonitor;
 import io.polarj.engine.api.MetadataLockInfo;
 import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.engine.schema.Collation;
@@ -225,7 +226,9 @@ public interface SessionContext {
 
   /** How many rows a query without a LIMIT gives the client. */
   default long selectLimit() {
-    return variable(Variables.SQL_SELECT_LIMIT);
+    return programs() != null && programs().running()
+        ? Long.MAX_VALUE
+        : variable(Variables.SQL_SELECT_LIMIT);
   }
 
   /** Whether rows are changed only where a key leads to them, or up to a LIMIT. */
@@ -241,4 +244,14 @@ public interface SessionContext {
    * then.
    */
   void checkInterrupted();
+
+  /** Null for a session without an executor. */
+  default StoredPrograms programs() {
+    return null;
+  }
+
+  /** The point to which a plan that is about to write rolls back if it fails. */
+  default Savepoint beforeWrites() {
+    return transaction().savepoint();
+  }
 }

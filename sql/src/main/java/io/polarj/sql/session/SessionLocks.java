@@ -71,8 +71,9 @@ public final class SessionLocks {
     return tableLocks.any();
   }
 
+  /** A function or trigger locks the tables that it uses by itself. */
   void requireTable(String schema, String table, boolean writes) {
-    if (tableLocks.any()) {
+    if (tableLocks.any() && !session.transactions().inSubstatement()) {
       tableLocks.require(schema, table, writes);
     }
   }

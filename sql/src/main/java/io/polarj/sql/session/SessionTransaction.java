@@ -33,6 +33,11 @@ public final class SessionTransaction {
   private boolean locksAllReads;
   private boolean explicit;
   private int substatements;
+  private boolean statementOpenedTables;
+
+  /** The point before the first write of the running statement or its functions, or null. */
+  private Savepoint statementStart;
+
   private XaState xaState = XaState.NONE;
 
   /**
@@ -71,9 +76,10 @@ public final class SessionTransaction {
 
   /** Like {@link #require}, for a statement that is about to open tables. */
   Transaction beginStatement() {
-    if (current != null && !inSubstatement()) {
+    if (current != null && !(inSubstatement() && statementOpenedTables)) {
       current.beginStatement();
     }
+    statementOpenedTables = true;
     if (current == null || !current.hasSnapshot()) {
       consistency.awaitReadable();
     }
@@ -180,15 +186,38 @@ public final class SessionTransaction {
 
   /**
    * Runs the body of a function or trigger. Its statements are part of the enclosing statement:
-   * they share its snapshot, NOW() and warnings, and they cannot end the transaction.
+   * they share its snapshot and NOW(), have their own savepoints, and they cannot end the
+   * transaction.
    */
   public void asSubstatement(Runnable body) {
+    List<Named> outerSavepoints = List.copyOf(savepoints);
+    boolean outerLocksAllReads = locksAllReads;
+    savepoints.clear();
+    locksAllReads = false;
     substatements++;
     try {
       body.run();
     } finally {
       substatements--;
+      locksAllReads = outerLocksAllReads;
+      savepoints.clear();
+      savepoints.addAll(outerSavepoints);
     }
+  }
+
+  Savepoint beforeWrites() {
+    Savepoint point = current.savepoint();
+    if (statementStart == null) {
+      statementStart = point;
+    }
+    return point;
+  }
+
+  /**
+   * Whether the engine has rolled back the transaction during a statement that is still running.
+   */
+  public boolean aborted() {
+    return current != null && (current.rolledBack() || !current.active());
   }
 
   public boolean inSubstatement() {
@@ -238,6 +267,9 @@ public final class SessionTransaction {
    * rolled back.
    */
   void statementEnded(boolean failed) {
+    Savepoint start = statementStart;
+    statementStart = null;
+    statementOpenedTables = false;
     Transaction transaction = current;
     if (transaction == null) {
       return;
@@ -252,11 +284,13 @@ public final class SessionTransaction {
       } else {
         commit();
       }
+    } else if (failed && start != null) {
+      transaction.rollbackTo(start);
     }
   }
 
   public void savepoint(String name) {
-    if (current == null && autocommit()) {
+    if (current == null && autocommit() && !inSubstatement()) {
       return; // autocommit: MySQL accepts it without effect
     }
     savepoints.removeIf(entry -> entry.name().equalsIgnoreCase(name));
@@ -307,6 +341,7 @@ public final class SessionTransaction {
   Transaction forget() {
     Transaction transaction = current;
     current = null;
+    statementStart = null;
     explicit = false;
     used = false;
     characteristics = null;

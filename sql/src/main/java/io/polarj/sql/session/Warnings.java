@@ -1,18 +1,30 @@
 package io.polarj.sql.session;
 
+import io.polarj.sql.error.ConditionItem;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
 import io.polarj.sql.variable.Variables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** A session's diagnostics area: the conditions that SHOW WARNINGS lists, up to max_error_count. */
 public final class Warnings {
   /** One condition. The level is Note, Warning or Error. */
-  public record Entry(String level, int code, String message) {}
+  public record Entry(
+      String level, int code, String message, String sqlState, Map<ConditionItem, String> items) {
+    public static Entry of(SqlException error) {
+      return new Entry("Error", error.code(), error.getMessage(), error.sqlState(), error.items());
+    }
+
+    public boolean isError() {
+      return level.equals("Error");
+    }
+  }
 
   private final SessionVariables variables;
-  private final List<Entry> entries = new ArrayList<>();
+  private List<Entry> entries = new ArrayList<>();
   private int count;
   private int errors;
   private int previousCount;
@@ -23,7 +35,7 @@ public final class Warnings {
   }
 
   /** Saves the counts for {@code @@warning_count} and {@code @@error_count}. */
-  void beginStatement(boolean keepEntries) {
+  public void beginStatement(boolean keepEntries) {
     previousCount = count;
     previousErrors = errors;
     if (!keepEntries) {
@@ -39,23 +51,63 @@ public final class Warnings {
 
   void note(SqlError error, Object... arguments) {
     if (variables.get(Variables.SQL_NOTES)) {
-      add("Note", error.code(), error.pattern(), arguments);
+      add("Note", error, arguments);
     }
   }
 
   void warn(SqlError error, Object... arguments) {
-    add("Warning", error.code(), error.pattern(), arguments);
+    add("Warning", error, arguments);
   }
 
-  void error(int code, String message) {
-    errors++;
-    add("Error", code, "%s", new Object[] {message});
+  public void add(Entry entry) {
+    count++;
+    errors += entry.isError() ? 1 : 0;
+    if (entries.size() < variables.get(Variables.MAX_ERROR_COUNT)) {
+      entries.add(entry);
+    }
   }
 
-  private void add(String level, int code, String pattern, Object[] arguments) {
+  /** Removes the conditions that activated a handler, unless its statements have replaced them. */
+  public void removeHandled(List<Entry> handled) {
+    if (entries.equals(handled)) {
+      clear();
+    }
+  }
+
+  /**
+   * Runs a function or trigger with an empty area. Its last conditions are added to the caller's if
+   * it fails or {@code keep} is set.
+   */
+  public void inOwnArea(boolean keep, Runnable body) {
+    List<Entry> outer = entries;
+    int outerCount = count;
+    int outerErrors = errors;
+    entries = new ArrayList<>();
+    clear();
+    try {
+      body.run();
+      if (!keep) {
+        clear();
+      }
+    } finally {
+      List<Entry> inner = entries;
+      entries = outer;
+      count = outerCount;
+      errors = outerErrors;
+      inner.forEach(this::add);
+    }
+  }
+
+  private void add(String level, SqlError error, Object[] arguments) {
     count++;
     if (entries.size() < variables.get(Variables.MAX_ERROR_COUNT)) {
-      entries.add(new Entry(level, code, String.format(Locale.ROOT, pattern, arguments)));
+      entries.add(
+          new Entry(
+              level,
+              error.code(),
+              String.format(Locale.ROOT, error.pattern(), arguments),
+              error.sqlState(),
+              Map.of()));
     }
   }
 

@@ -22,6 +22,7 @@ import org.apache.calcite.schema.impl.AbstractTable;
 import org.apache.calcite.schema.lookup.LikePattern;
 import org.apache.calcite.schema.lookup.Lookup;
 import org.apache.calcite.schema.lookup.Named;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.validate.SqlMoniker;
 import org.apache.calcite.sql.validate.SqlNameMatcher;
@@ -211,5 +212,9 @@ final class CatalogReader implements SqlValidatorCatalogReader {
   @Override
   public <C> C unwrap(Class<C> type) {
     return type.isInstance(this) ? type.cast(this) : null;
+  }
+
+  SqlCall storedFunction(SqlCall call) {
+    return StoredFunctions.resolve(call, lookup, session.currentSchema(), privileges());
   }
 }

@@ -10,6 +10,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.FunctionDef;
 import io.polarj.sql.expr.MySqlFunction;
 import io.polarj.sql.expr.TemporalTypes;
+import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.Collations;
 import io.polarj.sql.type.Derivation;
@@ -65,6 +66,9 @@ final class ExpressionTypes {
   }
 
   RelDataType of(SqlCall call) {
+    if (call.getOperator() instanceof ProgramOperator operator) {
+      return computed(operator.type());
+    }
     if (WindowCall.is(call)) {
       return window(WindowCall.of(call));
     }

@@ -61,6 +61,10 @@ final class FunctionTable implements SqlOperatorTable {
             SqlFunctionCategory.USER_DEFINED_FUNCTION));
   }
 
+  boolean has(String name) {
+    return find(name) != null;
+  }
+
   private SqlFunction find(String name) {
     String upper = name.toUpperCase(Locale.ROOT);
     SqlFunction function = bound.get(upper);
@@ -86,16 +90,13 @@ final class FunctionTable implements SqlOperatorTable {
   }
 
   /** The call of a function that there is, with as many arguments as it takes. */
-  SqlCall resolved(SqlCall call, String schema) {
+  SqlCall resolved(SqlCall call) {
     String name = Expressions.function(call);
     if (Expressions.WINDOW_FUNCTIONS.contains(name)) {
       throw SqlError.PARSE.with(name + " requires an OVER clause");
     }
     SqlFunction function = find(name);
-    if (function == null) {
-      throw SqlError.SP_DOES_NOT_EXIST.with(
-          "FUNCTION", (schema == null ? "" : schema + ".") + name);
-    }
+
     List<SqlNode> arguments = new ArrayList<>(call.getOperandList());
     // What GROUP_CONCAT has after its arguments.
     arguments.removeIf(a -> a instanceof SqlNodeList || a.getKind() == SqlKind.SEPARATOR);

@@ -295,7 +295,9 @@ public final class MySqlValidator extends SqlValidatorImpl {
   }
 
   SqlCall resolved(SqlCall function) {
-    return FunctionTable.INSTANCE.resolved(function, session.currentSchema());
+    return StoredFunctions.isCalledBy(function)
+        ? catalog.storedFunction(function)
+        : FunctionTable.INSTANCE.resolved(function);
   }
 
   /** The full name of a column that the statement reads, which needs the SELECT privilege. */

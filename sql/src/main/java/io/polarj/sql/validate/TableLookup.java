@@ -5,6 +5,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.object.ViewDefinition;
+import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.session.SessionContext;
 
 /** Where the binder finds tables: the engine's catalog, and before it virtual tables. */
@@ -21,6 +22,11 @@ public interface TableLookup {
 
   /** Whether that schema's tables are computed (information_schema) and not the engine's. */
   boolean virtual(String schema);
+
+  /** The stored function, or null. */
+  default ProgramOperator.FunctionCall function(String schema, String name) {
+    return null;
+  }
 
   /** The privileges under which a statement uses these tables. */
   default Privileges privileges(SessionContext session) {

@@ -64,6 +64,8 @@ final class CompatibilityVariables {
           harmless("query_cache_type", GLOBAL, oneOf(List.of("OFF", "ON", "DEMAND")), "OFF"),
           // These control features that PolarJ does not offer: the binary log, events, profiles,
           // session tracking and InnoDB's row formats.
+          harmless("log_bin_trust_function_creators", GLOBAL, BOOLEAN, false),
+          defaultOnly("automatic_sp_privileges", GLOBAL, BOOLEAN, true),
           harmless("sql_log_bin", SESSION, BOOLEAN, true),
           harmless("event_scheduler", GLOBAL, oneOf(List.of("OFF", "ON")), "OFF"),
           harmless("profiling", BOTH, BOOLEAN, false),

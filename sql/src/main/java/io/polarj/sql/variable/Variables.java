@@ -109,6 +109,11 @@ public final class Variables {
   public static final SystemVariable<Boolean> INNODB_READ_ONLY =
       declare(readOnly("innodb_read_only", GLOBAL, BOOLEAN, false));
 
+  // Stored programs
+
+  public static final SystemVariable<Long> MAX_SP_RECURSION_DEPTH =
+      declare(implemented("max_sp_recursion_depth", BOTH, integer(0, 255), 0L));
+
   // Diagnostics
   public static final SystemVariable<Boolean> SQL_NOTES =
       declare(implemented("sql_notes", BOTH, BOOLEAN, true));

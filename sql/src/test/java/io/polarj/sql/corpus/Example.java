@@ -19,9 +19,9 @@ record Example(
 
   /**
    * Reads a file: {@code #} begins a comment, a statement ends with a semicolon at the end of a
-   * line, the lines after it that begin with {@code =} (or {@code =!}) are the answer; {@code
-   * session NAME} and {@code types on} or {@code off} hold for what follows. {@code end} is the
-   * index of the line after the statement, before its answer.
+   * line unless the next line is indented, the lines after it that begin with {@code =} (or {@code
+   * =!}) are the answer; {@code session NAME} and {@code types on} or {@code off} hold for what
+   * follows. {@code end} is the index of the line after the statement, before its answer.
    */
   static List<Example> read(List<String> lines) {
     List<Example> examples = new ArrayList<>();
@@ -41,7 +41,8 @@ record Example(
       } else {
         int first = i;
         StringBuilder sql = new StringBuilder(line);
-        while (!lines.get(i).endsWith(";")) {
+        while (!lines.get(i).endsWith(";")
+            || (i + 1 < lines.size() && lines.get(i + 1).startsWith(" "))) {
           if (++i == lines.size()) {
             throw new IllegalArgumentException("line " + (first + 1) + ": no semicolon ends it");
           }

@@ -15,6 +15,7 @@ import io.polarj.sql.catalog.ForeignKeyText;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.write.KeyColumns;
+import io.polarj.sql.program.TableTriggers;
 import io.polarj.sql.session.SessionContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,6 +87,7 @@ final class AlterTableRun {
           });
     }
     if (renamed) {
+      TableTriggers.requireMovable(old, newName.schema());
       edit.rename(oldName, newName);
       rules.validate(edit.table(newName.schema(), newName.table()), List.of());
     }

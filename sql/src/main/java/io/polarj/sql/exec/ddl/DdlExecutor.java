@@ -28,6 +28,7 @@ import io.polarj.sql.ast.TableName;
 import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.program.TableTriggers;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.Collations;
 import io.polarj.sql.variable.CharsetVariables;
@@ -228,9 +229,12 @@ public final class DdlExecutor {
         store.catalog(), store instanceof TemporaryTables, session, defaults);
   }
 
-  /** As in MySQL, the copy has no foreign keys, and its CHECK constraints get generated names. */
+  /**
+   * As in MySQL, the copy has no foreign keys or triggers, and its CHECK constraints get generated
+   * names.
+   */
   private void createTableLike(CreateTableLike create) {
-    TableDef like = existing(create.like());
+    TableDef like = TableTriggers.NONE.attachTo(existing(create.like()));
     String schema = schema(create.name());
     if (!absent(store(create.temporary()), schema, create.name().name(), create.ifNotExists())) {
       return;
@@ -286,6 +290,9 @@ public final class DdlExecutor {
     engine.blockWriters(related, waitSeconds);
     CatalogEdit edit = new CatalogEdit(engine.catalog());
     statement.renames().forEach(step -> edit.rename(qualified(step.from()), qualified(step.to())));
+    edit.changes()
+        .forEach(
+            change -> TableTriggers.requireMovable(change.definition(), change.table().schema()));
     edit.changes()
         .forEach(change ->
             new ConstraintRules(edit, false, session, defaults)

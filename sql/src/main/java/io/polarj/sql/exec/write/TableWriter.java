@@ -10,6 +10,7 @@ import io.polarj.engine.error.EngineException.DuplicateKey;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.program.Trigger;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 
@@ -31,6 +32,7 @@ public final class TableWriter {
   private final Table table;
   private final RowStore store;
   private final GeneratedIds ids;
+  private final RowTriggers triggers;
   private int rowNumber;
 
   TableWriter(WriteTarget target, Execution execution, int expectedInserts) {
@@ -38,6 +40,7 @@ public final class TableWriter {
     this.execution = execution;
     transaction = execution.transaction();
     table = execution.table(target.ordinal());
+    triggers = new RowTriggers(table.def(), execution.session());
     store = new RowStore(target.engine(), table, execution);
     ids =
         new GeneratedIds(
@@ -62,6 +65,7 @@ public final class TableWriter {
         });
     if (inserted) {
       ids.inserted(row);
+      triggers.fire(Trigger.Point.AFTER_INSERT, null, row);
     }
     return inserted;
   }
@@ -72,18 +76,43 @@ public final class TableWriter {
       target.checks().require(row, execution);
       store.update(current, row);
       ids.updated(current, row);
+      triggers.fire(Trigger.Point.AFTER_UPDATE, current, row);
       return true;
     });
   }
 
   public boolean delete(Row row) {
     // An earlier row's cascade may have changed or deleted this row since the statement read it.
-    Row current = store.changedByCascade() ? find(keyOf(row)) : row;
+    Row current = store.changedByCascade() || triggers.any() ? find(keyOf(row)) : row;
     return current != null
         && write(() -> {
+          fireBefore(Trigger.Point.BEFORE_DELETE, current, null);
           store.delete(current);
+          triggers.fire(Trigger.Point.AFTER_DELETE, current, null);
           return true;
         });
+  }
+
+  /**
+   * The caller fires BEFORE INSERT and BEFORE UPDATE while it completes the new row. This class
+   * fires the others.
+   */
+  public RowTriggers triggers() {
+    return triggers;
+  }
+
+  /** Fires BEFORE triggers. They must not reach the existing row through a foreign key cascade. */
+  public void fireBefore(Trigger.Point point, Row current, Object[] row) {
+    if (row != null && triggers.readsGeneratedColumn(point)) {
+      target.generated().compute(row, execution, rowNumber + 1, target.ignore());
+    }
+    triggers.fire(point, current, row);
+    if (current != null && triggers.any() && !table.def().foreignKeys().isEmpty()) {
+      Row stored = find(keyOf(current));
+      if (stored == null || !Arrays.deepEquals(stored.toArray(), current.toArray())) {
+        throw SqlError.CANT_UPDATE_USED_TABLE.with(table.def().name());
+      }
+    }
   }
 
   /** Locks and returns the row with these values in its row key columns, or returns null. */

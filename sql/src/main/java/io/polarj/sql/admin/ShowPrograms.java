@@ -1,0 +1,204 @@
+package io.polarj.sql.admin;
+
+import io.polarj.engine.api.Catalog;
+import io.polarj.engine.schema.CharacterSet;
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.account.Privilege;
+import io.polarj.sql.account.Resource;
+import io.polarj.sql.ast.TableName;
+import io.polarj.sql.catalog.TypeText;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.parse.Programs;
+import io.polarj.sql.program.CreationContext;
+import io.polarj.sql.program.Routine;
+import io.polarj.sql.program.RoutineKind;
+import io.polarj.sql.program.TableTriggers;
+import io.polarj.sql.program.Trigger;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.type.MySqlTypes;
+import java.util.List;
+import java.util.StringJoiner;
+
+/** The SHOW statements for routines and triggers. */
+final class ShowPrograms {
+  private static final String[] CONTEXT = {
+    "character_set_client", "collation_connection", "Database Collation"
+  };
+
+  private final Session session;
+  private final Catalog catalog;
+
+  ShowPrograms(Session session, Catalog catalog) {
+    this.session = session;
+    this.catalog = catalog;
+  }
+
+  ShowTable status(RoutineKind kind) {
+    ShowTable table =
+        new ShowTable()
+            .text("Db", "Name")
+            .matchesPattern()
+            .text("Type", "Definer")
+            .time("Modified", 0)
+            .time("Created", 0)
+            .text("Security_type", "Comment")
+            .text(CONTEXT);
+    for (Routine routine : kind.list(catalog)) {
+      CreationContext context = routine.context();
+      if (routine.visibleTo(session.privileges())) {
+        table.row(
+            routine.schema(),
+            routine.name(),
+            kind.name(),
+            context.definer().toString(),
+            routine.altered(session.timeZone()).withNano(0),
+            context.created(session.timeZone()).withNano(0),
+            routine.characteristics().securityType(),
+            routine.characteristics().comment(),
+            context.clientCharset().sqlName(),
+            context.connectionCollation(),
+            context.databaseCollation());
+      }
+    }
+    return table;
+  }
+
+  ShowTable createRoutine(RoutineKind kind, TableName written) {
+    TableName name = written.qualified(session.currentSchema());
+    Routine routine = kind.find(catalog.objects(), name.schema(), name.name());
+    if (routine == null || !routine.visibleTo(session.privileges())) {
+      throw SqlError.SP_DOES_NOT_EXIST.with(kind, name.name());
+    }
+    String title = kind == RoutineKind.FUNCTION ? "Function" : "Procedure";
+    CreationContext context = routine.context();
+    return new ShowTable()
+        .text(title, "sql_mode")
+        .longText("Create " + title)
+        .text(CONTEXT)
+        .row(
+            routine.name(),
+            context.modes().toString(),
+            routine.showsSourceTo(session.privileges()) ? definition(routine) : null,
+            context.clientCharset().sqlName(),
+            context.connectionCollation(),
+            context.databaseCollation());
+  }
+
+  private static String definition(Routine routine) {
+    StringJoiner lines = new StringJoiner("\n    ", "", "\n" + routine.source().body());
+    lines.add(
+        header(routine.context(), routine.kind().name(), routine.name())
+            + "("
+            + routine.source().parameters()
+            + ")"
+            + (routine.kind() == RoutineKind.FUNCTION
+                ? returns(Programs.of(routine).result().type())
+                : ""));
+    Routine.Characteristics given = routine.characteristics();
+    if (!given.dataAccess().equals(Routine.Characteristics.DEFAULT.dataAccess())) {
+      lines.add(given.dataAccess());
+    }
+    if (given.deterministic()) {
+      lines.add("DETERMINISTIC");
+    }
+    if (given.invoker()) {
+      lines.add("SQL SECURITY INVOKER");
+    }
+    if (!given.comment().isEmpty()) {
+      lines.add("COMMENT " + TypeText.quote(given.comment()));
+    }
+    return lines.toString();
+  }
+
+  private static String returns(ColumnType type) {
+    String text = " RETURNS " + TypeText.full(type);
+    if (!MySqlTypes.isText(type.kind())) {
+      return text;
+    }
+    CharacterSet charset = type.collation().characterSet();
+    return text
+        + " CHARSET "
+        + charset.sqlName()
+        + (type.collation().equals(charset.defaultCollation())
+            ? ""
+            : " COLLATE " + type.collation().sqlName());
+  }
+
+  private static String header(CreationContext context, String kind, String name) {
+    return "CREATE DEFINER=" + context.definer().toSql() + " " + kind + " " + quoted(name);
+  }
+
+  private static String quoted(String name) {
+    return "`" + name.replace("`", "``") + "`";
+  }
+
+  ShowTable triggers(List<TableDef> tables) {
+    ShowTable shown =
+        new ShowTable()
+            .text("Trigger", "Event", "Table")
+            .matchesPattern()
+            .longText("Statement")
+            .text("Timing")
+            .time("Created", 2)
+            .text("sql_mode", "Definer")
+            .text(CONTEXT);
+    for (TableDef table : tables) {
+      if (!session.privileges().allows(Privilege.TRIGGER, Resource.table(table))) {
+        continue;
+      }
+      for (Trigger trigger : TableTriggers.of(table).all()) {
+        CreationContext context = trigger.context();
+        shown.row(
+            trigger.name(),
+            trigger.point().event(),
+            table.name(),
+            trigger.body(),
+            trigger.point().timing(),
+            context.created(session.timeZone()),
+            context.modes().toString(),
+            context.definer().toString(),
+            context.clientCharset().sqlName(),
+            context.connectionCollation(),
+            context.databaseCollation());
+      }
+    }
+    return shown;
+  }
+
+  ShowTable createTrigger(TableName written) {
+    TableName name = written.qualified(session.currentSchema());
+    TableDef table = TableTriggers.owner(catalog, name.schema(), name.name());
+    if (table == null) {
+      throw SqlError.TRG_DOES_NOT_EXIST.with();
+    }
+    if (!session.privileges().allows(Privilege.TRIGGER, Resource.table(table))) {
+      throw SqlError.SPECIFIC_ACCESS_DENIED.with("TRIGGER");
+    }
+    Trigger trigger = TableTriggers.of(table).find(name.name());
+    CreationContext context = trigger.context();
+    String definition =
+        String.join(
+            " ",
+            header(context, "TRIGGER", trigger.name()),
+            trigger.point().timing(),
+            trigger.point().event(),
+            "ON",
+            quoted(table.name()),
+            "FOR EACH ROW",
+            trigger.body());
+    return new ShowTable()
+        .text("Trigger", "sql_mode")
+        .longText("SQL Original Statement")
+        .text(CONTEXT)
+        .time("Created", 2)
+        .row(
+            trigger.name(),
+            context.modes().toString(),
+            definition,
+            context.clientCharset().sqlName(),
+            context.connectionCollation(),
+            context.databaseCollation(),
+            context.created(session.timeZone()));
+  }
+}

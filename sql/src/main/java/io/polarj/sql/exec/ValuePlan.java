@@ -1,0 +1,28 @@
+package io.polarj.sql.exec;
+
+import io.polarj.sql.expr.Expr;
+import io.polarj.sql.operator.Execution;
+import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.result.ResultSink;
+import java.util.List;
+
+/**
+ * One expression of a stored program. Its only row has the value unrounded, as {@code
+ * StoreConversion} takes it.
+ */
+record ValuePlan(Basis basis, Expr value, boolean writes, boolean stores) implements StatementPlan {
+  @Override
+  public boolean reads() {
+    return true;
+  }
+
+  @Override
+  public List<ResultColumn> columns() {
+    return List.of();
+  }
+
+  @Override
+  public void run(Execution execution, ResultSink sink) {
+    sink.row(new Object[] {value.eval(Execution.NO_ROW, execution)});
+  }
+}

@@ -1,0 +1,24 @@
+package io.polarj.sql.expr;
+
+import io.polarj.sql.program.ProgramOperator;
+import java.util.Arrays;
+import java.util.List;
+
+/** Compiles the expressions that read a program's variable or call a stored function. */
+final class ProgramCalls {
+  private ProgramCalls() {}
+
+  /** The result is a value as a row holds it. */
+  static Expr compile(ProgramOperator operator, List<Expr> arguments) {
+    return switch (operator) {
+      case ProgramOperator.Read read ->
+          (_, context) -> context.session().programs().read(read.slot());
+      case ProgramOperator.FunctionCall call ->
+          (row, context) -> {
+            Object[] values = new Object[arguments.size()];
+            Arrays.setAll(values, i -> arguments.get(i).eval(row, context));
+            return context.session().programs().call(call.function(), values);
+          };
+    };
+  }
+}

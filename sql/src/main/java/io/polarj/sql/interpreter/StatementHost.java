@@ -1,0 +1,13 @@
+package io.polarj.sql.interpreter;
+
+import io.polarj.sql.ast.Statement;
+import io.polarj.sql.result.ResultSink;
+
+/** The executor, as the interpreter uses it. */
+public interface StatementHost {
+  /** Runs the work as one statement, which ends an autocommit transaction and records its error. */
+  void asStatement(String text, Runnable work);
+
+  /** Authorizes and runs a syntax tree within {@link #asStatement}. */
+  void run(String planKey, Statement statement, ResultSink sink);
+}

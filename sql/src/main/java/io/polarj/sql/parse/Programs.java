@@ -1,0 +1,82 @@
+package io.polarj.sql.parse;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.ast.Program;
+import io.polarj.sql.charset.ConnectionCharsets;
+import io.polarj.sql.program.CreationContext;
+import io.polarj.sql.program.Routine;
+import io.polarj.sql.program.RoutineKind;
+import io.polarj.sql.program.Trigger;
+import io.polarj.sql.type.Collations;
+import java.util.List;
+import java.util.function.Function;
+
+/** Parses the stored text of routines and triggers, and caches the trees. Thread-safe. */
+public final class Programs {
+  private static final int CACHED_CHARACTERS = 2 << 20;
+  private static final int ENTRY_OVERHEAD = 256;
+
+  private record TriggerKey(Trigger trigger, List<ColumnDef> columns) {}
+
+  private static final Cache<Routine, Program> ROUTINES = cache(routine -> routine.source().body());
+  private static final Cache<TriggerKey, Program> TRIGGERS = cache(key -> key.trigger().body());
+
+  private Programs() {}
+
+  private static <K> Cache<K, Program> cache(Function<K, String> body) {
+    return Caffeine.newBuilder()
+        .executor(Runnable::run)
+        .maximumWeight(CACHED_CHARACTERS)
+        .<K, Program>weigher(
+            (key, _) -> ENTRY_OVERHEAD + Math.min(body.apply(key).length(), CACHED_CHARACTERS / 8))
+        .build();
+  }
+
+  public static Program of(Routine routine) {
+    return ROUTINES.get(routine, Programs::parse);
+  }
+
+  /** Throws error 1054 if the trigger uses a column that the table lacks. */
+  public static Program of(Trigger trigger, TableDef table) {
+    return TRIGGERS.get(
+        new TriggerKey(trigger, table.columns()),
+        key ->
+            parser(
+                    trigger.body(),
+                    trigger.context(),
+                    new ProgramScope(trigger.point(), key.columns()))
+                .trigger());
+  }
+
+  private static Program parse(Routine routine) {
+    Routine.Source source = routine.source();
+    String text =
+        "("
+            + source.parameters()
+            + ") "
+            + (source.returns() == null ? "" : "RETURNS " + source.returns())
+            + " "
+            + source.body();
+    BodyParser parser = parser(text, routine.context(), new ProgramScope(null, null));
+    List<Program.Parameter> parameters = parser.declarations().parameters(routine.kind());
+    return routine.kind() == RoutineKind.PROCEDURE
+        ? parser.procedure(parameters)
+        : parser.function(
+            parameters, parser.declarations().result(routine.name()), routine.qualifiedName());
+  }
+
+  private static BodyParser parser(String text, CreationContext context, ProgramScope scope) {
+    TokenCursor tokens =
+        new TokenCursor(
+            text,
+            new ParserOptions(
+                context.modes(),
+                new ConnectionCharsets(
+                    context.clientCharset(),
+                    Collations.byName(context.connectionCollation()).characterSet())));
+    return new BodyParser(tokens, scope, Collations.byName(context.databaseCollation()));
+  }
+}

@@ -1,0 +1,73 @@
+package io.polarj.sql.program;
+
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.type.MySqlTypes;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlOperator;
+import org.apache.calcite.sql.SqlSyntax;
+
+/**
+ * An expression that needs the interpreter. The same operator serves the syntax tree and the plan.
+ */
+public abstract sealed class ProgramOperator extends SqlOperator {
+  private final ColumnType type;
+
+  /** Calcite compares operators by name, so the name must identify the variable or function. */
+  private ProgramOperator(String name, ColumnType type) {
+    super(name, SqlKind.OTHER, MDX_PRECEDENCE, true, _ -> MySqlTypes.of(type, true), null, null);
+    this.type = type;
+  }
+
+  public ColumnType type() {
+    return type;
+  }
+
+  @Override
+  public SqlSyntax getSyntax() {
+    return SqlSyntax.FUNCTION;
+  }
+
+  /** Whether the operator calls a function that must run once per row. */
+  public static boolean isVolatile(SqlOperator operator) {
+    return operator instanceof FunctionCall && !operator.isDeterministic();
+  }
+
+  /** Reads a variable of the running program. */
+  public static final class Read extends ProgramOperator {
+    private final int slot;
+
+    public Read(ProgramVariable variable) {
+      super(variable.column().name() + "@" + variable.slot(), variable.type());
+      this.slot = variable.slot();
+    }
+
+    public int slot() {
+      return slot;
+    }
+  }
+
+  /** Calls a stored function, as it was defined when the statement was bound. */
+  public static final class FunctionCall extends ProgramOperator {
+    private final Routine function;
+    private final int parameterCount;
+
+    public FunctionCall(Routine function, int parameterCount, ColumnType returns) {
+      super(function.qualifiedName() + "()", returns);
+      this.function = function;
+      this.parameterCount = parameterCount;
+    }
+
+    public Routine function() {
+      return function;
+    }
+
+    public int parameterCount() {
+      return parameterCount;
+    }
+
+    @Override
+    public boolean isDeterministic() {
+      return function.characteristics().deterministic();
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package io.polarj.sql.program;
+
+import io.polarj.engine.api.Catalog;
+import io.polarj.engine.api.CatalogObjects;
+import io.polarj.engine.api.ObjectKey;
+import io.polarj.sql.account.Resource;
+import io.polarj.sql.object.ObjectType;
+import java.util.List;
+
+/** The two kinds of routine. Each has its own namespace of case-insensitive names. */
+public enum RoutineKind {
+  PROCEDURE,
+  FUNCTION;
+
+  private static final ObjectType<Routine> PROCEDURES =
+      new ObjectType<>(ObjectKey.Kind.PROCEDURE, Routine.class);
+  private static final ObjectType<Routine> FUNCTIONS =
+      new ObjectType<>(ObjectKey.Kind.FUNCTION, Routine.class);
+
+  private ObjectType<Routine> type() {
+    return this == FUNCTION ? FUNCTIONS : PROCEDURES;
+  }
+
+  public Resource resource(String schema, String name) {
+    return Resource.routine(this == FUNCTION, schema, name);
+  }
+
+  /** Returns the routine, or null. */
+  public Routine find(CatalogObjects objects, String schema, String name) {
+    return type().find(objects, schema, resource(schema, name).name());
+  }
+
+  public List<Routine> list(Catalog catalog) {
+    return catalog.schemas().stream()
+        .flatMap(schema -> type().list(catalog.objects(), schema).stream())
+        .toList();
+  }
+
+  public CatalogObjects put(CatalogObjects objects, Routine routine) {
+    return type().put(objects, routine.schema(), routine.resource().name(), routine);
+  }
+
+  public CatalogObjects remove(CatalogObjects objects, Routine routine) {
+    return type().remove(objects, routine.schema(), routine.resource().name());
+  }
+}

@@ -1,0 +1,41 @@
+package io.polarj.sql.validate;
+
+import io.polarj.sql.account.Privilege;
+import io.polarj.sql.account.Privileges;
+import io.polarj.sql.ast.TableName;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.program.ProgramOperator;
+import io.polarj.sql.program.RoutineKind;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlFunction;
+
+/** Resolves calls of stored functions and checks the EXECUTE privilege. */
+final class StoredFunctions {
+  private StoredFunctions() {}
+
+  /** A built-in function hides a stored one unless the name is qualified. */
+  static boolean isCalledBy(SqlCall call) {
+    return ((SqlFunction) call.getOperator()).getNameAsId().names.size() > 1
+        || !FunctionTable.INSTANCE.has(Expressions.function(call));
+  }
+
+  static SqlCall resolve(
+      SqlCall call, TableLookup lookup, String currentSchema, Privileges privileges) {
+    TableName name =
+        TableNames.of(((SqlFunction) call.getOperator()).getNameAsId()).qualified(currentSchema);
+    privileges.require(
+        Privilege.EXECUTE, RoutineKind.FUNCTION.resource(name.schema(), name.name()));
+    ProgramOperator.FunctionCall function = lookup.function(name.schema(), name.name());
+    if (function == null) {
+      throw SqlError.SP_DOES_NOT_EXIST.with("FUNCTION", name);
+    }
+    if (call.getFunctionQuantifier() != null) {
+      throw SqlError.PARSE.with("DISTINCT and ALL are allowed only in aggregates");
+    }
+    if (call.operandCount() != function.parameterCount()) {
+      throw SqlError.SP_WRONG_NO_OF_ARGS.with(
+          "FUNCTION", name, function.parameterCount(), call.operandCount());
+    }
+    return function.createCall(call.getParserPosition(), call.getOperandList());
+  }
+}
