@@ -26,12 +26,7 @@ public final class Inventory {
     repository.requireExists();
     this.repository = repository;
     backups = readAll(Manifest.keys(repository), Manifest.class);
-    archives =
-        readAll(
-            repository.store().list(TimelineHead.PREFIX).stream()
-                .filter(key -> key.matches(TimelineHead.PREFIX + "[0-9a-f]{16}"))
-                .toList(),
-            TimelineHead.class);
+    archives = readAll(TimelineHead.keys(repository), TimelineHead.class);
     // Listed after the heads, because a running archiver writes them in the opposite order.
     segments = Segment.list(repository);
     Set<Long> known = new HashSet<>();

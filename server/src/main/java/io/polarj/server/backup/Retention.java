@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The backups that a prune keeps.
@@ -73,19 +72,21 @@ public record Retention(int count, long sinceMillis) {
       }
     }
     long oldestLsn = Collections.min(ends);
+    Set<String> timelines = new HashSet<>(TimelineHead.keys(repository));
     Inventory inventory = new Inventory(repository);
+    inventory.heads().stream()
+        .filter(head -> head.endLsn() >= oldestLsn)
+        .forEach(head -> timelines.remove(head.key()));
+    inventory.segments().stream()
+        .filter(segment -> segment.endLsn() > oldestLsn)
+        .forEach(segment ->
+            timelines.remove(TimelineHead.PREFIX + TimelineHead.name(segment.timeline())));
     return List.of(
         blocks.stream().filter(key -> key.matches(Repository.BLOCKS + "../[0-9a-f]{64}")).toList(),
         inventory.segments().stream()
             .filter(segment -> segment.endLsn() <= oldestLsn)
             .map(Segment::key)
             .toList(),
-        inventory.heads().stream()
-            .filter(head -> head.endLsn() < oldestLsn)
-            .map(TimelineHead::key)
-            .filter(
-                inventory.archives().stream().map(TimelineHead::key).collect(Collectors.toSet())
-                    ::contains)
-            .toList());
+        List.copyOf(timelines));
   }
 }

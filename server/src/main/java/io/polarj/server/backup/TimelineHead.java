@@ -1,7 +1,9 @@
 package io.polarj.server.backup;
 
 import io.polarj.engine.redo.Timelines;
+import java.io.IOException;
 import java.util.HexFormat;
+import java.util.List;
 
 /**
  * The extent of a timeline in the repository. The archiver rewrites it after its segments, which
@@ -28,6 +30,12 @@ record TimelineHead(
         backup.endLsn(),
         backup.millis(),
         backup.millis());
+  }
+
+  static List<String> keys(Repository repository) throws IOException {
+    return repository.store().list(PREFIX).stream()
+        .filter(key -> key.matches(PREFIX + "[0-9a-f]{16}"))
+        .toList();
   }
 
   static String name(long timeline) {

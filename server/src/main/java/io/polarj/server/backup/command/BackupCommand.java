@@ -151,7 +151,7 @@ public final class BackupCommand {
   private static void requireNone(List<String> findings) throws IOException {
     if (!findings.isEmpty()) {
       throw new IOException(
-          "the target is damaged or incomplete; create a new backup\n  "
+          "the target is damaged or incomplete; create a new backup, then prune the older ones\n  "
               + String.join("\n  ", findings));
     }
   }

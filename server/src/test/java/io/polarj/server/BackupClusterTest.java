@@ -1,0 +1,169 @@
+package io.polarj.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.server.config.Directories;
+import io.polarj.server.config.Settings;
+import io.polarj.server.embedded.EmbeddedPolarJ;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Backup, restore and branches of embedded clusters, through SQL and the command line. */
+class BackupClusterTest {
+  private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final String CHECKSUM =
+      "SELECT CONCAT(COUNT(*), ' ', SUM(CRC32(CONCAT(id, note)))) FROM app.";
+
+  @TempDir Path root;
+
+  @Test
+  void aDestroyedClusterIsRestoredToJustBeforeADrop() throws Exception {
+    restoreBeforeDrop(root, root.resolve("target").toString(), "");
+  }
+
+  /** {@code access} holds the settings that the target needs. */
+  static void restoreBeforeDrop(Path root, String target, String access) throws Exception {
+    Path data = configure(root.resolve("data"), access + "backup.archive = " + target);
+    Instant beforeDrop;
+    String orders;
+    String newer;
+    try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(data, 1)) {
+      backUpUnderLoad(cluster, data);
+      tool(data, "switchover").done();
+      try (SqlSession sql = SqlSession.open(cluster.jdbcUrl("app"));
+          SqlSession open = SqlSession.open(cluster.jdbcUrl("app"))) {
+        fill(sql, "newer");
+        sql.run("UPDATE orders SET note = 'last' WHERE id < 50");
+        open.run("BEGIN", "DELETE FROM newer WHERE id < 9");
+        sql.run("INSERT INTO orders (note) VALUES ('very last')");
+        orders = sql.run(CHECKSUM + "orders");
+        newer = sql.run(CHECKSUM + "newer");
+        beforeDrop = Instant.now();
+        await().until(() -> System.currentTimeMillis() > beforeDrop.toEpochMilli());
+        sql.run("DROP TABLE orders");
+        open.run("COMMIT");
+      }
+      await()
+          .atMost(LIMIT)
+          .until(
+              () -> tool(data, "backup", "list", "--ddl").out(), out -> out.contains("app.orders"));
+      assertThat(tool(data, "ctl", "snapshot", "list", "db").out()).doesNotContain("backup");
+    }
+    assertThat(tool(data, "restore").err()).contains("is not empty");
+    tool(data, "backup", "prune", "--keep", "1").done();
+    tool(data, "backup", "verify").done();
+    Directories.delete(data);
+
+    Path restored =
+        access.isEmpty() ? root.resolve("restored") : configure(root.resolve("restored"), access);
+    tool(restored, "restore", "--from", target, "--until", beforeDrop.toString()).done();
+    try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(restored, 1);
+        SqlSession sql = SqlSession.open(cluster.jdbcUrl("app"));
+        SqlSession replica = SqlSession.open(cluster.replicaJdbcUrl(1, "app"))) {
+      for (SqlSession node : List.of(sql, replica)) {
+        assertThat(node.run(CHECKSUM + "orders")).isEqualTo(orders);
+        assertThat(node.run(CHECKSUM + "newer")).isEqualTo(newer);
+      }
+      sql.run("INSERT INTO orders (note) VALUES ('after the restore')");
+    }
+    tool(restored, "check", "--volume", "db").done();
+  }
+
+  private static void backUpUnderLoad(EmbeddedPolarJ cluster, Path data) throws Exception {
+    try (SqlSession sql = SqlSession.open(cluster.jdbcUrl("app"))) {
+      fill(sql, "orders");
+      CompletableFuture<Void> backups =
+          CompletableFuture.runAsync(
+              () -> {
+                assertThat(tool(data, "backup", "create").done().out()).contains("100%");
+                tool(data, "backup", "create").done();
+              },
+              work -> Thread.ofPlatform().start(work));
+      while (!backups.isDone()) {
+        sql.run("INSERT INTO orders (note) VALUES (UUID())");
+      }
+      backups.join();
+    }
+  }
+
+  @Test
+  void aBranchIsIndependentAndSurvivesARestart() throws Exception {
+    Path target = root.resolve("target");
+    Path data = configure(root.resolve("data"), "backup.archive = " + target);
+    String port;
+    try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(data);
+        SqlSession parent = SqlSession.open(cluster.jdbcUrl("app"))) {
+      port = String.valueOf(cluster.port() + 50);
+      fill(parent, "orders");
+      String original = parent.run(CHECKSUM + "orders");
+      parent.run("BEGIN", "DELETE FROM orders WHERE id > 1");
+      tool(data, "branch", "create", "trial", "--port", port).done();
+      parent.run("COMMIT");
+      assertThat(onPort(port, CHECKSUM + "orders")).isEqualTo(original);
+      onPort(port, "UPDATE app.orders SET note = 'branch'");
+      assertThat(parent.run("SELECT note FROM orders")).isEqualTo("first");
+
+      assertThat(tool(data, "branch", "create", "trial", "--port", port).err()).contains("exists");
+      assertThat(tool(data, "branch", "create", "other", "--port", port).err()).contains("taken");
+      assertThat(tool(data, "branch", "delete", "..").err()).contains("a branch name");
+      assertThat(tool(data, "branch", "list").out())
+          .contains("trial", port, "running")
+          .doesNotContain("other");
+    }
+    assertThat(target.resolve("timelines").toFile().list())
+        .as("only the parent archives")
+        .hasSize(1);
+    assertThat(tool(data, "branch", "list").out()).contains("stopped");
+    try (EmbeddedPolarJ _ = EmbeddedPolarJ.start(data)) {
+      assertThat(onPort(port, "SELECT MAX(note) FROM app.orders")).isEqualTo("branch");
+      tool(data, "branch", "delete", "trial").done();
+      assertThat(
+              tool(data, "ctl", "volumes").out()
+                  + tool(data, "ctl", "snapshot", "list", "db").out()
+                  + tool(data, "branch", "list").out())
+          .doesNotContain("trial");
+      tool(data, "branch", "create", "trial", "--port", port).done();
+      assertThat(onPort(port, "SELECT MAX(note) FROM app.orders")).isEqualTo("first");
+    }
+  }
+
+  private static String onPort(String port, String statement) throws SQLException {
+    try (SqlSession sql = SqlSession.open("jdbc:mariadb://127.0.0.1:" + port + "/?user=root")) {
+      return sql.run(statement);
+    }
+  }
+
+  private static void fill(SqlSession sql, String table) {
+    sql.run(
+        "CREATE TABLE "
+            + table
+            + " (id INT AUTO_INCREMENT PRIMARY KEY, note VARCHAR(40), KEY (note))",
+        "INSERT INTO "
+            + table
+            + " (note) VALUES ('first')"
+            + IntStream.range(0, 1000)
+                .mapToObj(i -> ", ('row " + i + "')")
+                .collect(Collectors.joining()));
+  }
+
+  private static Path configure(Path data, String settings) throws IOException {
+    PrivateFiles.write(Files.createDirectory(data).resolve(Settings.FILE), Tool.SMALL + settings);
+    return data;
+  }
+
+  private static Tool tool(Path data, String... line) {
+    return Tool.run(line, "--data", data.toString());
+  }
+}

@@ -1,0 +1,283 @@
+package io.polarj.server.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.polarj.server.backup.store.ObjectStore;
+import io.polarj.server.config.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Backups and the redo archive of an engine on local files. */
+class BackupTest {
+  private static final long AMPLE = 1 << 30;
+  private static final RestorePoint LATEST = new RestorePoint.Latest();
+
+  @TempDir Path root;
+  private Path target;
+  private Repository repository;
+  private LocalDatabase database;
+
+  /** A target that fails after a number of writes. */
+  private record FailingStore(ObjectStore store, AtomicInteger writesLeft) implements ObjectStore {
+    @Override
+    public void put(String key, byte[] content) throws IOException {
+      if (writesLeft.getAndDecrement() <= 0) {
+        throw new IOException("disk full");
+      }
+      store.put(key, content);
+    }
+
+    @Override
+    public Optional<byte[]> get(String key) throws IOException {
+      return store.get(key);
+    }
+
+    @Override
+    public List<String> list(String prefix) throws IOException {
+      return store.list(prefix);
+    }
+
+    @Override
+    public void delete(String key) throws IOException {
+      throw new IOException("unreachable");
+    }
+
+    @Override
+    public String location() {
+      return store.location();
+    }
+  }
+
+  @BeforeEach
+  void create() throws IOException {
+    target = root.resolve("target");
+    repository = new Repository(ObjectStore.open(target.toString(), Settings.defaults()));
+    database = new LocalDatabase(root.resolve("source"));
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    database.close();
+  }
+
+  @Test
+  void resumedAndIncrementalBackupsStoreOnlyWhatIsMissing() throws IOException {
+    database.insert(0, 6000);
+    Repository failing =
+        new Repository(new FailingStore(repository.store(), new AtomicInteger(10)));
+    assertThatThrownBy(() -> database.backUp(failing)).hasMessage("disk full");
+    assertThatThrownBy(() -> ids(LATEST)).hasMessageContaining("no complete backup");
+    Manifest resumed = database.backUp(repository);
+    assertThat(resumed.storedBytes()).isLessThan(5_000_000);
+
+    database.insert(-1, 1);
+    database.insert(7000, 1);
+    assertThat(database.backUp(repository).storedBytes()).isLessThan(100_000);
+    Retention newest = new Retention(1, System.currentTimeMillis());
+    assertThat(newest.prune(repository, true).backups()).containsExactly(resumed.id());
+    assertThat(new Retention(1, resumed.millis()).prune(repository, false).backups()).isEmpty();
+    try (LocalDatabase first = restore(RestorePlan.of(new Inventory(repository), resumed.id()))) {
+      assertThat(first.ids()).hasSize(6000);
+    }
+    assertThat(newest.prune(repository, false).objects()).isPositive();
+    assertThat(findings()).isEmpty();
+    assertThat(ids(LATEST)).hasSize(6002);
+  }
+
+  @Test
+  void everyDamagedOrMissingObjectIsRefusedByName() throws IOException {
+    database.backUp(repository);
+    RedoArchive archive = database.archive(repository, AMPLE);
+    for (int id = 0; id < 2; id++) {
+      database.insert(id, 1);
+      archive.catchUp();
+    }
+    new Retention(1, 0).prune(repository, false); // Leaves only what the restore reads.
+    assertThat(findings()).isEmpty();
+    for (String prefix : List.of("backups/", "blocks/", "redo/", "timelines/")) {
+      assertThat(repository.store().list(prefix)).isNotEmpty();
+      for (String key : repository.store().list(prefix)) {
+        byte[] bytes = Files.readAllBytes(target.resolve(key));
+        byte[] flipped = bytes.clone();
+        flipped[bytes.length / 2] ^= 1;
+        Files.write(target.resolve(key), flipped);
+        assertRefused(key);
+        Files.delete(target.resolve(key));
+        assertRefused(prefix.equals("backups/") ? prefix : key);
+        Files.write(target.resolve(key), bytes);
+      }
+    }
+  }
+
+  private void assertRefused(String key) throws IOException {
+    assertThat(findings()).anyMatch(finding -> finding.contains(key));
+    assertThatThrownBy(() -> ids(LATEST)).hasMessageContaining(key);
+  }
+
+  @Test
+  void aFailedRestoreCannotStartAndANewBackupReplacesDamagedBlocks() throws IOException {
+    database.insert(0, 10);
+    for (Extent extent : Contents.read(repository, database.backUp(repository)).extents()) {
+      repository.store().put(Repository.blockKey(extent.base()), new byte[3]);
+    }
+    RestoredDatabase restored = new RestoredDatabase(root.resolve("restored"));
+    assertThatThrownBy(() -> restored.create(plan(LATEST), _ -> {}))
+        .hasMessageContaining("truncated");
+    assertThatThrownBy(restored::pending).hasMessageContaining("did not finish");
+    database.backUp(repository);
+    restored.create(plan(LATEST), _ -> {});
+    assertThat(restored.pending()).isTrue();
+    assertThatThrownBy(() -> restored.requireFits(1 << 20)).hasMessageContaining("volume.size");
+  }
+
+  @Test
+  void aRestoreStopsExactlyAtItsPoint() throws IOException {
+    Manifest backup = database.backUp(repository);
+    RedoArchive archive = database.archive(repository, AMPLE);
+    database.insert(1, 1);
+    long second = database.insert(2, 2);
+    RestorePoint beforeDrop = now();
+    database.engine().dropTable("s", "t", 60);
+    archive.catchUp();
+
+    assertThat(ids(new RestorePoint.Lsn(second - 1))).containsExactly(1L);
+    assertThat(ids(new RestorePoint.Lsn(second))).containsExactly(1L, 2L, 3L);
+    assertThat(ids(beforeDrop)).hasSize(3);
+    SchemaChange drop = SchemaChange.find(new Inventory(repository)).getLast();
+    assertThat(drop.objects()).containsExactly("s.t");
+    assertThat(ids(new RestorePoint.Lsn(drop.lsnBefore()))).hasSize(3);
+    try (LocalDatabase dropped = restore(plan(new RestorePoint.Time(drop.millis())))) {
+      assertThat(dropped.engine().catalog().tables("s")).isEmpty();
+    }
+    assertThatThrownBy(() -> plan(new RestorePoint.Lsn(backup.endLsn() - 1)))
+        .hasMessageContaining("earliest");
+    assertThatThrownBy(() -> plan(new RestorePoint.Time(0))).hasMessageContaining("earliest");
+    assertThatThrownBy(() -> plan(new RestorePoint.Time(Long.MAX_VALUE)))
+        .hasMessageContaining("after the end");
+  }
+
+  @Test
+  void unarchivedRedoSurvivesCheckpointsAndACrash() throws IOException {
+    database.backUp(repository);
+    database.archive(repository, AMPLE).catchUp();
+    database.insert(0, 2500);
+    RestorePoint beforeCrash = now();
+    database.engine().kernel().flushAndCheckpoint();
+    database.crash();
+    RedoArchive successor = database.archive(repository, AMPLE);
+    database.insert(-1, 1);
+    database.engine().kernel().flushAndCheckpoint();
+    successor.catchUp();
+    assertThat(ids(beforeCrash)).hasSize(2500);
+    assertThat(ids(LATEST)).hasSize(2501);
+  }
+
+  @Test
+  void aBacklogPastTheLimitIsAGapUntilTheNextBackup() throws IOException {
+    database.backUp(repository);
+    RedoArchive archive = database.archive(repository, 4096);
+    archive.catchUp();
+    database.insert(0, 2500);
+    database.engine().kernel().flushAndCheckpoint();
+    archive.catchUp();
+    assertThat(archive.gapEndLsn()).isPositive();
+    assertRefused("never archived");
+    database.backUp(repository);
+    assertThat(findings()).isEmpty();
+  }
+
+  @Test
+  void aRestoredDatabaseForksTheArchiveWithoutHidingTheOriginal() throws IOException {
+    database.backUp(repository);
+    RedoArchive archive = database.archive(repository, AMPLE);
+    long fork = database.insert(1, 1);
+    RestorePoint secondLsn = new RestorePoint.Lsn(database.insert(2, 1));
+    RestorePoint secondTime = now();
+    archive.catchUp();
+    String original = new Inventory(repository).windows().getLast().timeline();
+    try (LocalDatabase restored = restore(plan(new RestorePoint.Lsn(fork)))) {
+      restored.insert(10, 100);
+      restored.archive(repository, AMPLE).catchUp();
+    }
+    assertThat(findings()).isEmpty();
+    assertThat(ids(LATEST)).hasSize(101).doesNotContain(2L);
+    assertThat(ids(secondTime)).containsExactly(1L, 2L);
+    assertThatThrownBy(() -> plan(secondLsn)).hasMessageContainingAll("--timeline", original);
+    try (LocalDatabase chosen =
+        restore(
+            RestorePlan.of(
+                new Inventory(repository), secondLsn, Optional.empty(), Optional.of(original)))) {
+      assertThat(chosen.ids()).containsExactly(1L, 2L);
+    }
+  }
+
+  @Test
+  void aTargetServesOneDatabaseAndOneOperationAtATime() throws IOException {
+    database.backUp(repository);
+    try (LocalDatabase other = new LocalDatabase(root.resolve("other"))) {
+      assertThatThrownBy(() -> other.backUp(repository)).hasMessageContaining("another database");
+    }
+    try (RepositoryLock _ = RepositoryLock.acquire(repository, "backup")) {
+      assertThatThrownBy(() -> new Retention(1, 0).prune(repository, false))
+          .hasMessageContaining("in use by a backup");
+    }
+  }
+
+  @Test
+  void timesAreReadInCommonNotations() {
+    ZoneId zone = ZoneId.of("Europe/Berlin");
+    for (String text :
+        List.of(
+            "2030-01-31 14:05",
+            "2030-01-31T13:05:00Z",
+            "2030-01-31 13:05:00.000400 UTC",
+            "2030-01-31 15:05:00 +0200",
+            "2030-01-31 08:05:00-05",
+            "2030-01-31T14:05:00,0+01:00")) {
+      assertThat(RestorePoint.parse(text, zone))
+          .as(text)
+          .isEqualTo(new RestorePoint.Time(Instant.parse("2030-01-31T13:05:00Z").toEpochMilli()));
+    }
+    assertThatThrownBy(() -> RestorePoint.parse("2030-02-30 10:00", zone))
+        .hasMessageContaining("is not an LSN");
+  }
+
+  /** Returns once the clock has passed the returned time. */
+  private static RestorePoint now() {
+    long millis = System.currentTimeMillis();
+    await().until(() -> System.currentTimeMillis() > millis);
+    return new RestorePoint.Time(millis);
+  }
+
+  private List<String> findings() throws IOException {
+    return Verification.run(new Inventory(repository), _ -> {});
+  }
+
+  private RestorePlan plan(RestorePoint point) throws IOException {
+    return RestorePlan.of(new Inventory(repository), point, Optional.empty(), Optional.empty());
+  }
+
+  private LocalDatabase restore(RestorePlan plan) throws IOException {
+    RestoredDatabase restored = new RestoredDatabase(Files.createTempDirectory(root, "restored"));
+    restored.create(plan, _ -> {});
+    return new LocalDatabase(restored);
+  }
+
+  private List<Long> ids(RestorePoint point) throws IOException {
+    try (LocalDatabase restored = restore(plan(point))) {
+      return restored.ids();
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package io.polarj.server.backup.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.polarj.server.config.Settings;
+import java.util.Map;
+import java.util.Properties;
+import org.junit.jupiter.api.Test;
+
+/** Resolves configuration only, and opens no connection. */
+class S3AccessTest {
+  private static final String ENDPOINT = "http://127.0.0.1:1/";
+
+  @Test
+  void thereIsNoDefaultEndpointOrKey() {
+    assertThatThrownBy(() -> S3Access.of(Settings.defaults(), Map.of()))
+        .hasMessageContaining("backup.s3.endpoint");
+    assertThatThrownBy(() -> S3Access.of(Settings.defaults(), Map.of("AWS_ENDPOINT_URL", ENDPOINT)))
+        .hasMessageContaining("backup.s3.access.key");
+  }
+
+  @Test
+  void settingsOverrideTheEnvironmentAndTheSecretIsNotListed() {
+    Map<String, String> environment =
+        Map.of(
+            "AWS_ENDPOINT_URL",
+            ENDPOINT,
+            "AWS_ACCESS_KEY_ID",
+            "a",
+            "AWS_SECRET_ACCESS_KEY",
+            "b",
+            "AWS_SESSION_TOKEN",
+            "c");
+    assertThat(S3Access.of(Settings.defaults(), environment).credentials().sessionToken())
+        .contains("c");
+    Properties keys = new Properties();
+    keys.setProperty("backup.s3.access.key", "own");
+    keys.setProperty("backup.s3.secret.key", "xyzzy");
+    S3Access access = S3Access.of(Settings.of(keys), environment);
+    assertThat(access.credentials().secretKey()).isEqualTo("xyzzy");
+    assertThat(access.credentials().sessionToken()).isEmpty();
+    assertThat(Settings.of(keys).listing()).doesNotContain("xyzzy");
+  }
+}
