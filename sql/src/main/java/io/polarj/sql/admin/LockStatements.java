@@ -22,7 +22,8 @@ final class LockStatements {
   static void lock(List<SessionCommand.TableLock> locks, Session session, StoredViews views) {
     Map<TableId, Boolean> wanted = new LinkedHashMap<>();
     for (SessionCommand.TableLock lock : locks) {
-      if (views.find(lock.table(), session) instanceof ViewDefinition view) {
+      ViewDefinition view = views.find(lock.table(), session);
+      if (view != null) {
         Privileges owner =
             view.security() == ViewDefinition.Security.INVOKER
                 ? session.privileges()

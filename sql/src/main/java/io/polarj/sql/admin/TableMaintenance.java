@@ -50,7 +50,8 @@ final class TableMaintenance {
       String full = name.schema() + "." + name.name();
       TableDef table =
           session.temporaryTables().resolve(engine.catalog(), name.schema(), name.name());
-      if (table == null && views.find(name, session) instanceof ViewDefinition view) {
+      ViewDefinition view = views.find(name, session);
+      if (view != null) {
         String problem =
             operation.equals("CHECK")
                 ? check(view)

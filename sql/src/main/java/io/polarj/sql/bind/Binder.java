@@ -50,6 +50,11 @@ public final class Binder {
   private static BoundStatement bind(Statement statement, BindSession bind) {
     QueryBinder queries = new QueryBinder(bind);
     return switch (statement) {
+      case Statement.Explain explain -> {
+        BoundStatement explained = bind(explain.statement(), bind);
+        bind.validator.views().requireExplainable(explained.tables());
+        yield explained;
+      }
       case Statement.Query query -> query(query, bind, queries);
       case Statement.Dml dml ->
           switch (dml.node()) {

@@ -339,7 +339,8 @@ final class DmlBinder {
             statement.orderBy(),
             statement.limit());
     FromResult from = new FromBinder(bind, queries, null).bind(feed.getFrom());
-    if (from.sources().getFirst().view() instanceof MergedView view && view.isJoin()) {
+    MergedView view = from.sources().getFirst().view();
+    if (view != null && view.isJoin()) {
       return new JoinChangeBinder(bind, queries, this).update(statement);
     }
     Target target = target(from, null, "UPDATE");

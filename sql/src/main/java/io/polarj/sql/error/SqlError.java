@@ -197,6 +197,8 @@ public enum SqlError {
   FORBID_SCHEMA_CHANGE(1450, "HY000", "Changing schema from '%s' to '%s' is not allowed."),
   VIEW_RECURSIVE(1462, "HY000", "`%s`.`%s` contains view recursion"),
   NON_INSERTABLE_TABLE(1471, "HY000", "The target table %s of the INSERT is not insertable-into"),
+  VIEW_NO_EXPLAIN(
+      1345, "HY000", "EXPLAIN of a view needs SHOW VIEW on the view and SELECT on its tables"),
   VIEW_WRONG_LIST(
       1353,
       "HY000",

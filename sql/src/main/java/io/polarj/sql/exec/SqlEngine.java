@@ -499,13 +499,11 @@ public final class SqlEngine {
           parameters,
           sink,
           fresh ->
-              new AnalyzePlan(
-                  planned(session, explain.statement(), parameters, engine.catalog().version())));
+              new AnalyzePlan(planned(session, explain, parameters, engine.catalog().version())));
       return;
     }
     try {
-      StatementPlan plan =
-          planned(session, explain.statement(), parameters, engine.catalog().version());
+      StatementPlan plan = planned(session, explain, parameters, engine.catalog().version());
       Explanation.send(plan, explain, sink);
     } catch (EngineException e) {
       throw EngineErrors.translated(e, "", server.primaryAddress());

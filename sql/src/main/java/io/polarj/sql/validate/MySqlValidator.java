@@ -179,9 +179,11 @@ public final class MySqlValidator extends SqlValidatorImpl {
 
   /** Gives a literal in a view the collation under which the view was created. */
   void typeInView(SqlCharStringLiteral literal) {
-    if (views().current() != null
-        && Collations.byName(views().current().collation()) instanceof Collation collation
-        && collation != Collation.BINARY) {
+    if (views().current() == null) {
+      return;
+    }
+    Collation collation = Collations.byName(views().current().collation());
+    if (collation != Collation.BINARY) {
       setValidatedNodeType(
           literal,
           MySqlTypes.of(
@@ -349,10 +351,11 @@ public final class MySqlValidator extends SqlValidatorImpl {
 
   @Override
   protected void validateFrom(SqlNode item, RelDataType targetRowType, SqlValidatorScope scope) {
+    ViewAlias alias = ViewAlias.of(item);
     Runnable validation = () -> super.validateFrom(item, targetRowType, scope);
     if (item.getKind() == SqlKind.AS && ((SqlCall) item).operand(1) instanceof LateralAlias) {
       current.lateral(validation);
-    } else if (ViewAlias.of(item) instanceof ViewAlias alias) {
+    } else if (alias != null) {
       requireUsable(alias.view().resource());
       SelectValidation enclosing = current;
       current = null; // A view cannot see the columns of the query that uses it.

@@ -132,9 +132,11 @@ final class Rewriter extends SqlShuttle {
     CallCopyingArgHandler copy = new CallCopyingArgHandler(call, true);
     call.getOperator().acceptCall(this, call, false, copy);
     SqlNode result = copy.result();
-    if (call.getKind() == SqlKind.AS
-        && call.operandCount() == 2
-        && ViewAlias.of(SqlUtil.stripAs(result)) instanceof ViewAlias alias) {
+    ViewAlias alias =
+        call.getKind() == SqlKind.AS && call.operandCount() == 2
+            ? ViewAlias.of(SqlUtil.stripAs(result))
+            : null;
+    if (alias != null) {
       SqlCall view = (SqlCall) SqlUtil.stripAs(result);
       view.setOperand(1, alias.renamed(call.<SqlIdentifier>operand(1).getSimple()));
       return view;

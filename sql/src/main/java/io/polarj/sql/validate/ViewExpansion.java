@@ -152,4 +152,18 @@ public final class ViewExpansion {
       open.removeLast();
     }
   }
+
+  /** A plan reveals the definitions of the views and the sizes of their tables. */
+  public void requireExplainable(List<PolarTable> tables) {
+    if (used.isEmpty()) {
+      return;
+    }
+    Privileges caller = privileges();
+    if (!used.stream().allMatch(view -> caller.allows(Privilege.SHOW_VIEW, view.resource()))
+        || !tables.stream()
+            .allMatch(
+                table -> caller.allowsOnPart(Privilege.SELECT, Resource.table(table.def())))) {
+      throw SqlError.VIEW_NO_EXPLAIN.with();
+    }
+  }
 }
