@@ -29,13 +29,13 @@ SELECT constraint_name, constraint_type FROM information_schema.table_constraint
 = constraint_name | constraint_type
 = positive | CHECK
 ALTER TABLE orders ADD COLUMN kind VARCHAR(10) CHECK (kind IN ('a', 'b'));
-= rows 0
+= rows 3
 INSERT INTO orders (kind) VALUES ('c');
 =! error 3819 HY000: Check constraint 'orders_chk_3' is violated.
 ALTER TABLE orders ADD CONSTRAINT small CHECK (price < 5);
 =! error 3819 HY000: Check constraint 'small' is violated.
 ALTER TABLE orders ADD CONSTRAINT big CHECK (price < 500);
-=! rows 0
+= rows 3
 INSERT INTO orders (price) VALUES (501);
 =! error 3819 HY000: Check constraint 'big' is violated.
 ALTER TABLE orders DROP CONSTRAINT big;

@@ -107,7 +107,7 @@ SELECT HEX(b) a, l FROM mix;
 = CAFD | ö
 # MySQL reports the number of copied rows here.
 ALTER TABLE mix MODIFY l VARBINARY(9), MODIFY b VARCHAR(9) CHARSET gbk;
-= rows 0
+= rows 1
 SELECT b, HEX(l) a FROM mix;
 = b | a
 = 数 | F6

@@ -115,7 +115,7 @@ SHOW CREATE TABLE c;
 = Table | Create Table
 = c | CREATE TABLE `c` (\n  `id` int NOT NULL,\n  `x` int DEFAULT NULL,\n  `u` varchar(9) DEFAULT NULL,\n  PRIMARY KEY (`id`)\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci
 ALTER TABLE c ADD CONSTRAINT self FOREIGN KEY (x) REFERENCES c (id), ADD CONSTRAINT g FOREIGN KEY (u) REFERENCES p (u) ON DELETE SET NULL;
-=! rows 0
+= rows 3
 SET foreign_key_checks = 0;
 = rows 0
 ALTER TABLE c ADD CONSTRAINT f FOREIGN KEY (x) REFERENCES p (id);

@@ -219,14 +219,14 @@ CREATE TABLE late (id INT);
 INSERT INTO late VALUES (0), (NULL), (10), (0);
 = rows 4
 ALTER TABLE late MODIFY id INT AUTO_INCREMENT PRIMARY KEY;
-=! rows 0
+= rows 4
 SELECT GROUP_CONCAT(id ORDER BY id) ids FROM late;
 = ids
 = 1,2,10,11
 UPDATE late SET id = 0 WHERE id = 1;
 = rows 1
 ALTER TABLE late MODIFY id BIGINT AUTO_INCREMENT;
-=! rows 0
+= rows 4
 SELECT GROUP_CONCAT(id ORDER BY id) ids FROM late;
 = ids
 = 0,2,10,11
@@ -250,7 +250,7 @@ CREATE TABLE zero (id INT);
 INSERT INTO zero VALUES (0), (NULL);
 = rows 2
 ALTER TABLE zero MODIFY id INT AUTO_INCREMENT PRIMARY KEY;
-=! rows 0
+= rows 2
 INSERT INTO zero VALUES (0);
 = error 1062 23000: Duplicate entry '0' for key 'zero.PRIMARY'
 SELECT GROUP_CONCAT(id ORDER BY id) ids FROM zero;

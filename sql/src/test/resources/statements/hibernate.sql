@@ -103,7 +103,7 @@ ALTER TABLE orders ADD note VARCHAR(100) DEFAULT 'none' NULL, MODIFY amount DECI
 UPDATE orders SET amount = 0 WHERE amount IS NULL;
 = rows 1
 ALTER TABLE orders ADD note VARCHAR(100) DEFAULT 'none' NULL, MODIFY amount DECIMAL(12, 2) NOT NULL DEFAULT 0;
-=! rows 0
+= rows 3
 SELECT * FROM orders ORDER BY id;
 = id | amount | placed | status | customer_id | note
 = 1 | 12.50 | 2024-05-06 | OPEN | 1 | none

@@ -59,7 +59,7 @@ DROP TABLE seq;
 CREATE TABLE memo (s VARCHAR(10));
 = rows 0
 INSERT INTO memo VALUES (UNHEX('41FE42'));
-= error 1366 HY000: Incorrect string value: '\xFEB' for column 's' at row 1
+= error 1366 HY000: Incorrect string value: '\\xFEB' for column 's' at row 1
 SELECT HEX(s) FROM memo;
 = HEX(s)
 DROP TABLE memo;

@@ -7,6 +7,7 @@ import io.polarj.engine.api.TableChange.Contents;
 import io.polarj.engine.api.TableStore;
 import io.polarj.engine.schema.CheckConstraint;
 import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.TableDef;
@@ -18,6 +19,7 @@ import io.polarj.sql.exec.write.KeyColumns;
 import io.polarj.sql.program.TableTriggers;
 import io.polarj.sql.session.SessionContext;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -101,6 +103,24 @@ final class AlterTableRun {
             : 0);
   }
 
+  /**
+   * MySQL appends ENUM and SET members in place, and widens a VARCHAR whose length prefix keeps its
+   * size.
+   */
+  private static boolean inPlaceInMySql(ColumnType from, ColumnType to) {
+    if (from.kind() != to.kind() || from.collation() != to.collation()) {
+      return false;
+    }
+    int shortLength = 255 / from.collation().characterSet().maxBytes();
+    return switch (from.kind()) {
+      case VARCHAR, VARBINARY ->
+          to.length() >= from.length()
+              && (from.length() > shortLength || to.length() <= shortLength);
+      case ENUM, SET -> Collections.indexOfSubList(to.members(), from.members()) == 0;
+      default -> from.equals(to);
+    };
+  }
+
   private boolean changesType(AlterAction action, TableDef result) {
     if (!(action instanceof AlterAction.PutColumn put) || put.replaced() == null) {
       return action instanceof AlterAction.Convert;
@@ -109,7 +129,7 @@ final class AlterTableRun {
     int after = result.column(put.column().name());
     return before >= 0
         && after >= 0
-        && (!old.columns().get(before).type().equals(result.columns().get(after).type())
+        && (!inPlaceInMySql(old.columns().get(before).type(), result.columns().get(after).type())
             || old.columns().get(before).autoIncrement() != put.column().autoIncrement());
   }
 
