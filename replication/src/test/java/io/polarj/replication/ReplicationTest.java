@@ -184,13 +184,17 @@ class ReplicationTest {
       Replica replica = cluster.replica();
       Transaction open = Cluster.begin(replica.engine());
       assertThat(Accounts.n(replica.engine(), open, 1)).isEqualTo(100L);
-      cluster.restartPrimary(false, () -> assertThat(replica.awaitRefusal()).contains("no lease"));
+      cluster.restartPrimary(
+          false,
+          () -> {
+            assertThat(replica.awaitRefusal()).contains("no lease");
+            assertThatThrownBy(() -> Accounts.n(replica.engine(), open, 1))
+                .isInstanceOf(EngineException.NotServing.class);
+          });
       put(cluster, 5000, 1);
       assertThat(replica.node().awaitServing(LONG_NANOS)).isTrue();
       cluster.catchUp(replica);
       assertThat(read(replica, 5000)).isEqualTo(1L);
-      assertThatThrownBy(() -> Accounts.n(replica.engine(), open, 1))
-          .isInstanceOf(EngineException.NotServing.class);
       open.rollback();
     }
   }
