@@ -17,9 +17,9 @@ import io.polarj.sql.catalog.StoredViews;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
-import io.polarj.sql.object.ViewDefinition;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.view.ViewDefinition;
 import java.util.Locale;
 
 /**

@@ -1,6 +1,6 @@
 package io.polarj.sql.ast;
 
-import io.polarj.sql.object.ViewDefinition;
+import io.polarj.sql.view.ViewDefinition;
 import java.util.List;
 import org.apache.calcite.sql.SqlNode;
 

@@ -1,11 +1,11 @@
 package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.object.ViewDefinition;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.validate.MySqlValidator;
 import io.polarj.sql.validate.PolarTable;
 import io.polarj.sql.validate.Updatability;
+import io.polarj.sql.view.ViewDefinition;
 import java.util.List;
 import org.apache.calcite.sql.SqlNode;
 

@@ -3,13 +3,13 @@ package io.polarj.sql.catalog;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.Program;
-import io.polarj.sql.object.ViewDefinition;
 import io.polarj.sql.parse.Programs;
 import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.program.Routine;
 import io.polarj.sql.program.RoutineKind;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.validate.TableLookup;
+import io.polarj.sql.view.ViewDefinition;
 
 /** Tables by name: those of information_schema first, then the engine's. Any thread. */
 public final class CatalogTables implements TableLookup {

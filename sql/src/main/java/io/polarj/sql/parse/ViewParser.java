@@ -7,7 +7,7 @@ import io.polarj.sql.ast.ViewCommand;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
-import io.polarj.sql.object.ViewDefinition;
+import io.polarj.sql.view.ViewDefinition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.polarj.sql.validate;
 
 import io.polarj.sql.account.Resource;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.object.ViewDefinition;
+import io.polarj.sql.view.ViewDefinition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -4,9 +4,9 @@ import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privileges;
-import io.polarj.sql.object.ViewDefinition;
 import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.view.ViewDefinition;
 
 /** Where the binder finds tables: the engine's catalog, and before it virtual tables. */
 public interface TableLookup {

@@ -1,6 +1,6 @@
 package io.polarj.sql.validate;
 
-import io.polarj.sql.object.ViewDefinition;
+import io.polarj.sql.view.ViewDefinition;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;

@@ -1,7 +1,7 @@
 package io.polarj.sql.validate;
 
 import io.polarj.sql.account.Privileges;
-import io.polarj.sql.object.ViewDefinition;
+import io.polarj.sql.view.ViewDefinition;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;

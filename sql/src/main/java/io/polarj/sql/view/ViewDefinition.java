@@ -1,8 +1,9 @@
-package io.polarj.sql.object;
+package io.polarj.sql.view;
 
 import io.polarj.engine.api.ObjectKey;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Resource;
+import io.polarj.sql.object.ObjectType;
 import java.util.List;
 
 /**
