@@ -47,7 +47,7 @@ ALTER TABLE orders DROP COLUMN price;
 CREATE TABLE wrong (a INT, CHECK (b > 0));
 = error 1054 42S22: Unknown column 'b' in 'field list'
 CREATE TABLE wrong (a INT, CHECK (a > nothing(1)));
-=! error 1305 42000: FUNCTION checks.NOTHING does not exist
+=! error 1305 42000: FUNCTION checks.nothing does not exist
 CREATE TABLE wrong (a INT, CONSTRAINT x CHECK (a > 0), CONSTRAINT x CHECK (a > 1));
 =! error 3822 HY000: Duplicate check constraint name 'x'.
 CREATE TABLE copy LIKE orders;
