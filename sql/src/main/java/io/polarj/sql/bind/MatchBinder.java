@@ -7,15 +7,20 @@ import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.MatchFunction;
-import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.ColumnName;
 import io.polarj.sql.validate.Expressions;
 import io.polarj.sql.validate.PolarTable;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.BiRel;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -23,6 +28,9 @@ import org.apache.calcite.sql.SqlNode;
 
 /** Binds MATCH ... AGAINST to the FULLTEXT index that has exactly the listed columns. */
 record MatchBinder(BindSession bind, RowScope scope, ExpressionBinder expressions) {
+  /** A column of a base table. */
+  private record Origin(TableScan scan, int column) {}
+
   static boolean accepts(SqlCall call) {
     String name = Expressions.function(call);
     return MatchFunction.NATURAL.equals(name) || MatchFunction.BOOLEAN.equals(name);
@@ -30,17 +38,12 @@ record MatchBinder(BindSession bind, RowScope scope, ExpressionBinder expression
 
   RexNode match(SqlCall call) {
     List<SqlNode> columns = call.getOperandList().subList(1, call.operandCount());
-    List<ResultColumn> origins = columns.stream().map(this::origin).toList();
-    if (origins.stream()
-            .map(origin -> List.of(origin.table(), origin.originalTable()))
-            .distinct()
-            .count()
-        > 1) {
+    List<Origin> origins = columns.stream().map(this::origin).toList();
+    if (origins.stream().map(Origin::scan).distinct().count() > 1) {
       throw SqlError.WRONG_ARGUMENTS.with("MATCH");
     }
-    TableDef table = table(origins.getFirst());
-    List<Integer> ordinals =
-        origins.stream().map(origin -> table.column(origin.originalName())).toList();
+    TableDef table = origins.getFirst().scan().getTable().unwrap(PolarTable.class).def();
+    List<Integer> ordinals = origins.stream().map(Origin::column).toList();
     IndexDef index = index(table, ordinals);
     List<RexNode> operands = new ArrayList<>(List.of(searchText(call.operand(0))));
     for (IndexColumn part : index.columns()) {
@@ -57,21 +60,27 @@ record MatchBinder(BindSession bind, RowScope scope, ExpressionBinder expression
     return bind.rex.cast(text, MySqlTypes.string(Integer.MAX_VALUE, Collation.DEFAULT));
   }
 
-  private ResultColumn origin(SqlNode column) {
+  private Origin origin(SqlNode column) {
     int field = column instanceof SqlIdentifier name ? scope.find(ColumnName.of(name)) : -1;
     if (field < 0) {
       throw SqlError.WRONG_ARGUMENTS.with("MATCH");
     }
-    return scope.origin(field);
+    return trace(scope.source(), field);
   }
 
-  /** A column of a derived table or view names its base table, but not that table's schema. */
-  private TableDef table(ResultColumn origin) {
-    return bind.tables().stream()
-        .map(PolarTable::def)
-        .filter(table -> table.name().equals(origin.originalTable()))
-        .max(Comparator.comparing(table -> table.schema().equals(origin.schema())))
-        .orElseThrow(SqlError.FT_MATCHING_KEY_NOT_FOUND::with);
+  /** Follows a field through joins, views and derived tables. */
+  private static Origin trace(RelNode rel, int field) {
+    return switch (rel) {
+      case TableScan scan -> new Origin(scan, field);
+      case Project project when project.getProjects().get(field) instanceof RexInputRef input ->
+          trace(project.getInput(), input.getIndex());
+      case Filter _, Sort _ -> trace(rel.getInput(0), field);
+      case BiRel join -> {
+        int width = join.getLeft().getRowType().getFieldCount();
+        yield field < width ? trace(join.getLeft(), field) : trace(join.getRight(), field - width);
+      }
+      default -> throw SqlError.FT_MATCHING_KEY_NOT_FOUND.with();
+    };
   }
 
   private static IndexDef index(TableDef table, List<Integer> ordinals) {

@@ -1,11 +1,11 @@
 package io.polarj.sql.bind;
 
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.validate.ColumnName;
 import io.polarj.sql.validate.OuterExpression;
 import java.util.Objects;
 import java.util.Set;
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexInputRef;
@@ -122,8 +122,8 @@ final class RowScope {
     return new ExpressionBinder(bind, new QueryBinder(bind), scope);
   }
 
-  /** The table and column that a field of FROM comes from. */
-  ResultColumn origin(int field) {
-    return from.field(field).origin();
+  /** The ungrouped rows of FROM. */
+  RelNode source() {
+    return from.rel();
   }
 }

@@ -86,8 +86,7 @@ final class ColumnDefaults implements Defaults {
   @Override
   public Supplier<Object> values(ColumnDef column, SessionContext session) {
     if (column.defaultSql() == null) {
-      Object none = column.nullable() ? null : ImplicitDefault.of(column.type());
-      return () -> none;
+      return () -> column.nullable() ? null : ImplicitDefault.of(column.type());
     }
     Expr expr =
         new RexCompiler(null)

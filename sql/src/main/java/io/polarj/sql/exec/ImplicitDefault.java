@@ -1,6 +1,7 @@
 package io.polarj.sql.exec;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Temporals;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -18,7 +19,8 @@ final class ImplicitDefault {
       case ENUM -> type.members().get(0);
       case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, SET, JSON -> "";
       case BINARY -> new byte[type.length()];
-      case VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY -> new byte[0];
+      case VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> new byte[0];
+      case GEOMETRY -> throw SqlError.INVALID_USE_OF_NULL.with();
       case DATE -> Temporals.ZERO.toLocalDate();
       case TIME -> Duration.ZERO;
       case DATETIME, TIMESTAMP -> Temporals.ZERO;

@@ -307,6 +307,14 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
   /** What MySQL has and this server has not. */
   private void refuse(String word) {
     Token next = ahead(1);
+    // The grammar would reject the verb of REORGANIZE PARTITION before it reads the next word.
+    if (definition
+        && (next.is("PARTITION")
+            || (word.equals("REMOVE")
+                && next.is("PARTITIONING")
+                && tokens.getFirst().is("ALTER")))) {
+      throw unsupported("partitions");
+    }
     boolean unknown =
         switch (word) {
           case "PARTITION" -> depth == 0 || !next.is("BY");
