@@ -1,7 +1,6 @@
 package io.polarj.sql.monitor;
 
 import io.polarj.platform.disk.PrivateFiles;
-import io.polarj.sql.account.Passwords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,6 +10,7 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +22,7 @@ public final class SlowQueryLog {
   static final long DEFAULT_MAX_BYTES = 64L << 20;
   private static final Logger LOG = LoggerFactory.getLogger(SlowQueryLog.class);
   private static final int MAX_STATEMENT_LENGTH = 64 << 10;
+  private static final Pattern SENSITIVE = Pattern.compile("(?i)password|identified");
   private static final DateTimeFormatter TIME =
       new DateTimeFormatterBuilder().appendInstant(6).toFormatter(Locale.ROOT);
 
@@ -96,14 +97,15 @@ public final class SlowQueryLog {
   }
 
   private static String statement(Entry entry) {
-    if (entry.digest().hasPassword() || entry.digest().equals(StatementDigest.SYNTAX_ERROR)) {
+    if (SENSITIVE.matcher(entry.sql()).find()
+        || entry.digest().hasPassword()
+        || entry.digest().equals(StatementDigest.SYNTAX_ERROR)) {
       return entry.digest().text();
     }
     String sql = entry.sql().strip();
-    return Passwords.redact(
-        sql.length() > MAX_STATEMENT_LENGTH
-            ? sql.substring(0, MAX_STATEMENT_LENGTH) + " ..."
-            : sql);
+    return sql.length() > MAX_STATEMENT_LENGTH
+        ? sql.substring(0, MAX_STATEMENT_LENGTH) + " ..."
+        : sql;
   }
 
   /** Indents the lines that a reader would take for the header of another entry. */

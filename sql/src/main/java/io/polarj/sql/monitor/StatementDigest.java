@@ -1,6 +1,7 @@
 package io.polarj.sql.monitor;
 
 import io.polarj.sql.account.Passwords;
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.Keywords;
 import io.polarj.sql.lex.Lexer;
@@ -18,7 +19,7 @@ import java.util.regex.Pattern;
  */
 public record StatementDigest(String schema, String text, StatusCounter command) {
   /** The words of a statement that does not parse may be the content of a misquoted string. */
-  public static final StatementDigest SYNTAX_ERROR =
+  static final StatementDigest SYNTAX_ERROR =
       new StatementDigest(null, "(syntax error)", StatusCounter.COM_OTHER);
 
   private static final int MAX_LENGTH = 1024;
@@ -91,6 +92,23 @@ public record StatementDigest(String schema, String text, StatusCounter command)
           case "(" -> !adjacent || !Character.isLetterOrDigit(last);
           default -> true;
         };
+  }
+
+  /**
+   * The digest of a failed execution. A mistyped account statement may have its password anywhere.
+   */
+  public StatementDigest failedWith(SqlError error) {
+    if (error == SqlError.PARSE) {
+      return SYNTAX_ERROR;
+    }
+    return switch (command) {
+      case COM_CREATE_USER, COM_ALTER_USER, COM_GRANT ->
+          new StatementDigest(
+              schema,
+              command.name().substring("COM_".length()).replace('_', ' ') + " <secret>",
+              command);
+      default -> this;
+    };
   }
 
   boolean hasPassword() {

@@ -1,6 +1,5 @@
 package io.polarj.sql.protocol;
 
-import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.executor.StatementExecutor;
 import io.polarj.sql.lex.LexerOptions;
@@ -42,7 +41,7 @@ final class MeasuredStatements {
     try {
       executor.execute(sql, sink);
     } catch (SqlException e) {
-      end(sql, e.error() == SqlError.PARSE ? StatementDigest.SYNTAX_ERROR : digest(schema), true);
+      end(sql, digest(schema).failedWith(e.error()), true);
       throw e;
     }
     end(sql, digest(schema), false);

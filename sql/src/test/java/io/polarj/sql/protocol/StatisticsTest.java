@@ -137,6 +137,7 @@ class StatisticsTest {
     assertThatThrownBy(() -> run("CREATE USER u IDENTIFIE BY hidden"))
         .isInstanceOf(SQLException.class);
     run(
+        "SET @password = 'hidden'",
         "SET min_examined_row_limit = 4",
         "SELECT 'small' FROM t",
         "SET GLOBAL slow_query_log = OFF",
