@@ -1,5 +1,5 @@
 // The live charts. Nodes report totals, so each point is the difference between two samples.
-import {byId, bytes, count, duration, show, sum} from './view.js';
+import {byId, count, duration, show, sum} from './view.js';
 
 const MIN_WINDOW_MILLIS = 60_000;
 const MAX_WINDOW_MILLIS = 600_000;
@@ -27,7 +27,7 @@ function createChart(id, format, suggestedMax) {
         x: {
           type: 'linear',
           grid: {display: false},
-          ticks: {callback: time, maxTicksLimit: 5, maxRotation: 0, includeBounds: false},
+          ticks: {callback: time, maxTicksLimit: 8, maxRotation: 0, includeBounds: false},
         },
         y: {
           min: 0,
@@ -83,7 +83,7 @@ function percentile(percent, counts, bounds) {
 
 const throughput = createChart('throughput', count, 10);
 const latency = createChart('latency', duration, 0.001);
-const lag = createChart('lag', bytes, 1000);
+const lag = createChart('lag', duration, 0.01);
 const knownNodes = new Set();
 let previous = {};
 
@@ -105,8 +105,8 @@ export function plot({nodes, statistics, latencyBoundsSeconds}) {
   const times = new Map([50, 95, 99].map(percent =>
     [`p${percent}`, percentile(percent, counts, latencyBoundsSeconds)]));
   const lags = new Map(nodes
-    .filter(node => ['replica', 'standby'].includes(node.role))
-    .map(node => [node.name, node.lag_bytes]));
+    .filter(node => ['replica', 'standby'].includes(node.role) && 'lag_millis' in node)
+    .map(node => [node.name, node.lag_millis / 1000]));
   nodes.forEach(node => knownNodes.add(node.name));
   const nodeIndex = name => [...knownNodes].indexOf(name);
   append(throughput, rates, nodeIndex);
@@ -114,6 +114,6 @@ export function plot({nodes, statistics, latencyBoundsSeconds}) {
   append(lag, lags, nodeIndex);
   show('throughput-now', `${count(sum([...rates.values()]))} statements/s`);
   show('latency-now', times.get('p99') ? `p99 ${duration(times.get('p99'))}` : 'idle');
-  show('lag-now', lags.size ? `${bytes(Math.max(...lags.values()))} of redo` : 'no replicas');
+  show('lag-now', lags.size ? `max ${duration(Math.max(...lags.values()))}` : 'no replicas');
   return rates;
 }

@@ -102,6 +102,7 @@ function askToConfirm(name) {
   show('dialog-text', ACTIONS[name].effect());
   show('dialog-error');
   show('successor', ...replicas().map(node => new Option(node.name)));
+  byId('successor').selectedIndex = 0;
   show('confirm', byId(name).textContent);
   byId('successor-field').hidden = !isSwitchover;
   byId('confirm').onclick = () => start(name, isSwitchover ? {to: byId('successor').value} : {});

@@ -56,7 +56,8 @@ export function showNodes({nodes, statistics}, rates) {
     const status = statistics[node.name]?.status ?? {};
     return element(`article.node.${node.role}`,
       element('h3', node.name, state(node.role)),
-      element('small', `${node.address} · ${node.state}`),
+      element('small', `${node.address} · ${node.state}`,
+        node.role === 'standby' ? ` · ${bytes(node.lag_bytes)} behind` : ''),
       element('dl',
         figure('Statements/s', rates.get(node.name), count),
         figure('Connections', status.Threads_connected, count),
@@ -164,7 +165,7 @@ export function showBackups({target, backups, windows, problems}) {
       ['Data', backup => bytes(backup.dataBytes), 'number'],
       ['Stored', backup => bytes(backup.storedBytes), 'number'],
     ]),
-    ...windows.map(({fromMillis, toMillis}) =>
+    ...windows.filter(span => span.toMillis > span.fromMillis).map(({fromMillis, toMillis}) =>
       element('p.note', `Restorable from ${dateTime(fromMillis)} to ${dateTime(toMillis)}.`)));
 }
 
