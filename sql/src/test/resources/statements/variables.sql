@@ -120,3 +120,8 @@ SET sql_mode = 'NO_ENGINE_SUBSTITUTION';
 = rows 0
 CREATE TABLE e (n INT) ENGINE = absent;
 = error 1286 42000: Unknown storage engine 'absent'
+CREATE TABLE of_a_fork (n INT) ENGINE = XENGINE;
+= rows 0
+SELECT COUNT(*) AS n FROM of_a_fork;
+=! n
+=! 0

@@ -11,9 +11,26 @@ import java.util.Set;
 
 /** Checks the ENGINE option. Every table uses the one engine, which is named InnoDB. */
 final class EngineOption {
-  /** MySQL has these engines, so their tables are accepted even under NO_ENGINE_SUBSTITUTION. */
+  /**
+   * Engines of MySQL and its forks. Their tables are accepted even under NO_ENGINE_SUBSTITUTION.
+   */
   private static final Set<String> SUBSTITUTED =
-      Set.of("MYISAM", "MEMORY", "HEAP", "CSV", "ARCHIVE", "BLACKHOLE", "MERGE", "MRG_MYISAM");
+      Set.of(
+          "MYISAM",
+          "MEMORY",
+          "HEAP",
+          "CSV",
+          "ARCHIVE",
+          "BLACKHOLE",
+          "MERGE",
+          "MRG_MYISAM",
+          "FEDERATED",
+          "NDB",
+          "NDBCLUSTER",
+          "ARIA",
+          "ROCKSDB",
+          "TOKUDB",
+          "XENGINE");
 
   private EngineOption() {}
 
