@@ -52,7 +52,7 @@ final class PackageIT {
   void startsAClusterAndRunsQueriesAndBenchmarks(String mode) throws Exception {
     home = Files.createTempDirectory(root, "home");
     Path data = Files.createDirectory(home.resolve("polarj-data"));
-    Files.writeString(data.resolve(Settings.FILE), Tool.SMALL);
+    Files.writeString(data.resolve(Settings.FILE), Tool.SMALL.replace("256M", "512M"));
     if (ROOT) {
       Program.run("chown", "-R", NOBODY, home.toString());
     }
@@ -69,9 +69,19 @@ final class PackageIT {
       assertThat(Program.run("find", data.toString(), "-perm", "/077", "!", "-name", Settings.FILE))
           .as("files that other users can access")
           .isEmpty();
+      if (mode.contains("processes")) {
+        assertLargeLiteralFitsTheDefaultHeap();
+      }
     } finally {
       polarj("down");
     }
+  }
+
+  private void assertLargeLiteralFitsTheDefaultHeap() throws IOException, InterruptedException {
+    String script =
+        "CREATE TABLE big (v LONGBLOB); INSERT INTO big VALUES (_binary'%s'); SELECT LENGTH(v) FROM big";
+    Files.writeString(home.resolve("big.sql"), script.formatted("blob €\\0\\'".repeat(5_000_000)));
+    assertThat(polarj("sql -N -D bench big.sql")).isEqualTo("50000000\n");
   }
 
   private String polarj(String words, String... more) throws IOException, InterruptedException {
