@@ -155,7 +155,7 @@ final class BodyParser {
     Instruction body = tokens.peek().is("END") ? new Instruction.Sequence(List.of()) : sequence();
     tokens.expect("END");
     scope.leave();
-    handlers.sort(Comparator.comparing(handler -> handler.condition().precedence()));
+    handlers.sort(Comparator.comparingInt(handler -> handler.condition().precedence()));
     return new Instruction.Block(
         id, new Instruction.Sequence(initialization), cursors, handlers, body);
   }

@@ -135,6 +135,9 @@ final class CommandParser {
 
   private SessionCommand flush() {
     skipBinlogOption();
+    if (tokens.peek(1).is("LOGS")) {
+      tokens.accept("BINARY"); // as in MySQL without a binary log, there is nothing to rotate
+    }
     String what = tokens.name().toUpperCase(Locale.ROOT);
     if (!FLUSHED.contains(what)) {
       throw SqlError.NOT_SUPPORTED_YET.with("FLUSH " + what);

@@ -519,7 +519,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
         depth--;
         yield KINDS.get(word);
       }
-      case "OFFSET" -> before(2).is("LIMIT") && isLiteral(ahead(1)) ? KINDS.get(word) : -1;
+      case "OFFSET" -> before(2).is("LIMIT") ? KINDS.get(word) : -1;
       case "SHARE" -> after("FOR") || (after("IN") && before(2).is("LOCK")) ? KINDS.get(word) : -1;
       case "MODE" -> after("SHARE") ? KINDS.get(word) : -1;
       case "SKIP" -> locks && ahead(1).is("LOCKED") ? SqlParserImplConstants.SKIP_ : -1;

@@ -142,7 +142,10 @@ final class ProgramScope implements VariableResolver {
   }
 
   private boolean isField(List<String> name, String row) {
-    return point != null && name.size() == 2 && name.getFirst().equalsIgnoreCase(row);
+    return point != null
+        && name.size() == 2
+        && !name.getLast().isEmpty()
+        && name.getFirst().equalsIgnoreCase(row);
   }
 
   private ProgramVariable rowField(List<String> name, boolean read) {
