@@ -5,7 +5,9 @@ import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.ObjectKey;
 import io.polarj.sql.account.Resource;
 import io.polarj.sql.object.ObjectType;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 
 /** The two kinds of routine. Each has its own namespace of case-insensitive names. */
 public enum RoutineKind {
@@ -30,9 +32,12 @@ public enum RoutineKind {
     return type().find(objects, schema, resource(schema, name).name());
   }
 
+  /** All routines in MySQL's order, in which an underscore follows the letters. */
   public List<Routine> list(Catalog catalog) {
     return catalog.schemas().stream()
-        .flatMap(schema -> type().list(catalog.objects(), schema).stream())
+        .flatMap(schema ->
+            type().list(catalog.objects(), schema).stream()
+                .sorted(Comparator.comparing(routine -> routine.name().toUpperCase(Locale.ROOT))))
         .toList();
   }
 
