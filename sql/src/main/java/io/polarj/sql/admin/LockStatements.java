@@ -24,6 +24,7 @@ final class LockStatements {
     for (SessionCommand.TableLock lock : locks) {
       ViewDefinition view = views.find(lock.table(), session);
       if (view != null) {
+        views.requireReadable(view, session);
         Privileges owner =
             view.security() == ViewDefinition.Security.INVOKER
                 ? session.privileges()

@@ -34,6 +34,9 @@ final class BindSession {
   /** The working tables of the recursive queries that are being bound. */
   final Map<SqlWithItem, RelNode> workingTables = new HashMap<>();
 
+  /** The first binding of each common table expression whose references share their rows. */
+  final Map<SqlWithItem, RelNode> sharedTables = new HashMap<>();
+
   private final List<ParameterType> parameterTypes;
   private final List<PolarTable> lockedTables = new ArrayList<>();
   private int parameterCount;

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlIdentifier;
 
@@ -64,6 +65,19 @@ record ChangeTarget(List<Source> views, Source base) {
     return views.isEmpty() ? base : views.getFirst();
   }
 
+  boolean throughJoin() {
+    return !views.isEmpty() && named().view().isJoin();
+  }
+
+  /** The outermost view with ORDER BY, or null. */
+  MergedView orderedView() {
+    return views.stream()
+        .map(Source::view)
+        .filter(view -> !view.order().isEmpty())
+        .findFirst()
+        .orElse(null);
+  }
+
   private String viewName() {
     return named().view().alias().view().fullName();
   }
@@ -109,9 +123,8 @@ record ChangeTarget(List<Source> views, Source base) {
     if (insert.mode() == Statement.InsertMode.REPLACE) {
       of(named(), null, "DELETE").requireDelete();
     }
-    if (view.isJoin() && (!checkedViews().isEmpty() || !insert.duplicateTargets().isEmpty())) {
-      throw SqlError.NOT_SUPPORTED_YET.with(
-          "INSERT into a join view with CHECK OPTION or ON DUPLICATE KEY UPDATE");
+    if (view.isJoin() && !insert.duplicateTargets().isEmpty()) {
+      throw SqlError.NOT_SUPPORTED_YET.with("INSERT into a join view with ON DUPLICATE KEY UPDATE");
     }
     return (listed.isEmpty() ? all : listed)
         .stream().map(name -> base.fields().get(column(name, Privilege.INSERT)).name()).toList();
@@ -156,6 +169,22 @@ record ChangeTarget(List<Source> views, Source base) {
         checkedViews().stream()
             .flatMap(view -> view.conditions().map(row.inside(view)::condition))
             .toList();
+    return tableWith(checks);
+  }
+
+  /** The table for INSERT into a join view, whose rows are {@code join}. */
+  PolarTable joinedTable(RelNode join) {
+    if (checkedViews().isEmpty()) {
+      return tableWith(List.of());
+    }
+    if (checkedViews().size() < views.size()) {
+      throw SqlError.NOT_SUPPORTED_YET.with(
+          "INSERT into nested join views of which only some have CHECK OPTION");
+    }
+    return tableWith(List.of(JoinViewCheck.of(join, base.offset())));
+  }
+
+  private PolarTable tableWith(List<RexNode> checks) {
     return base.table()
         .through(new ViewAccess(viewName(), views.getLast().view().alias().owner(), checks));
   }

@@ -396,7 +396,11 @@ final class DmlBinder {
 
   private Target target(FromResult from, String column, String verb) {
     route = ChangeTarget.of(from.sources().getFirst(), column, verb);
-    return new Target(route.table(RowScope.over(bind, null, from)), from);
+    return new Target(
+        route.throughJoin()
+            ? route.joinedTable(from.rel())
+            : route.table(RowScope.over(bind, null, from)),
+        from);
   }
 
   private RelNode rows(Target target, SqlSelect feed) {
@@ -413,8 +417,10 @@ final class DmlBinder {
       projected.add(bind.rex.makeInputRef(rel, i));
     }
     List<RelFieldCollation> order = new ArrayList<>();
-    ExpressionBinder binder = new ExpressionBinder(bind, queries, scope);
-    for (Ordering.Key item : ordering.keys()) {
+    MergedView view = ordering.keys().isEmpty() ? route.orderedView() : null;
+    ExpressionBinder binder =
+        view == null ? new ExpressionBinder(bind, queries, scope) : scope.inside(view);
+    for (Ordering.Key item : view == null ? ordering.keys() : view.order()) {
       RexNode key = binder.bind(item.expression());
       int field = projected.indexOf(key);
       if (field < 0) {

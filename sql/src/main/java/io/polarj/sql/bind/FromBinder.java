@@ -8,12 +8,14 @@ import io.polarj.sql.ast.LateralAlias;
 import io.polarj.sql.rel.JsonTableRel;
 import io.polarj.sql.rel.LateralJoin;
 import io.polarj.sql.rel.RecursiveUnion;
+import io.polarj.sql.rel.SharedRows;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.Expressions;
 import io.polarj.sql.validate.OrderedRows;
 import io.polarj.sql.validate.PolarTable;
 import io.polarj.sql.validate.RecursiveQuery;
+import io.polarj.sql.validate.ReusedWithItem;
 import io.polarj.sql.validate.TableNames;
 import io.polarj.sql.validate.Updatability;
 import io.polarj.sql.validate.ViewAlias;
@@ -104,11 +106,26 @@ final class FromBinder {
               table.def().schema(), alias, 0, scan.sources().getFirst().fields(), table, null));
     }
     SqlWithItem common = bind.validator.commonTable(name);
+    FromResult result = commonTable(common, (SqlCall) item, alias);
+    if (common instanceof ReusedWithItem && Nondeterminism.in(result.rel())) {
+      // Any reference may be the one that computes the rows, so each keeps the ORDER BY.
+      RelNode rows =
+          new FromBinder(bind, queries, outer, select, true)
+              .commonTable(common, (SqlCall) item, alias)
+              .rel();
+      return new FromResult(
+          new SharedRows(rows, bind.sharedTables.computeIfAbsent(common, _ -> rows)),
+          result.sources());
+    }
+    return result;
+  }
+
+  private FromResult commonTable(SqlWithItem common, SqlCall item, String alias) {
     if (common instanceof RecursiveQuery.Seed) {
       return computed(bind.workingTables.get(common), alias);
     }
     if (common.query instanceof RecursiveQuery query) {
-      return computed(recursion(query, bind.validator.declaredType((SqlCall) item)), alias);
+      return computed(recursion(query, bind.validator.declaredType(item)), alias);
     }
     return derived(common.query, alias, common.columnList == null ? List.of() : common.columnList);
   }

@@ -25,6 +25,14 @@ record MergedView(ViewAlias alias, SqlSelect select, List<Source> sources) {
     return SqlUtil.stripAs(select.getSelectList().get(ordinal));
   }
 
+  /** The keys of ORDER BY, with positions replaced by their expressions. */
+  List<Ordering.Key> order() {
+    return Ordering.of(select).keys().stream()
+        .map(key ->
+            key.ordinal() < 0 ? key : new Ordering.Key(column(key.ordinal()), key.descending()))
+        .toList();
+  }
+
   boolean isJoin() {
     return sources.size() > 1
         || (sources.getFirst().view() != null && sources.getFirst().view().isJoin());

@@ -87,16 +87,19 @@ final class RowVisibility {
     return isDefiner(row) || privileges.allowsGlobal(Privilege.SHOW_ROUTINE, Privilege.SELECT);
   }
 
+  private boolean seesViewSource(Object[] row) {
+    Resource view = Resource.table(text(row, "TABLE_SCHEMA"), text(row, "TABLE_NAME"));
+    return isDefiner(row)
+        || (privileges.allows(Privilege.SHOW_VIEW, view)
+            && privileges.allows(Privilege.SELECT, view));
+  }
+
   private Object[] withoutHiddenSource(Object[] row) {
     Object[] shown = row.clone();
     if (table.name().equals("ROUTINES") && !seesRoutineSource(row)) {
       shown[table.column("ROUTINE_DEFINITION")] = null;
     }
-    if (table.name().equals("VIEWS")
-        && !isDefiner(row)
-        && !privileges.allows(
-            Privilege.SHOW_VIEW,
-            Resource.table(text(row, "TABLE_SCHEMA"), text(row, "TABLE_NAME")))) {
+    if (table.name().equals("VIEWS") && !seesViewSource(row)) {
       shown[table.column("VIEW_DEFINITION")] = "";
     }
     return shown;

@@ -5,11 +5,13 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privileges;
+import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.ViewQuery;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.SessionContext;
@@ -27,9 +29,11 @@ import java.util.stream.Stream;
 public final class StoredViews {
   private final Catalog catalog;
   private final Binder binder;
+  private final TableLookup tables;
 
   StoredViews(Catalog catalog, TableLookup tables) {
     this.catalog = catalog;
+    this.tables = tables;
     this.binder = new Binder(new Unrestricted(tables));
   }
 
@@ -99,6 +103,15 @@ public final class StoredViews {
   public ViewQuery query(ViewDefinition view, SessionContext session) {
     return tryBind(view, session)
         .orElseThrow(() -> SqlError.VIEW_INVALID.with(view.schema(), view.name()));
+  }
+
+  /** Checks the privileges that a query needs on the view and on everything below it. */
+  public void requireReadable(ViewDefinition view, SessionContext session) {
+    Statement.Query read =
+        (Statement.Query)
+            MySqlParser.parse(
+                "TABLE " + QueryText.name(view.schema()) + "." + QueryText.name(view.name()));
+    new Binder(tables).bindView(read.node(), session);
   }
 
   /** The view's columns in the form of a table. */

@@ -17,7 +17,7 @@ final class ProgramCalls {
           (row, context) -> {
             Object[] values = new Object[arguments.size()];
             Arrays.setAll(values, i -> arguments.get(i).eval(row, context));
-            return context.session().programs().call(call.function(), values);
+            return context.session().programs().call(call, values);
           };
     };
   }

@@ -13,6 +13,7 @@ import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.parse.ProgramRules;
 import io.polarj.sql.parse.Programs;
 import io.polarj.sql.program.CreationContext;
+import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.program.ProgramVariable;
 import io.polarj.sql.program.Routine;
 import io.polarj.sql.program.Trigger;
@@ -111,7 +112,8 @@ public final class ProgramRuntime implements StoredPrograms {
   }
 
   @Override
-  public Object call(Routine function, Object[] arguments) {
+  public Object call(ProgramOperator.FunctionCall call, Object[] arguments) {
+    Routine function = call.function();
     if (activeCalls(function) > 0) {
       throw SqlError.SP_NO_RECURSION.with();
     }
@@ -120,9 +122,7 @@ public final class ProgramRuntime implements StoredPrograms {
     for (int i = 0; i < arguments.length; i++) {
       frame.assign(program.parameters().get(i).variable(), arguments[i], session);
     }
-    asSubstatement(
-        "function",
-        true,
+    Runnable body =
         () ->
             inContext(
                 function,
@@ -130,7 +130,13 @@ public final class ProgramRuntime implements StoredPrograms {
                   if (!interpret(frame, new RowCollector())) {
                     throw SqlError.SP_NORETURNEND.with(function.name());
                   }
-                }));
+                });
+    asSubstatement(
+        "function",
+        true,
+        call.viewDefiner() == null
+            ? body
+            : () -> session.security().runAs(call.viewDefiner(), body));
     return frame.values[program.result().slot()];
   }
 

@@ -4,7 +4,10 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** What a statement is, by its first word. */
+/**
+ * The kind of a statement by its first word. WITH counts as SELECT even before UPDATE or DELETE, so
+ * only the plan can tell whether a statement writes.
+ */
 public enum StatementKind {
   EMPTY,
   SELECT,

@@ -10,9 +10,11 @@ import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.RecursiveNode;
 import io.polarj.sql.operator.RowOrder;
+import io.polarj.sql.operator.SharedRowsNode;
 import io.polarj.sql.rel.JsonTableRel;
 import io.polarj.sql.rel.LateralJoin;
 import io.polarj.sql.rel.RecursiveUnion;
+import io.polarj.sql.rel.SharedRows;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -88,6 +90,17 @@ final class DependentTables {
     return unordered(
         new JsonTableNode(document.node(), type(table.getInput(), 0), table.definition()),
         document.cost(),
+        request);
+  }
+
+  /** Rows that depend on an outer query cannot be kept for the whole statement. */
+  Planned shared(SharedRows rows, Request request) {
+    Planned input = allFields(rows.getInput());
+    return unordered(
+        References.freeVariables(rows).isEmpty()
+            ? new SharedRowsNode(input.node(), planner.context().slotOf(rows.key()))
+            : input.node(),
+        input.cost(),
         request);
   }
 

@@ -24,6 +24,7 @@ import io.polarj.sql.operator.ValuesNode;
 import io.polarj.sql.rel.JsonTableRel;
 import io.polarj.sql.rel.LateralJoin;
 import io.polarj.sql.rel.RecursiveUnion;
+import io.polarj.sql.rel.SharedRows;
 import io.polarj.sql.rel.WindowRel;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.PolarTable;
@@ -119,6 +120,7 @@ public final class QueryPlanner {
       case Sort sort -> sort(sort, request);
       case WindowRel window -> WindowPlanner.plan(this, window, request);
       case LateralJoin join -> new DependentTables(this).lateral(join, request);
+      case SharedRows rows -> new DependentTables(this).shared(rows, request);
       case JsonTableRel table -> new DependentTables(this).jsonTable(table, request);
       case RecursiveUnion union -> new DependentTables(this).recursion(union, request);
       case RecursiveUnion.WorkingTable table ->

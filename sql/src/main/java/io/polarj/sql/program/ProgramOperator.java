@@ -1,6 +1,7 @@
 package io.polarj.sql.program;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.account.AccountName;
 import io.polarj.sql.type.MySqlTypes;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperator;
@@ -50,11 +51,34 @@ public abstract sealed class ProgramOperator extends SqlOperator {
   public static final class FunctionCall extends ProgramOperator {
     private final Routine function;
     private final int parameterCount;
+    private final AccountName viewDefiner;
 
     public FunctionCall(Routine function, int parameterCount, ColumnType returns) {
-      super(function.qualifiedName() + "()", returns);
+      this(function, parameterCount, returns, null);
+    }
+
+    private FunctionCall(
+        Routine function, int parameterCount, ColumnType returns, AccountName viewDefiner) {
+      super(
+          function.qualifiedName()
+              + "()"
+              + (viewDefiner == null ? "" : " as " + viewDefiner.toSql()),
+          returns);
+      this.viewDefiner = viewDefiner;
       this.function = function;
       this.parameterCount = parameterCount;
+    }
+
+    /** This call inside a view that runs as {@code definer}, which may be null. */
+    public FunctionCall inViewOf(AccountName definer) {
+      return function.characteristics().invoker()
+          ? new FunctionCall(function, parameterCount, type(), definer)
+          : this;
+    }
+
+    /** The account that invokes an INVOKER function in place of the caller, or null. */
+    public AccountName viewDefiner() {
+      return viewDefiner;
     }
 
     public Routine function() {

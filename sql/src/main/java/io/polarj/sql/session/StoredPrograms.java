@@ -1,8 +1,8 @@
 package io.polarj.sql.session;
 
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.program.ProgramVariable;
-import io.polarj.sql.program.Routine;
 import io.polarj.sql.program.Trigger;
 import java.util.List;
 import java.util.function.Predicate;
@@ -23,7 +23,7 @@ public interface StoredPrograms {
 
   void assign(ProgramVariable variable, Object value);
 
-  Object call(Routine function, Object[] arguments);
+  Object call(ProgramOperator.FunctionCall call, Object[] arguments);
 
   TriggerAction prepare(Trigger trigger, TableDef table);
 

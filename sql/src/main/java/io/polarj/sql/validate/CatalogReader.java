@@ -215,6 +215,6 @@ final class CatalogReader implements SqlValidatorCatalogReader {
   }
 
   SqlCall storedFunction(SqlCall call) {
-    return StoredFunctions.resolve(call, lookup, session.currentSchema(), privileges());
+    return StoredFunctions.resolve(call, lookup, session.currentSchema(), views);
   }
 }

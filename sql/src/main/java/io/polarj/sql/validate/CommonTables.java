@@ -49,9 +49,14 @@ final class CommonTables {
         throw SqlError.NONUNIQ_TABLE.with(item.name.getSimple());
       }
       items.add(declare(item, rewriter));
+      visible.element().references = 0; // recursive references read the working table
     }
     SqlNode body = Rewriter.requireQuery(with.body.accept(rewriter));
-    items.forEach(_ -> visible.pop());
+    for (int i = items.size() - 1; i >= 0; i--) {
+      if (visible.pop().references > 1) {
+        items.set(i, new ReusedWithItem((SqlWithItem) items.get(i)));
+      }
+    }
     return new SqlWith(with.getParserPosition(), items, body);
   }
 

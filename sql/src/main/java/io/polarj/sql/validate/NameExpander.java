@@ -69,7 +69,20 @@ final class NameExpander extends SqlShuttle {
       return scope.aggregate(() -> isCountStar(call) ? validator.resolved(call) : operands(call));
     }
     SqlCall expanded = operands(call);
+    if ("CURRENT_USER".equals(Expressions.function(expanded))
+        && validator.views().definer() != null) {
+      return viewDefiner(expanded);
+    }
     return "ANY_VALUE".equals(Expressions.function(call)) ? anyValue(expanded) : expanded;
+  }
+
+  /** A view is merged into its caller's plan, so its CURRENT_USER() becomes a constant. */
+  private SqlNode viewDefiner(SqlCall currentUser) {
+    SqlNode name =
+        SqlLiteral.createCharString(
+            validator.views().definer().toString(), currentUser.getParserPosition());
+    validator.setValidatedNodeType(name, validator.typeOf(currentUser));
+    return name;
   }
 
   private static boolean isCountStar(SqlCall call) {

@@ -1,7 +1,6 @@
 package io.polarj.sql.validate;
 
 import io.polarj.sql.account.Privilege;
-import io.polarj.sql.account.Privileges;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.program.ProgramOperator;
@@ -20,11 +19,12 @@ final class StoredFunctions {
   }
 
   static SqlCall resolve(
-      SqlCall call, TableLookup lookup, String currentSchema, Privileges privileges) {
+      SqlCall call, TableLookup lookup, String currentSchema, ViewExpansion views) {
     TableName name =
         TableNames.of(((SqlFunction) call.getOperator()).getNameAsId()).qualified(currentSchema);
-    privileges.require(
-        Privilege.EXECUTE, RoutineKind.FUNCTION.resource(name.schema(), name.name()));
+    views
+        .privileges()
+        .require(Privilege.EXECUTE, RoutineKind.FUNCTION.resource(name.schema(), name.name()));
     ProgramOperator.FunctionCall function = lookup.function(name.schema(), name.name());
     if (function == null) {
       throw SqlError.SP_DOES_NOT_EXIST.with("FUNCTION", name);
@@ -36,6 +36,8 @@ final class StoredFunctions {
       throw SqlError.SP_WRONG_NO_OF_ARGS.with(
           "FUNCTION", name, function.parameterCount(), call.operandCount());
     }
-    return function.createCall(call.getParserPosition(), call.getOperandList());
+    return function
+        .inViewOf(views.definer())
+        .createCall(call.getParserPosition(), call.getOperandList());
   }
 }

@@ -2,6 +2,7 @@ package io.polarj.sql.validate;
 
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.account.Resource;
@@ -80,6 +81,16 @@ public final class ViewExpansion {
   /** The innermost open view, or null. */
   ViewDefinition current() {
     return open.isEmpty() ? null : open.getLast().view();
+  }
+
+  /** The definer of the innermost open DEFINER view, or null if the caller's identity applies. */
+  AccountName definer() {
+    return open.reversed().stream()
+        .map(ViewAlias::view)
+        .filter(view -> view.security() == ViewDefinition.Security.DEFINER)
+        .map(ViewDefinition::definer)
+        .findFirst()
+        .orElse(null);
   }
 
   Privileges privileges() {
