@@ -121,7 +121,5 @@ SET sql_mode = 'NO_ENGINE_SUBSTITUTION';
 CREATE TABLE e (n INT) ENGINE = absent;
 = error 1286 42000: Unknown storage engine 'absent'
 CREATE TABLE of_a_fork (n INT) ENGINE = XENGINE;
-= rows 0
-SELECT COUNT(*) AS n FROM of_a_fork;
-=! n
-=! 0
+=! rows 0
+=! warning 1266: Using storage engine InnoDB for table 'of_a_fork'
