@@ -115,8 +115,6 @@ DROP TABLE exported, ;
 = error 1064 42000: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '' at line 1
 RENAME TABLE exported;
 = error 1064 42000: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '' at line 1
-CREATE TABLE wrong (a INT, b INT GENERATED ALWAYS AS (a + 1) STORED);
-=! error 1235 42000: This version of PolarJ doesn't yet support 'generated columns'
 CREATE TABLE wrong (a INT) PARTITION BY HASH (a) PARTITIONS 4;
 =! error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
 CREATE TABLE wrong (a INT, FULLTEXT KEY words (a));

@@ -237,8 +237,8 @@ SELECT GROUP_CONCAT(DISTINCT LEFT(a, 1) COLLATE utf8mb4_bin ORDER BY 1 DESC) FRO
 INSERT INTO w VALUES ('012345678901234567890');
 = error 1406 22001: Data too long for column 'a' at row 1
 INSERT IGNORE INTO w VALUES ('012345678901234567890');
-=! rows 1
-=! warning 1406: Data too long for column 'a' at row 1
+= rows 1
+= warning 1265: Data truncated for column 'a' at row 1
 SELECT a FROM w WHERE a LIKE '0%';
 = a
 = 01234567890123456789

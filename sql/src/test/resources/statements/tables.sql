@@ -171,12 +171,6 @@ CREATE TABLE bad (v DECIMAL(5, 6));
 =! error 1427 42000: For float(M,D), double(M,D) or decimal(M,D), M must be >= D (column 'v').
 CREATE TABLE bad ();
 = error 1064 42000: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near ')' at line 1
-CREATE TABLE pk2 (a INT, b INT, PRIMARY KEY (b, a), KEY k (a DESC));
-=! error 1235 42000: This version of PolarJ doesn't yet support 'descending index columns'
-CREATE TEMPORARY TABLE tmp (id INT);
-= rows 0
-SELECT COUNT(*) FROM tmp;
-=! error 1146 42S02: Table 'tables.tmp' doesn't exist
 CREATE DATABASE tables;
 = error 1007 HY000: Can't create database 'tables'; database exists
 CREATE DATABASE IF NOT EXISTS tables;

@@ -269,4 +269,32 @@ class ReadReplicaTest {
     app.fails(1143, READ_A);
     reader.fails(1290, "GRANT SELECT ON a TO app");
   }
+
+  @Test
+  void replicaFillsAndChangesATemporaryTable() throws SQLException {
+    reader.run(
+        "CREATE TEMPORARY TABLE b (KEY (v)) SELECT * FROM b",
+        "INSERT INTO b SELECT 2, v FROM a",
+        "UPDATE b JOIN a USING (id) SET b.v = b.v + a.v",
+        "ALTER TABLE b ADD w INT AS (v * 10)");
+    assertThat(
+            reader.run(
+                "BEGIN", "DELETE FROM b WHERE id IN (SELECT id FROM a)", "SELECT SUM(w) FROM b"))
+        .isEqualTo("10");
+    assertThat(reader.run("ROLLBACK", "SELECT SUM(w) FROM b")).isEqualTo("40");
+    reader.fails(1290, "INSERT INTO a SELECT 5, v FROM b");
+    reader.fails(1290, "DROP TABLE b, a");
+    assertThat(onReplica().run("SELECT SUM(v) FROM b")).isEqualTo("2");
+    assertThat(reader.run("DROP TABLE b", "SELECT SUM(v) FROM b")).isEqualTo("2");
+  }
+
+  @Test
+  void replicaReadsGeneratedColumnsAndFunctionalIndexes() {
+    primary.run(
+        "ALTER TABLE a ADD g INT AS (v + 1) STORED, ADD KEY k ((v * 2) DESC)",
+        "INSERT INTO a (id, v) VALUES (2, 5)");
+    assertThat(reader.run("SELECT g FROM a FORCE INDEX (k) WHERE v * 2 > 3")).isEqualTo("6");
+    assertThat(reader.run("SHOW CREATE TABLE a"))
+        .contains("AS ((`v` + 1)) STORED", "(((`v` * 2)) DESC)");
+  }
 }

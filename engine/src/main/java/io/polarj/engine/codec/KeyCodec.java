@@ -256,7 +256,11 @@ public final class KeyCodec {
             range.low() == null ? 0 : range.low().length,
             range.high() == null ? 0 : range.high().length);
     return parts > 0 && own[parts - 1].descending()
-        ? new KeyRange(range.high(), range.highInclusive(), range.low(), range.lowInclusive())
+        ? new KeyRange(
+            /* low= */ range.high(),
+            /* lowInclusive= */ range.highInclusive(),
+            /* high= */ range.low(),
+            /* highInclusive= */ range.lowInclusive())
         : range;
   }
 

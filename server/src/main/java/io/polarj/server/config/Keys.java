@@ -42,6 +42,14 @@ public final class Keys {
           integer(1),
           "512",
           "Maximum number of client connections per database node.");
+  public static final Setting<Boolean> LOCAL_INFILE =
+      declare("local.infile", flag(), "on", "Whether clients may send files with LOAD DATA LOCAL.");
+  public static final Setting<String> SECURE_FILE_PRIV =
+      declare(
+          "secure.file.priv",
+          ValueType.directoryOrOff(),
+          "off",
+          "The directory from which LOAD DATA without LOCAL may read.");
   public static final Setting<AuthPlugin> AUTHENTICATION =
       declare(
           "authentication",

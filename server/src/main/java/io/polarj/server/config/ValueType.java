@@ -43,6 +43,13 @@ public record ValueType<T>(String allowed, Function<String, T> parser, Predicate
     return new ValueType<>("the path of a file", text -> text, text -> new File(text).exists());
   }
 
+  static ValueType<String> directoryOrOff() {
+    return new ValueType<>(
+        "the absolute path of a directory, or off",
+        text -> text,
+        text -> text.equals("off") || new File(text).isAbsolute());
+  }
+
   static ValueType<String> jdbcUrl() {
     Predicate<String> isUrl = text -> lowerCase(text).startsWith("jdbc:");
     return new ValueType<>("a JDBC URL", text -> checked(text, isUrl.or(String::isEmpty)), isUrl);

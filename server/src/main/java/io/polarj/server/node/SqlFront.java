@@ -56,6 +56,10 @@ final class SqlFront {
     globals.define("max_connections", (long) settings.maxConnections());
     globals.define("innodb_lock_wait_timeout", (long) settings.primaryEngine().lockWaitSeconds());
     globals.define("default_authentication_plugin", settings.text("authentication"));
+    globals.define("local_infile", settings.get(Keys.LOCAL_INFILE) ? "ON" : "OFF");
+    if (!settings.get(Keys.SECURE_FILE_PRIV).equals("off")) {
+      globals.define("secure_file_priv", settings.get(Keys.SECURE_FILE_PRIV));
+    }
     globals.define("polarj_read_consistency", settings.get(Keys.READ_CONSISTENCY));
     globals.define("polarj_ddl_replica_policy", settings.get(Keys.DDL_REPLICA_POLICY));
     globals.define(

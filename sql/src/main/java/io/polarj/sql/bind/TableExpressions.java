@@ -29,13 +29,25 @@ public final class TableExpressions {
       BiFunction<ExpressionBinder, SqlNode, RexNode> binding) {
     BindSession bind = new BindSession(TableLookup.of(table), session, List.of());
     QueryBinder queries = new QueryBinder(bind);
-    SqlIdentifier name =
-        new SqlIdentifier(List.of(table.schema(), table.name()), SqlParserPos.ZERO);
+    SqlIdentifier name = name(table);
     SqlNode validated = bind.validator.expressions(List.of(expression), name).getFirst();
     FromResult row =
         new FromBinder(bind, queries, null)
             .scan(bind.validator.table(TableNames.of(name)), table.name());
     return binding.apply(
         new ExpressionBinder(bind, queries, RowScope.over(bind, null, row)), validated);
+  }
+
+  /** The syntax tree with its names resolved. */
+  public static SqlNode validate(String sql, TableDef table, SessionContext session) {
+    return session.withDefaultVariables(() ->
+        new BindSession(TableLookup.of(table), session, List.of())
+            .validator
+            .expressions(List.of(MySqlParser.parseExpression(sql)), name(table))
+            .getFirst());
+  }
+
+  private static SqlIdentifier name(TableDef table) {
+    return new SqlIdentifier(List.of(table.schema(), table.name()), SqlParserPos.ZERO);
   }
 }

@@ -38,7 +38,9 @@ import org.apache.calcite.sql.SqlWithItem;
 public final class QueryText {
   private static final int MAX_NAME_LENGTH = 64;
 
+  /** Null for an expression outside of a query. */
   private final MySqlValidator validator;
+
   private final String omittedSchema;
   private final Set<List<String>> unaliased = new HashSet<>();
   private final Set<String> schemas = new HashSet<>();
@@ -55,6 +57,13 @@ public final class QueryText {
     return localSchema == null || Set.of(localSchema).containsAll(printer.schemas)
         ? text
         : of(query, null);
+  }
+
+  /**
+   * Prints an expression of a table definition, which has no subqueries, with unqualified columns.
+   */
+  public static String ofRowExpression(SqlNode validated) {
+    return new ExpressionText(new QueryText(null, null), null).of(validated);
   }
 
   /** The name of a view's column. The text of an expression may not be a valid name. */
@@ -87,7 +96,7 @@ public final class QueryText {
   }
 
   String column(ColumnName column) {
-    if (OrderedRows.ALIAS.equals(column.table())) {
+    if (validator == null || OrderedRows.ALIAS.equals(column.table())) {
       return name(column.name());
     }
     boolean table =

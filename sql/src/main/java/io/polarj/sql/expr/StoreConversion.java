@@ -344,7 +344,7 @@ public final class StoreConversion {
   }
 
   private Object tooLong(Object cut) {
-    return session.strictMode()
+    return strict
         ? failed(SqlError.DATA_TOO_LONG, cut, column.name(), rowNumber)
         : failed(SqlError.WARN_DATA_TRUNCATED, cut, column.name(), rowNumber);
   }

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Descending and functional indexes are used, and give the results of a table without indexes. */
 class IndexVariantsTest {
+  private static final int ROUNDS = Boolean.getBoolean("polarj.campaign") ? 2000 : 120;
   private static final List<String> INDEXES = List.of("PRIMARY", "ab", "ba", "sa", "sums");
   @TempDir static Path directory;
   private static ServerFixture server;
@@ -47,7 +48,7 @@ class IndexVariantsTest {
               + columns
               + ", PRIMARY KEY (id DESC), KEY ab (a DESC, b), KEY ba (b DESC, a DESC), KEY sa (s DESC, a), KEY sums ((a + 1) DESC))");
       client.run("BEGIN");
-      for (int id = 0; id < 400; id++) {
+      for (int id = 0; id < ROUNDS; id++) {
         compare(
             client,
             "INSERT INTO %s VALUES ("

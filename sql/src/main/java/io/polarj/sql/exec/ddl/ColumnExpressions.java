@@ -2,9 +2,11 @@ package io.polarj.sql.exec.ddl;
 
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ForeignKey;
+import io.polarj.engine.schema.Generation;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.Statement.IndexSpec;
 import io.polarj.sql.bind.TableExpressions;
+import io.polarj.sql.catalog.QueryText;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.Lexer;
@@ -122,6 +124,30 @@ record ColumnExpressions(TableDef table, SessionContext session) {
     }
   }
 
+  ColumnDef canonical(ColumnDef column) {
+    if (column.generated()) {
+      return column.withGeneration(
+          new Generation(canonical(column.generation().sql()), column.generation().kind()));
+    }
+    return column.hasExpressionDefault()
+        ? column.withDefault(canonical(column.defaultSql()))
+        : column;
+  }
+
+  /** A valid expression as MySQL prints it, provided that this text binds to the same tree. */
+  String canonical(String sql) {
+    try {
+      String printed =
+          "(" + QueryText.ofRowExpression(TableExpressions.validate(sql, table, session)) + ")";
+      return TableExpressions.bind(printed, table, session)
+              .equals(TableExpressions.bind(sql, table, session))
+          ? printed
+          : sql;
+    } catch (SqlException unprintable) {
+      return sql; // The printer refuses variables, for example.
+    }
+  }
+
   /** The columns that a column's expression reads directly. */
   List<ColumnDef> inputs(ColumnDef column) {
     return expressionOf(column) == null
@@ -135,7 +161,7 @@ record ColumnExpressions(TableDef table, SessionContext session) {
 
   /** ALTER TABLE cannot drop or rename a column that a remaining expression reads. */
   void requireInputsRemain(List<ColumnDef> columns, List<IndexSpec> indexes) {
-    Set<String> remaining = new HashSet<>(FunctionalIndexes.expressions(indexes).keySet());
+    Set<String> remaining = new HashSet<>(FunctionalIndexes.expressions(indexes));
     columns.forEach(column -> remaining.add(expressionOf(column)));
     TableDef after = table.withColumns(columns);
     for (ColumnDef column : table.columns()) {

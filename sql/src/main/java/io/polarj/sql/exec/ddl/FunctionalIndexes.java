@@ -7,13 +7,12 @@ import io.polarj.engine.schema.Generation;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.Statement.IndexPart;
 import io.polarj.sql.ast.Statement.IndexSpec;
+import io.polarj.sql.bind.TableExpressions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 
@@ -23,39 +22,48 @@ final class FunctionalIndexes {
 
   private FunctionalIndexes() {}
 
-  /**
-   * Maps each expression to an index that has it. The order is independent of the order of the
-   * indexes.
-   */
-  static SortedMap<String, IndexSpec> expressions(List<IndexSpec> indexes) {
-    SortedMap<String, IndexSpec> expressions = new TreeMap<>();
-    for (IndexSpec index : indexes) {
-      index.parts().stream()
-          .filter(IndexPart::functional)
-          .forEach(part -> expressions.putIfAbsent(part.column(), index));
+  /** Validates the functional parts of an index and gives them their canonical text. */
+  static IndexSpec canonical(IndexSpec index, ColumnExpressions rules) {
+    List<IndexPart> parts = new ArrayList<>();
+    for (IndexPart part : index.parts()) {
+      if (!part.functional()) {
+        parts.add(part);
+        continue;
+      }
+      RexNode expression =
+          rules.checked(
+              part.column(),
+              ColumnExpressions.Use.KEY_PART,
+              Objects.requireNonNullElse(index.name(), DEFAULT_NAME));
+      if (expression instanceof RexInputRef) {
+        throw SqlError.FUNCTIONAL_ON_COLUMN.with();
+      }
+      parts.add(new IndexPart(rules.canonical(part.column()), 0, part.descending(), true));
     }
-    return expressions;
+    return new IndexSpec(index.name(), index.primary(), index.unique(), parts, index.options());
+  }
+
+  /** Sorted, so that the hidden columns do not depend on the order of the indexes. */
+  static List<String> expressions(List<IndexSpec> indexes) {
+    return indexes.stream()
+        .flatMap(index -> index.parts().stream())
+        .filter(IndexPart::functional)
+        .map(IndexPart::column)
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   static List<ColumnDef> hiddenColumns(List<IndexSpec> indexes, ColumnExpressions rules) {
     List<ColumnDef> hidden = new ArrayList<>();
-    expressions(indexes)
-        .forEach((sql, index) -> {
-          RexNode expression =
-              rules.checked(
-                  sql,
-                  ColumnExpressions.Use.KEY_PART,
-                  Objects.requireNonNullElse(index.name(), DEFAULT_NAME));
-          if (expression instanceof RexInputRef) {
-            throw SqlError.FUNCTIONAL_ON_COLUMN.with();
-          }
-          hidden.add(
-              ColumnDef.of(
-                      "!hidden!" + hidden.size(),
-                      keyType(MySqlTypes.columnType(expression.getType())),
-                      true)
-                  .withGeneration(new Generation(sql, Generation.Kind.KEY_PART)));
-        });
+    for (String sql : expressions(indexes)) {
+      ColumnType type =
+          MySqlTypes.columnType(
+              TableExpressions.bind(sql, rules.table(), rules.session()).getType());
+      hidden.add(
+          ColumnDef.of("!hidden!" + hidden.size(), keyType(type), true)
+              .withGeneration(new Generation(sql, Generation.Kind.KEY_PART)));
+    }
     return hidden;
   }
 
@@ -76,7 +84,7 @@ final class FunctionalIndexes {
       case CHAR, VARCHAR, ENUM, SET -> string(TypeKind.VARCHAR, type);
       case BINARY, VARBINARY -> string(TypeKind.VARBINARY, type);
       case BIT, DATE, TIME, DATETIME, TIMESTAMP -> type.withCoercibility(Coercibility.IMPLICIT);
-      case JSON -> throw SqlError.FUNCTIONAL_ON_JSON.with();
+      case JSON, GEOMETRY -> throw SqlError.FUNCTIONAL_ON_JSON.with();
       default -> throw SqlError.FUNCTIONAL_ON_LOB.with();
     };
   }

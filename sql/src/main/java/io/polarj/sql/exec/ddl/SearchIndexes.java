@@ -21,6 +21,15 @@ final class SearchIndexes {
         && columns.stream().anyMatch(column -> column.type().kind() == TypeKind.GEOMETRY)) {
       kind = IndexKind.SPATIAL;
     }
+    if (kind != IndexKind.BTREE
+        && spec.parts().stream().anyMatch(Statement.IndexPart::descending)) {
+      throw SqlError.WRONG_USAGE.with("spatial/fulltext/hash index", "explicit index order");
+    }
+    if (kind != IndexKind.BTREE && columns.stream().anyMatch(ColumnDef::virtual)) {
+      throw SqlError.UNSUPPORTED_FOR_GENERATED_COLUMN.with(
+          (kind == IndexKind.FULLTEXT ? "Fulltext" : "Spatial")
+              + " index on virtual generated column");
+    }
     if (kind == IndexKind.FULLTEXT) {
       checkFullText(columns);
     } else if (kind == IndexKind.SPATIAL) {

@@ -61,11 +61,16 @@ public final class TableDefinition {
                 Map.of()),
             session);
     expressions.validate();
-    columns.addAll(FunctionalIndexes.hiddenColumns(create.indexes(), expressions));
+    columns.replaceAll(expressions::canonical);
+    List<IndexSpec> specs =
+        create.indexes().stream()
+            .map(spec -> FunctionalIndexes.canonical(spec, expressions))
+            .toList();
+    columns.addAll(FunctionalIndexes.hiddenColumns(specs, expressions));
     List<IndexDef> indexes = new ArrayList<>();
-    for (int i = 0; i < create.indexes().size(); i++) {
-      if (!isRedundant(create.indexes(), i)) {
-        indexes.add(index(create.indexes().get(i), columns, indexes));
+    for (int i = 0; i < specs.size(); i++) {
+      if (!isRedundant(specs, i)) {
+        indexes.add(index(specs.get(i), columns, indexes));
       }
     }
     indexes.sort(Comparator.comparingInt(i -> i.primary() ? 0 : i.unique() ? 1 : 2));
@@ -106,7 +111,7 @@ public final class TableDefinition {
 
   private static List<IndexPart> normalized(IndexSpec index) {
     return index.parts().stream()
-        .map(part -> new IndexPart(part.column().toLowerCase(Locale.ROOT), part.length()))
+        .map(part -> part.withColumn(part.column().toLowerCase(Locale.ROOT)))
         .toList();
   }
 
