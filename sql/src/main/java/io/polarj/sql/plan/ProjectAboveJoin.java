@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptRuleCall;
+import org.apache.calcite.plan.RelOptUtil.InputFinder;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
@@ -33,10 +34,11 @@ final class ProjectAboveJoin extends RelOptRule {
     if (!join.getVariablesSet().isEmpty()) {
       return;
     }
-    if (isMergeable(join.getLeft().stripped(), join.getJoinType().generatesNullsOnLeft())) {
+    if (isMergeable(join.getLeft().stripped(), join.getJoinType().generatesNullsOnLeft())
+        && !computesJoinKey(join, 0)) {
       call.transformTo(merged(join, 0));
-    } else if (isMergeable(
-        join.getRight().stripped(), join.getJoinType().generatesNullsOnRight())) {
+    } else if (isMergeable(join.getRight().stripped(), join.getJoinType().generatesNullsOnRight())
+        && !computesJoinKey(join, 1)) {
       call.transformTo(merged(join, 1));
     }
   }
@@ -48,6 +50,18 @@ final class ProjectAboveJoin extends RelOptRule {
         && readsTables(project)
         && project.getProjects().stream()
             .allMatch(nullExtended ? RexInputRef.class::isInstance : LogicalRewrites::plain);
+  }
+
+  /**
+   * Whether the condition uses a column that this side computes from several. Unmerged, that column
+   * is a hash key. Merged, it may span tables, and a left-deep plan would try every combination.
+   */
+  private static boolean computesJoinKey(Join join, int side) {
+    List<RexNode> columns = ((Project) join.getInput(side).stripped()).getProjects();
+    int first = side == 0 ? 0 : join.getLeft().getRowType().getFieldCount();
+    return InputFinder.bits(join.getCondition()).asList().stream()
+        .filter(field -> field >= first && field < first + columns.size())
+        .anyMatch(field -> InputFinder.bits(columns.get(field - first)).cardinality() > 1);
   }
 
   private static boolean readsTables(RelNode rel) {
