@@ -189,16 +189,16 @@ class MariadbClientTest {
   }
 
   @Test
-  void statementsAboutAccountsAreNotSupportedYet() throws Exception {
-    for (String statement :
-        List.of(
-            "GRANT ALL ON shop.* TO ann",
-            "REVOKE ALL ON shop.* FROM ann",
-            "CREATE USER 'bea'@'%' IDENTIFIED BY 'x'",
-            "DROP USER bea")) {
-      Path in = Files.writeString(directory.resolve("account.sql"), statement);
-      assertThat(new String(runOn(in, 1, "mariadb", "shop"), StandardCharsets.UTF_8))
-          .contains("ERROR 1235 (42000)", "doesn't yet support");
-    }
+  void accountsAreManagedThroughTheClient() throws Exception {
+    String script =
+        """
+        CREATE USER bea IDENTIFIED BY 'x';
+        GRANT SELECT ON shop.* TO bea;
+        SHOW GRANTS FOR bea;
+        DROP USER bea;
+        """;
+    Path in = Files.writeString(directory.resolve("account.sql"), script);
+    assertThat(new String(runOn(in, 0, "mariadb", "shop"), StandardCharsets.UTF_8))
+        .contains("GRANT SELECT ON `shop`.* TO `bea`@`%`");
   }
 }
