@@ -101,7 +101,7 @@ final class TreeSplit {
         NodeEdit.insert(
             mtr, top, NodeSearch.lowerBound(top, nextKey), nextKey, nextValue, nextOverflow);
     if (!done) {
-      throw new IllegalStateException("page " + PageId.toString(top.pageId()) + " has no room");
+      throw new IllegalStateException("page " + PageId.toString(top.pageId()) + " has no space");
     }
   }
 

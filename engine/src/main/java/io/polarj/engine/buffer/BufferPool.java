@@ -345,7 +345,7 @@ public final class BufferPool implements AutoCloseable {
         }
       } catch (IOException e) {
         throw new EngineException.StorageFailure(
-            "page " + PageId.toString(pageId) + " of " + space.path() + " can not be read", e);
+            "page " + PageId.toString(pageId) + " of " + space.path() + " cannot be read", e);
       }
       throw new EngineException.Corruption(
           "page " + PageId.toString(pageId) + " of " + space.path() + ": " + defect);

@@ -227,7 +227,7 @@ public final class PageWriter implements AutoCloseable {
       }
       log.fail(e);
       throw new EngineException.StorageFailure(
-          "pages can not be written; the engine has stopped; restart it when storage works", e);
+          "pages cannot be written; the engine has stopped; restart it when storage works", e);
     } finally {
       for (Copy copy : copies) {
         end(copy, written);

@@ -53,11 +53,11 @@ public final class Tablespace {
       } catch (PfsException e) {
         if (e.errno() == Errno.ENOSPC) {
           throw new EngineException.NoSpace(
-              file.path() + " can not grow to " + target + " bytes: " + e.reason(), e);
+              file.path() + " cannot grow to " + target + " bytes: " + e.reason(), e);
         }
-        throw new EngineException.StorageFailure(file.path() + " can not grow", e);
+        throw new EngineException.StorageFailure(file.path() + " cannot grow", e);
       } catch (IOException e) {
-        throw new EngineException.StorageFailure(file.path() + " can not grow", e);
+        throw new EngineException.StorageFailure(file.path() + " cannot grow", e);
       }
       allocatedBytes = target;
     }

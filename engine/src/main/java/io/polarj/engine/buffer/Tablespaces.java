@@ -44,7 +44,7 @@ public final class Tablespaces implements AutoCloseable {
     try {
       return fileSystem.exists(path(spaceId));
     } catch (IOException e) {
-      throw new EngineException.StorageFailure(path(spaceId) + " can not be looked up", e);
+      throw new EngineException.StorageFailure(path(spaceId) + " cannot be looked up", e);
     }
   }
 
@@ -85,11 +85,11 @@ public final class Tablespaces implements AutoCloseable {
         throw new EngineException.AlreadyExists(path);
       }
       if (e.errno() == Errno.ENOSPC) {
-        throw new EngineException.NoSpace(path + " can not be made: " + e.reason(), e);
+        throw new EngineException.NoSpace(path + " cannot be created: " + e.reason(), e);
       }
-      throw new EngineException.StorageFailure("tablespace " + path + " can not be opened", e);
+      throw new EngineException.StorageFailure("tablespace " + path + " cannot be opened", e);
     } catch (IOException e) {
-      throw new EngineException.StorageFailure("tablespace " + path + " can not be opened", e);
+      throw new EngineException.StorageFailure("tablespace " + path + " cannot be opened", e);
     }
   }
 
@@ -116,10 +116,10 @@ public final class Tablespaces implements AutoCloseable {
       fileSystem.unlink(path(spaceId));
     } catch (PfsException e) {
       if (e.errno() != Errno.ENOENT) {
-        throw new EngineException.StorageFailure(path(spaceId) + " can not be removed", e);
+        throw new EngineException.StorageFailure(path(spaceId) + " cannot be removed", e);
       }
     } catch (IOException e) {
-      throw new EngineException.StorageFailure(path(spaceId) + " can not be removed", e);
+      throw new EngineException.StorageFailure(path(spaceId) + " cannot be removed", e);
     }
   }
 
@@ -127,7 +127,7 @@ public final class Tablespaces implements AutoCloseable {
     try {
       space.file().close();
     } catch (IOException e) {
-      throw new EngineException.StorageFailure(space.path() + " can not be closed", e);
+      throw new EngineException.StorageFailure(space.path() + " cannot be closed", e);
     }
   }
 

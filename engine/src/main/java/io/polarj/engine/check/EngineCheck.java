@@ -168,7 +168,7 @@ public final class EngineCheck {
         }
       }
     } catch (IOException e) {
-      findings.add(path + " can not be read: " + e.getMessage());
+      findings.add(path + " cannot be read: " + e.getMessage());
     }
   }
 

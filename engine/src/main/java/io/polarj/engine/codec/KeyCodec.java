@@ -360,7 +360,7 @@ public final class KeyCodec {
       int ordinal = decodablePart(column);
       if (ordinal < 0) {
         throw new IllegalArgumentException(
-            "column " + column + " can not be read from index " + index.name());
+            "column " + column + " cannot be read from index " + index.name());
       }
       return ordinal;
     }

@@ -90,7 +90,7 @@ final class KeyPart {
   private void writeAscending(ByteSink sink, Object value) {
     if (value == null) {
       if (!nullable) {
-        throw new IllegalArgumentException("column " + column + " can not be NULL");
+        throw new IllegalArgumentException("column " + column + " cannot be NULL");
       }
       sink.put(0);
       return;

@@ -182,7 +182,7 @@ final class TableCodec {
           new TableDef(id, version, schema, name, columns, indexes, options, constraints);
       return new StoredTable(KeyVersions.upgradeUnindexed(def), stored);
     } catch (IOException | IllegalArgumentException e) {
-      throw new EngineException.Corruption("table definition can not be read: " + e.getMessage());
+      throw new EngineException.Corruption("table definition cannot be read: " + e.getMessage());
     }
   }
 

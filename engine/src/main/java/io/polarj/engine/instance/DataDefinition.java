@@ -475,7 +475,7 @@ final class DataDefinition {
         }
       }
     } catch (IOException e) {
-      throw new EngineException.StorageFailure("the data directory can not be read", e);
+      throw new EngineException.StorageFailure("the data directory cannot be read", e);
     }
   }
 

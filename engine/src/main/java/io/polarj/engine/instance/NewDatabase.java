@@ -33,7 +33,7 @@ final class NewDatabase {
     try {
       return fileSystem.exists(MARK);
     } catch (IOException e) {
-      throw new EngineException.StorageFailure("the volume can not be read", e);
+      throw new EngineException.StorageFailure("the volume cannot be read", e);
     }
   }
 
@@ -49,7 +49,7 @@ final class NewDatabase {
       makeFiles(fileSystem, config);
       fileSystem.unlink(MARK);
     } catch (IOException e) {
-      throw new EngineException.StorageFailure("the database can not be made", e);
+      throw new EngineException.StorageFailure("the database cannot be created", e);
     }
   }
 

@@ -120,7 +120,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
       kernel.pool.inherit(warm.pages());
       return kernel;
     } catch (IOException e) {
-      throw new EngineException.StorageFailure("the volume can not be read", e);
+      throw new EngineException.StorageFailure("the volume cannot be read", e);
     }
   }
 
@@ -224,7 +224,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
       } catch (RuntimeException e) {
         if (!closed) {
           LOG.error(
-              "page {} can not be recovered now; redo is kept until it is: {}",
+              "page {} cannot be recovered now; redo is kept until it is: {}",
               PageId.toString(pageId),
               e.toString());
         }

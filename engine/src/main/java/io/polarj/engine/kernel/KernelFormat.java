@@ -41,7 +41,7 @@ final class KernelFormat {
               Timelines.initial(idLow),
               0));
     } catch (IOException e) {
-      throw new EngineException.StorageFailure("the volume can not be formatted", e);
+      throw new EngineException.StorageFailure("the volume cannot be formatted", e);
     }
   }
 
@@ -49,7 +49,7 @@ final class KernelFormat {
     try {
       return fileSystem.exists(CheckpointFile.PATH);
     } catch (IOException e) {
-      throw new EngineException.StorageFailure("the volume can not be read", e);
+      throw new EngineException.StorageFailure("the volume cannot be read", e);
     }
   }
 }

@@ -62,7 +62,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
       Checkpoint checkpoint = CheckpointFile.read(fileSystem);
       return new ReplicaKernel(fileSystem, settings, listener, checkpoint);
     } catch (IOException e) {
-      throw new EngineException.StorageFailure("the volume can not be read", e);
+      throw new EngineException.StorageFailure("the volume cannot be read", e);
     }
   }
 
@@ -169,7 +169,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
         refresh();
       } catch (IOException e) {
         throw new EngineException.StorageFailure(
-            "redo at LSN " + reader.lsn() + " can not be read", e);
+            "redo at LSN " + reader.lsn() + " cannot be read", e);
       }
     }
   }
@@ -178,7 +178,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
     try {
       fileSystem.refresh();
     } catch (IOException e) {
-      throw new EngineException.StorageFailure("the mount can not be refreshed", e);
+      throw new EngineException.StorageFailure("the mount cannot be refreshed", e);
     }
   }
 

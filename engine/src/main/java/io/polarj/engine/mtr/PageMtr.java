@@ -58,7 +58,7 @@ public final class PageMtr implements Mtr {
       if (page.pageId == pageId) {
         if (latch == Latch.EXCLUSIVE && page.latch == Latch.SHARED) {
           throw new IllegalStateException(
-              "page " + PageId.toString(pageId) + " is held shared; it can not become exclusive");
+              "page " + PageId.toString(pageId) + " is held shared; it cannot become exclusive");
         }
         return page;
       }
@@ -130,7 +130,7 @@ public final class PageMtr implements Mtr {
 
   private void mustWrite() {
     if (log == null) {
-      throw new IllegalStateException("a reading mini-transaction can not change anything");
+      throw new IllegalStateException("a reading mini-transaction cannot change anything");
     }
     if (ended) {
       throw new IllegalStateException("the mini-transaction has ended");

@@ -40,7 +40,7 @@ public final class PageOps {
   public static void checkRange(int offset, int length) {
     if (offset < PageLayout.PREVIOUS || length < 0 || offset + length > PageLayout.PAGE_BYTES) {
       throw new IllegalArgumentException(
-          "bytes " + offset + " to " + (offset + length) + " of a page can not be changed");
+          "bytes " + offset + " to " + (offset + length) + " of a page cannot be changed");
     }
   }
 

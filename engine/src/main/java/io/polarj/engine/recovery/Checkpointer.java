@@ -144,7 +144,7 @@ public final class Checkpointer implements AutoCloseable {
       // Only when it has got there: pages may be clean later, and nobody write any more.
       stateEndLsn = next.lsn() >= before ? stateEnd : 0;
     } catch (IOException e) {
-      throw new EngineException.StorageFailure(CheckpointFile.PATH + " can not be written", e);
+      throw new EngineException.StorageFailure(CheckpointFile.PATH + " cannot be written", e);
     }
     removeRedo();
     for (LongConsumer listener : listeners) {
@@ -165,7 +165,7 @@ public final class Checkpointer implements AutoCloseable {
     try {
       files.removeBelow(needed);
     } catch (IOException e) {
-      throw new EngineException.StorageFailure("old redo files can not be removed", e);
+      throw new EngineException.StorageFailure("old redo files cannot be removed", e);
     }
   }
 

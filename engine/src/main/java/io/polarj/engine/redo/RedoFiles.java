@@ -80,7 +80,7 @@ public final class RedoFiles implements AutoCloseable {
       }
     } catch (IOException e) {
       if (!shortage.bears(Shortage.Of.NEXT_REDO_FILE, e)) {
-        throw new EngineException.StorageFailure("a redo file can not be made", e);
+        throw new EngineException.StorageFailure("a redo file cannot be created", e);
       }
     }
   }

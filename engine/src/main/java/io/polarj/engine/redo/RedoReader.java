@@ -100,7 +100,7 @@ public final class RedoReader implements AutoCloseable {
     windowEnd = windowStart;
     if (unreadable) {
       throw new EngineException.Corruption(
-          "redo at LSN %d can not be read although it is durable up to %d (%s)"
+          "redo at LSN %d cannot be read although it is durable up to %d (%s)"
               .formatted(lsn(), durableLsn, RedoFormat.fileName(lsn() / fileBytes)));
     }
     return null;
@@ -276,7 +276,7 @@ public final class RedoReader implements AutoCloseable {
               != RedoFormat.BLOCK_BYTES
           || !checksumHolds(0)) {
         throw new EngineException.Corruption(
-            "redo block at LSN " + blockLsn + " can not be read although it holds the log's end");
+            "redo block at LSN " + blockLsn + " cannot be read although it holds the log's end");
       }
       MemorySegment.copy(chunk, ValueLayout.JAVA_BYTE, RedoFormat.BLOCK_HEADER, tail, 0, length);
     }

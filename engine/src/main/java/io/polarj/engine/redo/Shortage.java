@@ -55,9 +55,9 @@ public final class Shortage {
     if (System.nanoTime() - toldNanos >= TELL_NANOS) {
       toldNanos = System.nanoTime();
       LOG.error(
-          "no room for {}: {}. Statements that write wait, or are refused, until there is. Make the"
-              + " volume larger (polarj pfs growfs), remove files, tables or snapshots, or add"
-              + " disks",
+          "no space for {}: {}. Statements that write wait, or are refused, until there"
+              + " is. Make the volume larger (polarj pfs growfs), remove files, tables or"
+              + " snapshots, or add disks",
           what.words,
           cause);
     }
@@ -77,7 +77,7 @@ public final class Shortage {
   private void update() {
     Map.Entry<Of, String> first = lacking.entrySet().stream().findFirst().orElse(null);
     message =
-        first == null ? null : "no room for " + first.getKey().words + ": " + first.getValue();
+        first == null ? null : "no space for " + first.getKey().words + ": " + first.getValue();
   }
 
   /** It was written. */
@@ -90,7 +90,7 @@ public final class Shortage {
   private synchronized void end(Of what) {
     if (lacking.remove(what) != null) {
       update();
-      LOG.info("there is room for {} again", what.words);
+      LOG.info("space for {} is available again", what.words);
     }
   }
 

@@ -85,7 +85,7 @@ public final class Purge implements AutoCloseable {
         LockSupport.parkNanos(
             this, worked ? PAUSE_NANOS : pending ? RETRY_NANOS : RETRY_NANOS * 10);
       } catch (EngineException.NoSpace e) {
-        LOG.warn("purge waits for room: {}", e.getMessage()); // it goes on where it was
+        LOG.warn("purge waits for free space: {}", e.getMessage()); // it goes on where it was
         LockSupport.parkNanos(this, RETRY_NANOS * 10);
       } catch (RuntimeException e) {
         if (!stopped) {

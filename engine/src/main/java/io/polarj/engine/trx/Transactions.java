@@ -225,7 +225,7 @@ public final class Transactions {
           throw e;
         }
         if (!told) {
-          LOG.error("the rollback of transaction {} waits for room", entry.trxId(), e);
+          LOG.error("the rollback of transaction {} waits for free space", entry.trxId(), e);
         }
         LockSupport.parkNanos(ROOM_PAUSE_NANOS);
       }

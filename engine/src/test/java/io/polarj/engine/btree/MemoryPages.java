@@ -190,7 +190,7 @@ final class MemoryPages implements MtrSource {
       MemoryPage page = held.get(pageId);
       if (page != null) {
         if (latch == Latch.EXCLUSIVE && page.latch == Latch.SHARED) {
-          throw new IllegalStateException("shared latch can not become exclusive");
+          throw new IllegalStateException("shared latch cannot become exclusive");
         }
         return page;
       }

@@ -136,7 +136,7 @@ final class FullVolumeTest {
     assertThat(value(engine, 1)).isOne(); // what is not durable is not seen
     assertThatThrownBy(() -> run(engine, next -> insert(engine, next, 3, 3L, "c")))
         .isInstanceOf(EngineException.NoSpace.class)
-        .hasMessageContaining("no room for redo");
+        .hasMessageContaining("no space for redo");
     acknowledgedRowsSurvive(disks.afterPowerLoss(new Random(1)));
 
     disks.full(false);

@@ -350,7 +350,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
       fileSystem.refresh();
       redoFile = number;
     } catch (IOException e) {
-      throw new EngineException.StorageFailure("the mount can not be refreshed", e);
+      throw new EngineException.StorageFailure("the mount cannot be refreshed", e);
     }
   }
 

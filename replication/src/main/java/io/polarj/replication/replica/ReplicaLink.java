@@ -222,7 +222,7 @@ public final class ReplicaLink {
       }
       case NotAttached gone -> {
         if (attached && gone.epoch() == epoch && gone.replicaId() == replicaId) {
-          LOG.warn("the primary does not know replica {} any more; attaching anew", replicaId);
+          LOG.warn("the primary does not know replica {} any more; attaching again", replicaId);
           attached = false;
           retryNanos = FIRST_RETRY_NANOS;
           attach();
@@ -385,7 +385,7 @@ public final class ReplicaLink {
     }
     strictReads.resend();
     if (now() - heardAtNanos >= settings.silenceNanos()) {
-      LOG.warn("nothing heard from the primary at {}; attaching anew", address);
+      LOG.warn("nothing heard from the primary at {}; attaching again", address);
       attached = false;
       retryNanos = FIRST_RETRY_NANOS;
       attach();

@@ -15,7 +15,8 @@ import java.net.ServerSocket;
 public record Ports(String host, int primary, int readers) {
   public Ports {
     if (primary < 1 || primary + readers + 1 > 65535) {
-      throw new StartException("port " + primary + " leaves no room for " + readers + " replicas");
+      throw new StartException(
+          "port " + primary + " leaves too few ports for " + readers + " replicas");
     }
   }
 

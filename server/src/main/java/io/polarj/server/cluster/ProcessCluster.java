@@ -51,7 +51,7 @@ final class ProcessCluster implements Cluster {
     try {
       processes = new ProcessCluster(data, settings);
     } catch (IOException e) {
-      throw new StartException("can't make the log directory in " + data + ": " + e, e);
+      throw new StartException("cannot create the log directory in " + data + ": " + e, e);
     }
     try {
       processes.run(cluster, ports, prepareVolume, progress);

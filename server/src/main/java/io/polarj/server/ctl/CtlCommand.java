@@ -93,7 +93,7 @@ public final class CtlCommand {
   @Command(
       name = "nodes",
       mixinStandardHelpOptions = true,
-      description = "The ChunkServers: state, place, room, load.")
+      description = "The ChunkServers: state, failure domain, space, load.")
   static final class Nodes extends Listing {
     @Override
     String path() {
