@@ -26,7 +26,7 @@ public final class SourceSettings {
   /** {@code volumeBytes} is the volume's current size, which may exceed its initial one. */
   public static Map<String, String> of(Settings settings, long volumeBytes) {
     Map<String, String> values = new TreeMap<>();
-    KEPT.forEach(setting -> values.put(setting.name(), settings.text(setting.name())));
+    KEPT.forEach(setting -> values.put(setting.name(), settings.text(setting)));
     values.put(Keys.VOLUME_SIZE.name(), String.valueOf(volumeBytes));
     return values;
   }

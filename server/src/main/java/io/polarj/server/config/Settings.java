@@ -83,9 +83,9 @@ public final class Settings {
     return values.get(setting);
   }
 
-  /** The value of a key as it was written, without quotes and comment. */
-  public String text(String key) {
-    return values.text(Keys.named(key));
+  /** The value as it was written, without quotes and comment. */
+  public String text(Setting<?> setting) {
+    return values.text(setting);
   }
 
   /** Ambiguous values and unsafe permissions of the file, each with its remedy. */

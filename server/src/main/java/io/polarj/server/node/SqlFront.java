@@ -55,7 +55,7 @@ final class SqlFront {
     globals.define("server_uuid", node.serverUuid(node.spec().number()));
     globals.define("max_connections", (long) settings.maxConnections());
     globals.define("innodb_lock_wait_timeout", (long) settings.primaryEngine().lockWaitSeconds());
-    globals.define("default_authentication_plugin", settings.text("authentication"));
+    globals.define("default_authentication_plugin", settings.get(Keys.AUTHENTICATION).pluginName());
     globals.define("local_infile", settings.get(Keys.LOCAL_INFILE) ? "ON" : "OFF");
     if (!settings.get(Keys.SECURE_FILE_PRIV).equals("off")) {
       globals.define("secure_file_priv", settings.get(Keys.SECURE_FILE_PRIV));
