@@ -79,7 +79,7 @@ DESCRIBE kinds;
 =! j | varchar(3) | YES |  | NULL | 
 =! k | tinyint(1) | YES |  | 1 | 
 =! l | date | YES |  | 2026-01-02 | 
-=! m | int | YES |  | 1 + 1 | DEFAULT_GENERATED
+=! m | int | YES |  | (1 + 1) | DEFAULT_GENERATED
 CREATE TABLE bytes (a VARCHAR(3), b CHAR(2), c TEXT, d INT, e VARCHAR(3) CHARSET utf8mb4) DEFAULT CHARSET = binary;
 = rows 0
 DESCRIBE bytes;

@@ -523,7 +523,7 @@ public enum SqlError {
   FUNCTIONAL_ON_COLUMN(
       3762,
       "HY000",
-      "Functional index on a column is not allowed. Consider using a regular index instead."),
+      "Functional index on a column is not supported. Consider using a regular index instead."),
   GENERATED_DISALLOWED_FUNCTION(
       3763, "HY000", "Expression of generated column '%s' contains a disallowed function: %s."),
   DEFAULT_NON_PRIOR(
