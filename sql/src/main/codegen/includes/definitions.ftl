@@ -79,7 +79,7 @@ Statement CreateTable(boolean temporary) :
         LOOKAHEAD(2)
         <LPAREN> <LIKE> like = TableName() <RPAREN> { return new Statement.CreateTableLike(table, like, ifNotExists, temporary); }
     |
-        [ LOOKAHEAD({ getToken(1).kind == LPAREN && getToken(2).kind != SELECT }) TableElements(elements) ]
+        [ LOOKAHEAD({ getToken(1).kind == LPAREN && getToken(2).kind != SELECT && getToken(2).kind != WITH && getToken(2).kind != LPAREN }) TableElements(elements) ]
         ( LOOKAHEAD(1) [ <COMMA> ] TableOption(options) )*
         [ LOOKAHEAD({ getToken(1).kind != EOF }) rows = RowsOfQuery() ]
         { return Statement.CreateTable.of(table, ifNotExists, temporary, elements, options, rows); }

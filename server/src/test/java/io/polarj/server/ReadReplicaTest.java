@@ -297,4 +297,34 @@ class ReadReplicaTest {
     assertThat(reader.run("SHOW CREATE TABLE a"))
         .contains("AS ((`v` + 1)) STORED", "(((`v` * 2)) DESC)");
   }
+
+  @Test
+  void replicaFollowsChangesOfAView() {
+    primary.run("CREATE VIEW current_rows AS SELECT v FROM a");
+    assertThat(reader.run("PREPARE s FROM 'SELECT v FROM current_rows'", "EXECUTE s"))
+        .isEqualTo("1");
+    primary.run("ALTER VIEW current_rows AS SELECT v FROM b");
+    assertThat(reader.run("EXECUTE s")).isEqualTo("2");
+    reader.fails(1290, "WITH c AS (SELECT 1) DELETE FROM current_rows");
+    reader.fails(1290, "DROP VIEW current_rows");
+    primary.run("DROP VIEW current_rows");
+    reader.fails(1146, "EXECUTE s");
+  }
+
+  @Test
+  void routinesOnAReplicaCanWriteOnlyTemporaryTables() {
+    primary.run("CREATE FUNCTION answer() RETURNS INT RETURN 1");
+    assertThat(reader.run("SELECT answer()")).isEqualTo("1");
+    primary.run(
+        "DROP FUNCTION answer",
+        "CREATE FUNCTION answer() RETURNS INT RETURN (SELECT v FROM b)",
+        "CREATE FUNCTION wipe() RETURNS INT BEGIN DELETE FROM a; RETURN 0; END",
+        "CREATE PROCEDURE report() CREATE TEMPORARY TABLE a SELECT v + answer() v FROM a");
+    assertThat(reader.run("SELECT answer()")).isEqualTo("2");
+    reader.fails(1290, "SELECT wipe()");
+    reader.fails(1290, "DROP FUNCTION wipe");
+    assertThat(reader.run("CALL report()", READ_A)).isEqualTo("3");
+    assertThat(reader.run("SELECT wipe()", READ_A)).isNull();
+    assertThat(primary.run(READ_A)).isEqualTo("1");
+  }
 }

@@ -14,6 +14,7 @@ import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.temporal.TimestampDefaults;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.ColumnName;
+import io.polarj.sql.validate.Expressions;
 import io.polarj.sql.validate.PolarTable;
 import io.polarj.sql.validate.TableNames;
 import java.util.ArrayList;
@@ -60,12 +61,12 @@ final class DmlBinder {
         statement.getTargetColumnList() == null
             ? List.of()
             : TableNames.simple(statement.getTargetColumnList().getList());
-    PolarTable table =
+    Target target =
         target(
-                insertTarget((SqlIdentifier) statement.getTargetTable()),
-                columns.isEmpty() ? null : columns.getFirst(),
-                "INSERT")
-            .table();
+            insertTarget((SqlIdentifier) statement.getTargetTable()),
+            columns.isEmpty() ? null : columns.getFirst(),
+            "INSERT");
+    PolarTable table = target.table();
     TableDef def = table.def();
     List<Integer> targets =
         targets(def, route.views().isEmpty() ? columns : route.insertedColumns(statement, columns));
@@ -73,7 +74,7 @@ final class DmlBinder {
     RelNode source = null;
     InsertSource input = new InsertSource(statement, route.visibleDefinition(), targets.size());
     if (statement.getSource().getKind() == SqlKind.VALUES) {
-      rows = rows((SqlCall) statement.getSource(), columns.isEmpty(), def, targets);
+      rows = rows(statement, columns.isEmpty(), target, targets);
     } else {
       QueryResult result = queries.bindTrimmed(bind.validator.query(input.query()), null, true);
       if (result.fields().size() != input.width()) {
@@ -133,11 +134,16 @@ final class DmlBinder {
   }
 
   private List<List<RexNode>> rows(
-      SqlCall values, boolean allColumns, TableDef def, List<Integer> targets) {
-    RowScope scope = new RowScope(bind, null, null, null, null);
+      MySqlInsert statement, boolean allColumns, Target target, List<Integer> targets) {
+    SqlCall values = (SqlCall) statement.getSource();
+    TableDef def = target.table().def();
+    boolean readsRow =
+        !route.throughJoin() && values.getOperandList().stream().anyMatch(Expressions::readsColumn);
+    SqlNode from = readsRow ? new TableReference((SqlIdentifier) statement.getTargetTable()) : null;
+    RowScope scope = RowScope.over(bind, null, readsRow ? target.from() : null);
     ExpressionBinder binder = new ExpressionBinder(bind, queries, scope, defaultsHook(def));
     List<List<RexNode>> rows = new ArrayList<>(values.operandCount());
-    for (List<SqlNode> row : validated(values)) {
+    for (List<SqlNode> row : validated(values, from)) {
       // VALUES () means all defaults.
       boolean empty = row.isEmpty() && allColumns;
       if (!empty && row.size() != targets.size()) {
@@ -153,7 +159,7 @@ final class DmlBinder {
   }
 
   /** The rows; values that are no literals or parameters are validated all at once. */
-  private List<List<SqlNode>> validated(SqlCall values) {
+  private List<List<SqlNode>> validated(SqlCall values, SqlNode from) {
     List<List<SqlNode>> rows = new ArrayList<>(values.operandCount());
     List<SqlNode> computed = new ArrayList<>();
     for (SqlNode item : values.getOperandList()) {
@@ -164,7 +170,7 @@ final class DmlBinder {
     if (computed.isEmpty()) {
       return rows;
     }
-    Iterator<SqlNode> validated = bind.validator.expressions(computed, null).iterator();
+    Iterator<SqlNode> validated = bind.validator.expressions(computed, from).iterator();
     return rows.stream()
         .map(row -> row.stream().map(v -> plain(v) ? v : validated.next()).toList())
         .toList();

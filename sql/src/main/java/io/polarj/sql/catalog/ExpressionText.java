@@ -59,6 +59,9 @@ final class ExpressionText {
     }
     return switch (node) {
       case SqlLiteral literal -> constant(Expressions.constant(literal));
+      // Calcite represents a star as an empty name.
+      case SqlIdentifier id when id.isStar() && id.names.size() > 1 ->
+          throw SqlError.NOT_SUPPORTED_YET.with("a view that reads a column with an empty name");
       case SqlIdentifier id -> id.isStar() ? "0" : queries.column(ColumnName.of(id));
       case SqlNodeList values -> "(" + list(values) + ")";
       // Repeated in a subquery, the expression of an alias could mean the subquery's own rows.

@@ -16,7 +16,8 @@ import java.util.function.Consumer;
 /**
  * INSERT and REPLACE. Either {@code rows} (an expression per target column, null for DEFAULT) or
  * {@code source} (with the types of its fields) is given; with {@code collect} all rows are
- * computed before the first is stored, because they are read from the table that is filled.
+ * computed before the first is stored, because they are read from the table that is filled. With
+ * {@code readsNewRow}, the expressions refer to columns of their own row.
  */
 record InsertPlan(
     Basis basis,
@@ -25,7 +26,8 @@ record InsertPlan(
     List<Expr[]> rows,
     PlanNode source,
     List<ColumnType> sourceTypes,
-    boolean collect)
+    boolean collect,
+    boolean readsNewRow)
     implements StatementPlan {
   private static final Object[] NO_ROW = Execution.NO_ROW;
 
@@ -63,7 +65,11 @@ record InsertPlan(
             run.insert(targetColumns, values);
           }
         };
-    if (rows != null) {
+    if (readsNewRow) {
+      for (int i = 0; i < rows.size(); i++) {
+        computed.accept(run.evaluateInOrder(targetColumns, rows.get(i), i + 1));
+      }
+    } else if (rows != null) {
       computeRows(execution, computed);
     } else {
       readSource(execution, computed);

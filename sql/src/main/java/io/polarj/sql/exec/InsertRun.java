@@ -8,6 +8,7 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.Statement.InsertMode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.write.TableWriter;
+import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.StoreConversion;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.program.Trigger;
@@ -25,6 +26,9 @@ final class InsertRun {
 
   /** Stands for the implicit default of the column's type, such as 0. */
   static final Object ZERO = new Object();
+
+  /** A value that already has its column's type. */
+  private record Converted(Object value) {}
 
   private final InsertTarget target;
   private final TableDef def;
@@ -110,6 +114,36 @@ final class InsertRun {
     }
   }
 
+  /**
+   * Evaluates a row of VALUES from left to right. A column has its default until it is assigned.
+   */
+  Object[] evaluateInOrder(int[] columns, Expr[] expressions, int rowNumber) {
+    Object[] row = new Object[def.columns().size()];
+    Arrays.setAll(row, this::initialValue);
+    Object[] values = new Object[columns.length];
+    for (int i = 0; i < values.length; i++) {
+      ColumnDef column = def.columns().get(columns[i]);
+      values[i] = expressions[i] == null ? DEFAULT : expressions[i].eval(row, execution);
+      // NULL for a NOT NULL column is left to AUTO_INCREMENT, triggers and the final check.
+      if (expressions[i] != null && (values[i] != null || column.nullable())) {
+        row[columns[i]] =
+            StoreConversion.toColumn(values[i], column, session, rowNumber, forgiving());
+        values[i] = new Converted(row[columns[i]]);
+      }
+    }
+    return values;
+  }
+
+  private Object initialValue(int ordinal) {
+    ColumnDef column = def.columns().get(ordinal);
+    if (target.defaults()[ordinal] != null && !column.hasExpressionDefault()) {
+      return stored(ordinal, DEFAULT, Execution.NO_ROW);
+    }
+    return column.nullable() || column.type().kind() == TypeKind.GEOMETRY
+        ? null
+        : ImplicitDefault.of(column.type());
+  }
+
   private void countStored(int affectedRows) {
     affected += affectedRows;
     storedAny = true;
@@ -182,6 +216,9 @@ final class InsertRun {
     if (definition.generated()
         || (column == autoIncrement && (DEFAULT.equals(value) || value == null))) {
       return null;
+    }
+    if (value instanceof Converted converted) {
+      return converted.value();
     }
     if (ZERO.equals(value)) {
       return definition.type().kind() == TypeKind.ENUM ? "" : ImplicitDefault.of(definition.type());

@@ -51,6 +51,7 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 
 /** Makes plans of bound statements. Any thread. */
 final class StatementPlanner {
@@ -234,7 +235,8 @@ final class StatementPlanner {
         rows,
         source,
         types,
-        TableScans.of(insert.table(), insert.source(), values) > 0);
+        TableScans.of(insert.table(), insert.source(), values) > 0,
+        values.stream().anyMatch(value -> value != null && RexUtil.containsInputRef(value)));
   }
 
   private static void requireNoGeneratedValues(BoundInsert insert) {

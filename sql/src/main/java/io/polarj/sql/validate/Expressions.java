@@ -106,6 +106,15 @@ public final class Expressions {
     return isQuery(node) || children(node).stream().anyMatch(Expressions::hasSubQuery);
   }
 
+  /** Whether the expression reads a column outside its subqueries. */
+  public static boolean readsColumn(SqlNode node) {
+    if (node instanceof SqlCall call && call.getOperator().equals(MySqlOperators.DEFAULT_OF)) {
+      return false;
+    }
+    return node instanceof SqlIdentifier
+        || children(node).stream().anyMatch(Expressions::readsColumn);
+  }
+
   /** The operands of an expression. A subquery has none. */
   static List<SqlNode> children(SqlNode node) {
     if (isQuery(node)) {

@@ -166,6 +166,11 @@ class CombinedFeaturesTest {
   }
 
   @Test
+  void viewOfAnUnnamedColumnIsRefused() throws IOException {
+    fails(root, 1235, "CREATE VIEW unnamed AS SELECT * FROM (SELECT '') d");
+  }
+
+  @Test
   void dmlFollowsTheOrderOfItsView() throws IOException {
     run(
         root,

@@ -219,7 +219,6 @@ final class TableAlteration {
             index.unique(),
             index.parts().stream().filter(p -> !p.column().equalsIgnoreCase(name)).toList(),
             index.options()));
-    indexes.removeIf(index -> index.parts().isEmpty());
   }
 
   private void replace(String name, ColumnDef column) {
@@ -247,6 +246,8 @@ final class TableAlteration {
 
   /** The validated new definition, still without constraints. */
   ColumnMapping result() {
+    // Not earlier, because DROP INDEX may follow the DROP COLUMN that emptied the index.
+    indexes.removeIf(index -> index.parts().isEmpty());
     TableDef table = definition();
     table.columns().stream()
         .filter(ColumnDef::hidden)
