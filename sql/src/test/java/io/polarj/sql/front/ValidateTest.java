@@ -153,7 +153,7 @@ class ValidateTest {
         "UPDATE sbtest1 SET k = MAX(id) ~ 1111 ~ Invalid use of group function",
         "UPDATE sbtest1 SET nope = 1 ~ 1054 ~ Unknown column 'nope' in 'field list'",
         "DELETE FROM sbtest1 ORDER BY nope ~ 1054 ~ Unknown column 'nope' in 'order clause'",
-        "INSERT INTO sbtest1 (id) VALUES (k + 1) ~ 1054 ~ Unknown column 'k' in 'field list'",
+        "INSERT INTO sbtest1 (id) VALUES (z + 1) ~ 1054 ~ Unknown column 'z' in 'field list'",
         "INSERT INTO sbtest1 (id) VALUES (1) ON DUPLICATE KEY UPDATE k = nope ~ 1054 ~ Unknown column 'nope' in 'field list'",
         "SELECT id, k FROM sbtest1 UNION SELECT 1 ~ 1222 ~ The used SELECT statements have a different number of columns",
         "SELECT id FROM sbtest1 UNION SELECT 1 ORDER BY k ~ 1054 ~ Unknown column 'k' in 'order clause'",
