@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 /** Keeps passwords out of the process list and the log. */
 public final class Passwords {
   private static final Pattern INTRODUCER =
-      Pattern.compile("(?i)\\b(IDENTIFIED\\s++(BY|WITH)|SET\\s++PASSWORD)\\b");
+      Pattern.compile(
+          "(?i)\\b(IDENTIFIED\\s++(BY|WITH)|SET\\s++PASSWORD|IDENTIFIED(?=\\s*+[/#*-]))\\b");
 
   private Passwords() {}
 
