@@ -22,7 +22,7 @@ final class SessionServicesTest {
     SqlException refused =
         catchThrowableOfType(SqlException.class, () -> session.currentSchema("test"));
     assertThat(refused.sqlState()).isEqualTo("08S01");
-    assertThat(refused).hasMessageContaining("use another node");
+    assertThat(refused).hasMessageContaining("Reconnect and retry");
     session.currentSchema("information_schema");
   }
 }
