@@ -209,9 +209,9 @@ class EngineCrashTest {
       Random random = new Random(seed);
       FaultyFileSystem fileSystem = new FaultyFileSystem();
       PrimaryEngine.create(fileSystem, CONFIG).close();
-      fileSystem.failAt(fileSystem.changes() + 1 + random.nextInt(120));
       List<String> done = new ArrayList<>();
       PrimaryEngine engine = PrimaryEngine.open(fileSystem, CONFIG);
+      fileSystem.failAt(fileSystem.changes() + 1 + random.nextInt(120));
       try {
         engine.createSchema(SCHEMA);
         for (int i = 0; i < 6; i++) {
