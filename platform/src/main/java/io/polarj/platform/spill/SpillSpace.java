@@ -1,0 +1,115 @@
+package io.polarj.platform.spill;
+
+import io.polarj.platform.disk.PrivateFiles;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * A local directory for temporary files, with a limit on their total size. Thread-safe.
+ *
+ * <p>A file has mode 0600 and is unlinked as soon as it is open, before it holds any data. The
+ * operating system therefore frees its blocks when it is closed or the process dies.
+ */
+public final class SpillSpace {
+  private final Path directory;
+  private final long limitBytes;
+  private final AtomicLong usedBytes = new AtomicLong();
+  private final AtomicLong writtenBytes = new AtomicLong();
+  private final AtomicLong createdFiles = new AtomicLong();
+  private final AtomicLong openFiles = new AtomicLong();
+
+  /** The directory is created with the first file. */
+  public SpillSpace(Path directory, long limitBytes) {
+    this.directory = directory;
+    this.limitBytes = limitBytes;
+  }
+
+  /** The JVM's temporary directory, without a limit. */
+  public static SpillSpace inSystemDirectory() {
+    return new SpillSpace(Path.of(System.getProperty("java.io.tmpdir")), Long.MAX_VALUE);
+  }
+
+  /** Returns an empty file, which the caller must close. */
+  public SpillFile newFile() {
+    return new SpillFile(this);
+  }
+
+  public Path directory() {
+    return directory;
+  }
+
+  /** The total size of the open files. */
+  public long usedBytes() {
+    return usedBytes.get();
+  }
+
+  public long writtenBytes() {
+    return writtenBytes.get();
+  }
+
+  public long createdFiles() {
+    return createdFiles.get();
+  }
+
+  public long openFiles() {
+    return openFiles.get();
+  }
+
+  FileChannel open() {
+    try {
+      PrivateFiles.createDirectories(directory);
+      // On Unix, DELETE_ON_CLOSE unlinks the file right after open(2).
+      FileChannel channel =
+          FileChannel.open(
+              directory.resolve("polarj-spill-" + UUID.randomUUID()),
+              Set.of(
+                  StandardOpenOption.CREATE_NEW,
+                  StandardOpenOption.READ,
+                  StandardOpenOption.WRITE,
+                  StandardOpenOption.DELETE_ON_CLOSE),
+              PrivateFiles.FILE_MODE);
+      createdFiles.incrementAndGet();
+      openFiles.incrementAndGet();
+      return channel;
+    } catch (IOException e) {
+      throw failure("create", e);
+    }
+  }
+
+  void reserve(long bytes) {
+    if (usedBytes.addAndGet(bytes) > limitBytes) {
+      usedBytes.addAndGet(-bytes);
+      throw new SpillException(
+          "temporary files in %s have reached their limit of %d bytes; raise spill.limit"
+              .formatted(directory, limitBytes),
+          true,
+          null);
+    }
+    writtenBytes.addAndGet(bytes);
+  }
+
+  void closed(long reservedBytes) {
+    usedBytes.addAndGet(-reservedBytes);
+    openFiles.decrementAndGet();
+  }
+
+  SpillException failure(String action, IOException cause) {
+    // Java reports ENOSPC and EDQUOT only as text.
+    String reason = String.valueOf(cause.getMessage());
+    boolean full = reason.contains("No space left") || reason.contains("quota exceeded");
+    return new SpillException(
+        "cannot %s a temporary file in %s: %s; %s or change spill.directory"
+            .formatted(
+                action,
+                directory,
+                full ? "the disk is full" : cause.toString(),
+                full ? "free some space" : "check the directory"),
+        full,
+        cause);
+  }
+}
