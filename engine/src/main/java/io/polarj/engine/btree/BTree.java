@@ -91,12 +91,22 @@ public final class BTree {
 
   /** Latches the leaf where an ascending scan from the key begins; null means the first leaf. */
   public LatchedLeaf latchLeafFrom(byte[] key) {
-    return LatchedLeaf.open(tree, mtr -> search.leafFrom(mtr, key));
+    return latchLeafFrom(key, null);
+  }
+
+  /** The same for a step of a scan with read-ahead. */
+  public LatchedLeaf latchLeafFrom(byte[] key, ScanAhead ahead) {
+    return LatchedLeaf.open(tree, mtr -> search.leafFrom(mtr, key, ahead));
   }
 
   /** Latches the leaf where a descending scan below the key begins; null means the last leaf. */
   public LatchedLeaf latchLeafBelow(byte[] key) {
-    return LatchedLeaf.open(tree, mtr -> search.leafBelow(mtr, key));
+    return latchLeafBelow(key, null);
+  }
+
+  /** The same for a step of a scan with read-ahead. */
+  public LatchedLeaf latchLeafBelow(byte[] key, ScanAhead ahead) {
+    return LatchedLeaf.open(tree, mtr -> search.leafBelow(mtr, key, ahead));
   }
 
   /**
@@ -121,7 +131,7 @@ public final class BTree {
         TreeSearch.Leaf leaf;
         long stamp = tree.latch().readLock();
         try {
-          leaf = search.leafFrom(mtr, position);
+          leaf = search.leafFrom(mtr, position, null);
         } finally {
           tree.latch().unlockRead(stamp);
         }

@@ -23,6 +23,7 @@ public final class TreeCursor {
   private final byte[] low;
   private final byte[] high;
   private final boolean reverse;
+  private final ScanAhead ahead;
 
   /** Where the next copy begins: from this key on, or below it in reverse; null: from the edge. */
   private byte[] position;
@@ -39,6 +40,7 @@ public final class TreeCursor {
     this.low = low;
     this.high = high;
     this.reverse = reverse;
+    this.ahead = new ScanAhead(reverse ? low : high, reverse);
     this.position = reverse ? high : low;
   }
 
@@ -88,7 +90,10 @@ public final class TreeCursor {
       Leaf leaf;
       long stamp = tree.latch().readLock();
       try {
-        leaf = reverse ? search.leafBelow(mtr, position) : search.leafFrom(mtr, position);
+        leaf =
+            reverse
+                ? search.leafBelow(mtr, position, ahead)
+                : search.leafFrom(mtr, position, ahead);
       } finally {
         tree.latch().unlockRead(stamp);
       }

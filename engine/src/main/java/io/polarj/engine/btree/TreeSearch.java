@@ -39,17 +39,17 @@ final class TreeSearch {
     return node;
   }
 
-  /** As {@link #leaf}; null goes to the first leaf. */
-  Leaf leafFrom(Mtr mtr, byte[] key) {
-    return fenced(mtr, key == null ? new byte[0] : key, false, false);
+  /** As {@link #leaf}; null goes to the first leaf. {@code ahead} is null outside a scan. */
+  Leaf leafFrom(Mtr mtr, byte[] key, ScanAhead ahead) {
+    return fenced(mtr, key == null ? new byte[0] : key, false, false, ahead);
   }
 
   /** The leaf of the highest keys below the given one; null goes to the last leaf. */
-  Leaf leafBelow(Mtr mtr, byte[] key) {
-    return fenced(mtr, key, true, key == null);
+  Leaf leafBelow(Mtr mtr, byte[] key, ScanAhead ahead) {
+    return fenced(mtr, key, true, key == null, ahead);
   }
 
-  private Leaf fenced(Mtr mtr, byte[] key, boolean below, boolean last) {
+  private Leaf fenced(Mtr mtr, byte[] key, boolean below, boolean last, ScanAhead ahead) {
     PageRef node = root(mtr, Latch.SHARED);
     int level = NodeLayout.level(node);
     byte[] low = null;
@@ -67,6 +67,9 @@ final class TreeSearch {
       }
       if (slot + 1 < count) {
         high = NodeLayout.key(node, slot + 1);
+      }
+      if (level == 1 && ahead != null && count > 0) {
+        ahead.entering(mtr, tree, node, slot);
       }
       node = down(mtr, node, slot, level, Latch.SHARED);
       level--;

@@ -7,7 +7,6 @@ import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageOps;
 import io.polarj.engine.page.PageType;
 import io.polarj.platform.memory.LazyMemory;
-import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -29,9 +28,8 @@ import java.util.function.LongConsumer;
  */
 public final class BufferPool implements AutoCloseable {
   private static final int QUICK_SCAN = 128;
-  private static final int EVICTION_BATCH = 32;
+  private static final int EVICTION_BATCH = PageWriter.BATCH;
   private static final long EXHAUSTED_NANOS = 30_000_000_000L;
-  private static final int REPLICA_READ_ATTEMPTS = 20;
 
   private final Arena arena = Arena.ofShared();
   private final Frame[] frames;
@@ -41,13 +39,10 @@ public final class BufferPool implements AutoCloseable {
   private final ConcurrentLinkedQueue<Frame> free = new ConcurrentLinkedQueue<>();
   private final Tablespaces tablespaces;
   private final PendingRedo pending;
-  private final long recoveryLsn;
-  private final LongAdder reads = new LongAdder();
-  private final LongAdder copies = new LongAdder();
+  private final PageLoader loader;
+  private final ReadAhead readAhead;
   private final LongAdder requests = new LongAdder();
   private volatile PageWriter writer;
-  private volatile LongConsumer readListener = _ -> {};
-  private volatile InheritedPages inherited = InheritedPages.none();
 
   /**
    * {@code recoveryLsn}: on a primary, where the pending redo begins (its pages become dirty as of
@@ -57,7 +52,7 @@ public final class BufferPool implements AutoCloseable {
       int frameCount, Tablespaces tablespaces, PendingRedo pending, long recoveryLsn) {
     this.tablespaces = tablespaces;
     this.pending = pending;
-    this.recoveryLsn = recoveryLsn;
+    this.loader = new PageLoader(tablespaces, pending, flushList, recoveryLsn);
     this.table = new PageTable(frameCount);
     this.lru = new Lru(frameCount);
     this.frames = new Frame[frameCount];
@@ -67,11 +62,12 @@ public final class BufferPool implements AutoCloseable {
           new Frame(memory.asSlice((long) i * PageLayout.PAGE_BYTES, PageLayout.PAGE_BYTES));
       free.add(frames[i]);
     }
+    this.readAhead = new ReadAhead(this, loader, tablespaces, arena);
   }
 
   /** The listener receives the LSN of each page read from storage, before the page can be used. */
   public void onRead(LongConsumer listener) {
-    readListener = listener;
+    loader.readListener = listener;
   }
 
   /** Lets dirty pages be written; without one they stay. */
@@ -81,12 +77,12 @@ public final class BufferPool implements AutoCloseable {
 
   /** Uses a replica's pages, none older than the checkpoint. Call it before any page is fixed. */
   public void inherit(InheritedPages pages) {
-    inherited = pages;
+    loader.inherited = pages;
   }
 
   /** Loads the remaining inherited pages into free frames, then releases the replica's pool. */
   public void loadInherited(BooleanSupplier cancelled) {
-    try (InheritedPages pages = inherited) {
+    try (InheritedPages pages = loader.inherited) {
       for (long pageId : pages.remaining()) {
         if (free.isEmpty() || cancelled.getAsBoolean()) {
           return;
@@ -96,7 +92,7 @@ public final class BufferPool implements AutoCloseable {
         }
       }
     } finally {
-      inherited = InheritedPages.none();
+      loader.inherited = InheritedPages.none();
     }
   }
 
@@ -126,14 +122,24 @@ public final class BufferPool implements AutoCloseable {
     return flushList.oldestLsn();
   }
 
-  /** Pages read from storage. */
+  /** Pages read from storage one at a time. */
   public long reads() {
-    return reads.sum();
+    return loader.reads.sum();
+  }
+
+  /** Pages loaded by read-ahead. */
+  public long pagesReadAhead() {
+    return readAhead.pages.sum();
+  }
+
+  /** Read requests sent to storage, for one page or several. */
+  public long readRequests() {
+    return reads() + readAhead.requests.sum();
   }
 
   /** Pages copied from a replica instead of being read. */
   public long inheritedCount() {
-    return copies.sum();
+    return loader.copies.sum();
   }
 
   /** Pages asked for. */
@@ -152,6 +158,10 @@ public final class BufferPool implements AutoCloseable {
         requests(),
         "Innodb_buffer_pool_reads",
         reads(),
+        "Innodb_buffer_pool_read_ahead",
+        pagesReadAhead(),
+        "Innodb_data_reads",
+        readRequests(),
         "Innodb_page_size",
         (long) PageLayout.PAGE_BYTES);
   }
@@ -219,6 +229,25 @@ public final class BufferPool implements AutoCloseable {
     }
   }
 
+  /** Starts loading those of the pages that are not cached. Never blocks. */
+  public void prefetch(long[] pageIds) {
+    readAhead.request(pageIds);
+  }
+
+  /** How many pages a caller may prefetch ahead of their use without evicting its own. */
+  public int prefetchLimit() {
+    return frames.length / 8;
+  }
+
+  /** Ends read-ahead. Call it before the tablespaces are closed. */
+  public void stopReadAhead() {
+    readAhead.close();
+  }
+
+  boolean probablyCached(long pageId) {
+    return table.find(pageId) != null;
+  }
+
   public void unfix(Frame frame) {
     frame.unfix();
   }
@@ -249,119 +278,88 @@ public final class BufferPool implements AutoCloseable {
     }
   }
 
+  /** Returns null if another thread is loading the page. */
   private Frame bringIn(long pageId, boolean read) {
-    Frame fresh = obtainFrame();
-    fresh.loadError = null;
-    long stamp = fresh.latch.writeLock();
-    Frame present = table.insert(pageId, fresh);
-    if (present != null) {
-      fresh.latch.unlockWrite(stamp);
-      free.add(fresh);
-      return fixCached(present, pageId);
+    Frame frame = obtainFrame();
+    if (!claim(frame, pageId)) {
+      return null;
     }
     try {
-      boolean inheritable = inherited.take(pageId);
       if (read) {
-        load(fresh, pageId, inheritable);
+        loader.finish(loader.begin(frame, pageId), null);
       } else {
-        PageOps.init(fresh.memory, pageId, PageType.FREE.code());
+        loader.inherited.take(pageId);
+        PageOps.init(frame.memory, pageId, PageType.FREE.code());
       }
-      lru.add(fresh);
-      return fresh;
     } catch (RuntimeException | Error e) {
-      fresh.loadError = e instanceof RuntimeException known ? known : new IllegalStateException(e);
-      table.remove(fresh, pageId);
-      fresh.pageId = PageId.NONE;
-      lru.add(fresh); // it is found there when those who wait for it have let go
-      fresh.unfix();
+      abandon(frame, pageId, e);
       throw e;
-    } finally {
-      fresh.latch.unlockWrite(stamp);
     }
+    lru.add(frame, true);
+    frame.latch.tryUnlockWrite();
+    return frame;
   }
 
-  private void load(Frame frame, long pageId, boolean inheritable) {
-    List<PendingRedo.Change> changes = pending.of(pageId);
-    int first = 0;
-    boolean made = false;
-    if (changes != null) {
-      for (int i = changes.size() - 1; i >= 0 && !made; i--) {
-        if (changes.get(i).isInit()) {
-          first = i;
-          made = true;
-        }
-      }
+  /**
+   * Enters a free frame into the page table, fixed and latched exclusively. If the page already has
+   * a frame, this one returns to the free list and the result is false.
+   */
+  boolean claim(Frame frame, long pageId) {
+    frame.loadError = null;
+    long stamp = frame.latch.writeLock();
+    if (table.insert(pageId, frame) == null) {
+      return true;
     }
-    boolean copied = !made && inheritable && inherited.copy(pageId, frame.memory);
-    if (made) {
-      frame.memory.fill((byte) 0);
-    } else if (copied) {
-      copies.increment();
-    } else {
-      readVerified(frame, pageId);
-      readListener.accept(PageBytes.lsn(frame.memory));
-    }
-    if (changes == null) {
-      return;
-    }
-    boolean applied = false;
-    for (PendingRedo.Change change : changes.subList(first, changes.size())) {
-      if (change.endLsn() > PageBytes.lsn(frame.memory)) {
-        PageOps.apply(
-            frame.memory, change.bytes(), change.offset(), change.length(), change.endLsn());
-        applied = true;
-      }
-    }
-    if (recoveryLsn != 0) {
-      // An inherited page may already contain changes that storage lacks.
-      if (applied || copied) {
-        flushList.dirtied(frame, recoveryLsn);
-      }
-      pending.remove(pageId);
-    }
+    frame.latch.unlockWrite(stamp);
+    returnFrame(frame);
+    return false;
   }
 
-  private void readVerified(Frame frame, long pageId) {
-    Tablespace space = tablespaces.of(PageId.space(pageId));
-    long offset = Integer.toUnsignedLong(PageId.pageNo(pageId)) * PageLayout.PAGE_BYTES;
-    int attempts = recoveryLsn != 0 ? 1 : REPLICA_READ_ATTEMPTS;
-    for (int attempt = 1; ; attempt++) {
-      String defect;
-      try {
-        reads.increment();
-        int count = space.file().read(offset, frame.memory);
-        defect =
-            count < PageLayout.PAGE_BYTES
-                ? "it is beyond the end of the file (" + space.file().size() + " bytes)"
-                : PageBytes.defect(frame.memory, pageId);
-        if (defect == null) {
-          return;
-        }
-        if (attempt < attempts) {
-          // The primary may be writing the page or growing the file at this moment.
-          tablespaces.refresh();
-          LockSupport.parkNanos(1_000_000L);
-          continue;
-        }
-      } catch (IOException e) {
-        throw new EngineException.StorageFailure(
-            "page " + PageId.toString(pageId) + " of " + space.path() + " cannot be read", e);
-      }
-      throw new EngineException.Corruption(
-          "page " + PageId.toString(pageId) + " of " + space.path() + ": " + defect);
-    }
+  /** Releases a claimed frame that read-ahead has loaded. */
+  void publishUnused(Frame frame) {
+    lru.add(frame, false);
+    frame.latch.tryUnlockWrite();
+    frame.unfix();
+  }
+
+  /** Releases a claimed frame that could not be loaded. Threads that wait for it get the error. */
+  void abandon(Frame frame, long pageId, Throwable cause) {
+    frame.loadError =
+        cause instanceof RuntimeException known ? known : new IllegalStateException(cause);
+    table.remove(frame, pageId);
+    frame.pageId = PageId.NONE;
+    publishUnused(frame); // Eviction finds the frame once the waiters have released it.
+  }
+
+  void returnFrame(Frame frame) {
+    free.add(frame);
   }
 
   private Frame obtainFrame() {
-    long begin = 0;
+    Frame frame = tryObtainFrame();
+    long begin = frame == null ? System.nanoTime() : 0;
+    while (frame == null) {
+      if (System.nanoTime() - begin > EXHAUSTED_NANOS) {
+        throw new EngineException.NoSpace(
+            "all " + frames.length + " pages of the buffer pool are in use: enlarge the pool",
+            null);
+      }
+      LockSupport.parkNanos(100_000L);
+      frame = tryObtainFrame();
+    }
+    return frame;
+  }
+
+  /** A free or evicted frame. Null if every page is fixed, or dirty and not yet writable. */
+  Frame tryObtainFrame() {
     List<Frame> dirty = new ArrayList<>();
-    for (int round = 0; ; round++) {
+    int steps = Math.min(QUICK_SCAN, frames.length);
+    while (true) {
       Frame frame = free.poll();
       if (frame != null) {
         return frame;
       }
       dirty.clear();
-      int steps = round == 0 ? Math.min(QUICK_SCAN, frames.length) : frames.length;
       frame = lru.takeVictim(steps, dirty, EVICTION_BATCH);
       if (frame != null) {
         long pageId = frame.pageId;
@@ -372,17 +370,11 @@ public final class BufferPool implements AutoCloseable {
         return frame;
       }
       PageWriter pageWriter = writer;
-      if (pageWriter != null && !dirty.isEmpty() && pageWriter.writeNow(dirty) > 0) {
-        continue;
+      boolean wrote = pageWriter != null && !dirty.isEmpty() && pageWriter.writeNow(dirty) > 0;
+      if (!wrote && steps == frames.length) {
+        return null;
       }
-      if (begin == 0) {
-        begin = System.nanoTime();
-      } else if (System.nanoTime() - begin > EXHAUSTED_NANOS) {
-        throw new EngineException.NoSpace(
-            "all " + frames.length + " pages of the buffer pool are in use: enlarge the pool",
-            null);
-      }
-      LockSupport.parkNanos(100_000L);
+      steps = frames.length;
     }
   }
 
@@ -419,6 +411,7 @@ public final class BufferPool implements AutoCloseable {
   /** Nobody may hold a page any more. */
   @Override
   public void close() {
+    readAhead.close();
     arena.close();
   }
 }

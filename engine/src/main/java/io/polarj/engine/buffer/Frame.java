@@ -39,6 +39,7 @@ public final class Frame {
   Frame lruNext;
   boolean inLru;
   volatile boolean old;
+  volatile boolean unused;
   volatile long tick;
   volatile long firstUseNanos;
 

@@ -29,7 +29,10 @@ final class Lru {
 
   void touch(Frame frame) {
     if (frame.old) {
-      if (System.nanoTime() - frame.firstUseNanos > OLD_NANOS) {
+      if (frame.unused) {
+        frame.firstUseNanos = System.nanoTime();
+        frame.unused = false;
+      } else if (System.nanoTime() - frame.firstUseNanos > OLD_NANOS) {
         makeYoung(frame);
       }
     } else if (ticks - frame.tick > movesBeforeRefresh) {
@@ -51,8 +54,9 @@ final class Lru {
     }
   }
 
-  /** A page that was just brought in. */
-  synchronized void add(Frame frame) {
+  /** A page that was just loaded. {@code used} is false for read-ahead: its first use is ahead. */
+  synchronized void add(Frame frame, boolean used) {
+    frame.unused = !used;
     frame.firstUseNanos = System.nanoTime();
     link(frame, aged, true);
   }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,9 @@ import java.util.concurrent.locks.LockSupport;
  * Writes dirty pages. A page is copied under a shared latch together with its LSN (a frozen copy);
  * the copy is written once redo is durable up to that LSN (E1) and every live replica has applied
  * it (R3), however much the page changes meanwhile. A page leaves the flush list when its copy is
- * durable. Any thread; the background flusher may wait for replicas, an evicting thread does not.
+ * durable. Adjacent pages are written with one request, which may be torn between pages but not
+ * within one (S3). Any thread; the background flusher may wait for replicas, an evicting thread
+ * does not.
  */
 public final class PageWriter implements AutoCloseable {
   public static final int BATCH = 64;
@@ -45,6 +48,7 @@ public final class PageWriter implements AutoCloseable {
   private final BlockingQueue<MemorySegment> stagings = new ArrayBlockingQueue<>(SHARED_STAGINGS);
   private final MemorySegment backgroundStaging;
   private final LongAdder pagesWritten = new LongAdder();
+  private final LongAdder writeRequests = new LongAdder();
   private volatile boolean closed;
 
   public PageWriter(BufferPool pool, Tablespaces tablespaces, LogWriter log, FlushBound bound) {
@@ -65,6 +69,11 @@ public final class PageWriter implements AutoCloseable {
 
   public long pagesWritten() {
     return pagesWritten.sum();
+  }
+
+  /** Write requests sent to storage, for one page or several. */
+  public long writeRequests() {
+    return writeRequests.sum();
   }
 
   /**
@@ -111,6 +120,7 @@ public final class PageWriter implements AutoCloseable {
   }
 
   private int write(List<Frame> fixed, MemorySegment staging, boolean mayWait) {
+    fixed.sort(Comparator.comparingLong(Frame::pageId));
     List<Copy> copies = new ArrayList<>(fixed.size());
     long newest = 0;
     for (Frame frame : fixed) {
@@ -138,7 +148,7 @@ public final class PageWriter implements AutoCloseable {
           (copy.lsn <= limit ? ready : later).add(copy);
         }
         waiting = later;
-        count += writeCopies(ready) ? ready.size() : 0;
+        count += writeCopies(ready, staging) ? ready.size() : 0;
         if (!mayWait || closed || log.failure() != null) {
           break;
         }
@@ -188,21 +198,23 @@ public final class PageWriter implements AutoCloseable {
    * Writes and syncs; the copies are ended either way. False when there was no room: the pages stay
    * dirty.
    */
-  private boolean writeCopies(List<Copy> copies) {
+  private boolean writeCopies(List<Copy> copies, MemorySegment staging) {
     if (copies.isEmpty()) {
       return true;
     }
     boolean written = false;
     try {
       Map<Integer, PolarFile> files = new LinkedHashMap<>();
-      CountDownLatch left = new CountDownLatch(copies.size());
+      List<List<Copy>> runs = runs(copies);
+      CountDownLatch left = new CountDownLatch(runs.size());
       List<IOException> errors = new ArrayList<>();
-      for (Copy copy : copies) {
+      for (List<Copy> run : runs) {
         submit(
-            copy,
+            run,
+            staging,
             files,
             error -> {
-              if (error != null && !tablespaces.isDropped(PageId.space(copy.pageId))) {
+              if (error != null && !tablespaces.isDropped(PageId.space(run.getFirst().pageId))) {
                 synchronized (errors) {
                   errors.add(error);
                 }
@@ -235,24 +247,40 @@ public final class PageWriter implements AutoCloseable {
     }
   }
 
-  private void submit(Copy copy, Map<Integer, PolarFile> files, IoCallback done) {
-    int space = PageId.space(copy.pageId);
-    int pageNo = PageId.pageNo(copy.pageId);
+  /** Groups consecutive pages. Their copies are consecutive too, having been made in page order. */
+  private static List<List<Copy>> runs(List<Copy> copies) {
+    List<List<Copy>> runs = new ArrayList<>();
+    for (int from = 0, to = 1; from < copies.size(); to++) {
+      if (to == copies.size() || copies.get(to).pageId != copies.get(to - 1).pageId + 1) {
+        runs.add(copies.subList(from, to));
+        from = to;
+      }
+    }
+    return runs;
+  }
+
+  private void submit(
+      List<Copy> run, MemorySegment staging, Map<Integer, PolarFile> files, IoCallback done) {
+    Copy first = run.getFirst();
+    int space = PageId.space(first.pageId);
     try {
       if (tablespaces.isDropped(space)) {
         done.completed(null);
         return;
       }
-      PageBytes.seal(copy.bytes);
+      run.forEach(copy -> PageBytes.seal(copy.bytes));
       Tablespace tablespace = tablespaces.of(space);
-      tablespace.ensurePages(pageNo + 1);
+      tablespace.ensurePages(PageId.pageNo(first.pageId) + run.size());
       files.put(space, tablespace.file());
     } catch (EngineException e) {
       done.completed(new IOException(e));
       return;
     }
-    long offset = Integer.toUnsignedLong(pageNo) * PageLayout.PAGE_BYTES;
-    files.get(space).writeAsync(offset, copy.bytes, done);
+    MemorySegment bytes =
+        staging.asSlice(
+            first.bytes.address() - staging.address(), (long) run.size() * PageLayout.PAGE_BYTES);
+    writeRequests.increment();
+    files.get(space).writeAsync(Tablespace.offset(first.pageId), bytes, done);
   }
 
   private void sync(Map<Integer, PolarFile> files) throws IOException {

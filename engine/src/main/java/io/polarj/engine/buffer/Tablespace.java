@@ -1,6 +1,7 @@
 package io.polarj.engine.buffer;
 
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
@@ -20,6 +21,11 @@ public final class Tablespace {
     this.id = id;
     this.file = file;
     this.allocatedBytes = file.size();
+  }
+
+  /** The position of a page in its file. */
+  static long offset(long pageId) {
+    return Integer.toUnsignedLong(PageId.pageNo(pageId)) * PageLayout.PAGE_BYTES;
   }
 
   public int id() {

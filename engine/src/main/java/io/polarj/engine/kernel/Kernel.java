@@ -423,6 +423,11 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     return pageWriter.pagesWritten();
   }
 
+  /** Requests that wrote those pages. */
+  public long pageWriteRequests() {
+    return pageWriter.writeRequests();
+  }
+
   /** How often redo was written and synced; commits per write tell how well they group. */
   public long logWrites() {
     return log.writes();
@@ -469,6 +474,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   private void stop() {
     closed = true;
     joinRecoverer();
+    pool.stopReadAhead();
     checkpointer.close();
     flusher.close();
     log.close();

@@ -241,6 +241,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
   /** Nobody may hold a page any more. */
   @Override
   public void close() {
+    pool.stopReadAhead();
     try {
       reader.close();
     } catch (IOException e) {

@@ -15,6 +15,14 @@ public interface Mtr {
    */
   PageRef fix(long pageId, Latch latch);
 
+  /** A hint that these existing pages will be fixed soon. Never blocks. */
+  default void prefetch(long[] pageIds) {}
+
+  /** How many pages may be prefetched ahead of their use. */
+  default int prefetchLimit() {
+    return 0;
+  }
+
   /** Lets go of a page that this mtr has not changed, before commit. */
   void release(PageRef page);
 

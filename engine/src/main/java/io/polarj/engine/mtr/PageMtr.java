@@ -81,6 +81,16 @@ public final class PageMtr implements Mtr {
   }
 
   @Override
+  public void prefetch(long[] pageIds) {
+    pool.prefetch(pageIds);
+  }
+
+  @Override
+  public int prefetchLimit() {
+    return pool.prefetchLimit();
+  }
+
+  @Override
   public void release(PageRef page) {
     FixedPage fixed = (FixedPage) page;
     if (fixed.changed()) {

@@ -7,6 +7,7 @@ import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.btree.LatchedLeaf;
+import io.polarj.engine.btree.ScanAhead;
 import io.polarj.engine.lock.RowLockMode;
 import io.polarj.engine.trx.EngineTransaction;
 import java.util.Arrays;
@@ -37,6 +38,7 @@ final class LockingCursor implements RowCursor {
   private final ReadMode mode;
   private final boolean covering;
   private final LongAdder reads;
+  private final ScanAhead ahead;
 
   /** The condition of a semi-consistent scan, or null. */
   private Predicate<Row> condition;
@@ -66,6 +68,9 @@ final class LockingCursor implements RowCursor {
     this.mode = mode;
     this.covering = index.hasPostings() || (indexOnly && mode.lock() == LockMode.SHARED);
     this.reads = reads;
+    this.ahead =
+        new ScanAhead(
+            rules.reverse() ? rules.bounds().low() : rules.bounds().high(), rules.reverse());
     this.position = rules.reverse() ? rules.bounds().high() : rules.bounds().low();
   }
 
@@ -127,7 +132,7 @@ final class LockingCursor implements RowCursor {
   }
 
   private Step stepUp(LockWait onConflict) {
-    try (LatchedLeaf leaf = index.tree().latchLeafFrom(position)) {
+    try (LatchedLeaf leaf = index.tree().latchLeafFrom(position, ahead)) {
       for (int slot = position == null ? 0 : leaf.lowerBound(position);
           slot < leaf.count();
           slot++) {
@@ -142,7 +147,7 @@ final class LockingCursor implements RowCursor {
   }
 
   private Step stepDown(LockWait onConflict) {
-    try (LatchedLeaf leaf = index.tree().latchLeafBelow(position)) {
+    try (LatchedLeaf leaf = index.tree().latchLeafBelow(position, ahead)) {
       int above = position == null ? leaf.count() : leaf.lowerBound(position);
       transaction.locks().lockGap(index, leaf, above, mode.lock());
       for (int slot = above - 1; slot >= 0; slot--) {

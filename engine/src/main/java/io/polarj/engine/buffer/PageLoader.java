@@ -1,0 +1,138 @@
+package io.polarj.engine.buffer;
+
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.page.PageBytes;
+import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.page.PageOps;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
+
+/**
+ * Fills a frame with the current content of its page: a base image, plus the pending redo above the
+ * image's LSN. The frame is in the page table and latched exclusively from before {@link #begin}
+ * until after {@link #finish}. Thread-safe.
+ */
+final class PageLoader {
+  private static final int REPLICA_READ_ATTEMPTS = 20;
+
+  /** Where the base image comes from. */
+  enum Source {
+    /** The pending redo initializes the page. */
+    REDO,
+    /** The replica's pool of a promoted node. */
+    INHERITED,
+    STORAGE
+  }
+
+  /** A load in progress. {@code changes} is null if the page has no pending redo. */
+  record Load(Frame frame, long pageId, Source source, List<PendingRedo.Change> changes) {}
+
+  private final Tablespaces tablespaces;
+  private final PendingRedo pending;
+  private final FlushList flushList;
+  private final long recoveryLsn;
+  final LongAdder reads = new LongAdder();
+  final LongAdder copies = new LongAdder();
+  volatile LongConsumer readListener = _ -> {};
+  volatile InheritedPages inherited = InheritedPages.none();
+
+  PageLoader(Tablespaces tablespaces, PendingRedo pending, FlushList flushList, long recoveryLsn) {
+    this.tablespaces = tablespaces;
+    this.pending = pending;
+    this.flushList = flushList;
+    this.recoveryLsn = recoveryLsn;
+  }
+
+  /**
+   * Takes the page's pending redo, and fills in the base image unless it comes from storage.
+   * Storage must be read after this call: a replica drops pending redo that storage has received.
+   */
+  Load begin(Frame frame, long pageId) {
+    boolean inheritable = inherited.take(pageId);
+    List<PendingRedo.Change> changes = pending.of(pageId);
+    for (int i = changes == null ? -1 : changes.size() - 1; i >= 0; i--) {
+      if (changes.get(i).isInit()) {
+        frame.memory.fill((byte) 0);
+        return new Load(frame, pageId, Source.REDO, changes.subList(i, changes.size()));
+      }
+    }
+    if (inheritable && inherited.copy(pageId, frame.memory)) {
+      copies.increment();
+      return new Load(frame, pageId, Source.INHERITED, changes);
+    }
+    return new Load(frame, pageId, Source.STORAGE, changes);
+  }
+
+  /**
+   * Completes the load. {@code image} is the page as a batched read returned it, or null. Without a
+   * valid image the page is read on its own.
+   */
+  void finish(Load load, MemorySegment image) {
+    Frame frame = load.frame;
+    if (load.source == Source.STORAGE) {
+      if (image != null && PageBytes.defect(image, load.pageId) == null) {
+        frame.memory.copyFrom(image);
+      } else {
+        readVerified(frame, load.pageId);
+      }
+      readListener.accept(PageBytes.lsn(frame.memory));
+    }
+    if (load.changes != null) {
+      applyPending(load);
+    }
+  }
+
+  private void applyPending(Load load) {
+    MemorySegment page = load.frame.memory;
+    boolean applied = false;
+    for (PendingRedo.Change change : load.changes) {
+      if (change.endLsn() > PageBytes.lsn(page)) {
+        PageOps.apply(page, change.bytes(), change.offset(), change.length(), change.endLsn());
+        applied = true;
+      }
+    }
+    if (recoveryLsn != 0) {
+      // An inherited page may already contain changes that storage lacks.
+      if (applied || load.source == Source.INHERITED) {
+        flushList.dirtied(load.frame, recoveryLsn);
+      }
+      pending.remove(load.pageId);
+    }
+  }
+
+  private void readVerified(Frame frame, long pageId) {
+    Tablespace space = tablespaces.of(PageId.space(pageId));
+    long offset = Tablespace.offset(pageId);
+    int attempts = recoveryLsn != 0 ? 1 : REPLICA_READ_ATTEMPTS;
+    for (int attempt = 1; ; attempt++) {
+      String defect;
+      try {
+        reads.increment();
+        int count = space.file().read(offset, frame.memory);
+        defect =
+            count < PageLayout.PAGE_BYTES
+                ? "it is beyond the end of the file (" + space.file().size() + " bytes)"
+                : PageBytes.defect(frame.memory, pageId);
+        if (defect == null) {
+          return;
+        }
+        if (attempt < attempts) {
+          // The primary may be writing the page or growing the file at this moment.
+          tablespaces.refresh();
+          LockSupport.parkNanos(1_000_000L);
+          continue;
+        }
+      } catch (IOException e) {
+        throw new EngineException.StorageFailure(
+            "page " + PageId.toString(pageId) + " of " + space.path() + " cannot be read", e);
+      }
+      throw new EngineException.Corruption(
+          "page " + PageId.toString(pageId) + " of " + space.path() + ": " + defect);
+    }
+  }
+}

@@ -1,0 +1,135 @@
+package io.polarj.engine.btree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.polarj.engine.buffer.BufferPool;
+import io.polarj.engine.fault.FaultyFileSystem;
+import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.kernel.KernelSettings;
+import io.polarj.engine.kernel.ReplicaKernel;
+import io.polarj.engine.mtr.Mtr;
+import io.polarj.engine.page.PageId;
+import io.polarj.engine.recovery.LogicalListener;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ReadAheadTest {
+  private static final int SPACE = 10;
+  private static final long INDEX = 5;
+  private static final int PER_LEAF = 4;
+  private static final int LEAVES = 200;
+  private static final int KEYS = LEAVES * PER_LEAF;
+  private static final KernelSettings SETTINGS =
+      new KernelSettings(32L << 20, 1 << 20, 4 << 20, 64 << 20, 75);
+
+  private final FaultyFileSystem volume = new FaultyFileSystem();
+  private Kernel kernel;
+  private BTree tree;
+  private int root;
+
+  private static byte[] key(int number) {
+    return ByteBuffer.allocate(4).putInt(number).array();
+  }
+
+  private static byte[] value(int number) {
+    byte[] value = new byte[3900];
+    Arrays.fill(value, (byte) number);
+    return value;
+  }
+
+  @BeforeEach
+  void fillTree() {
+    Kernel.format(volume, SETTINGS, 1, 2);
+    kernel = Kernel.open(volume, SETTINGS, Kernel.Environment.ALONE);
+    kernel.createSpace(SPACE);
+    Mtr mtr = kernel.begin();
+    root = BTree.create(mtr, SPACE, INDEX);
+    mtr.commit();
+    tree = new BTree(kernel, kernel.treeLatches(), SPACE, root, INDEX);
+    IntStream.range(0, KEYS).forEach(i -> tree.insert(key(i), value(i)));
+  }
+
+  @AfterEach
+  void stop() {
+    kernel.abandon();
+  }
+
+  private BufferPool restart() {
+    kernel.close();
+    kernel = Kernel.open(volume, SETTINGS, Kernel.Environment.ALONE);
+    tree = new BTree(kernel, kernel.treeLatches(), SPACE, root, INDEX);
+    return kernel.pool();
+  }
+
+  private static void skip(TreeCursor cursor, int records) {
+    for (int i = 0; i < records; i++) {
+      assertThat(cursor.next()).isTrue();
+    }
+  }
+
+  @Test
+  void aScanLoadsTheFollowingLeavesBeforeItReachesThem() {
+    for (boolean reverse : new boolean[] {false, true}) {
+      BufferPool pool = restart();
+      TreeCursor cursor = reverse ? tree.descending(null, null) : tree.ascending(null, null);
+      skip(cursor, 3 * PER_LEAF);
+      await().until(() -> pool.pagesReadAhead() == 6);
+      long reads = pool.reads();
+      assertThat(pool.readRequests()).isEqualTo(reads + 1);
+      skip(cursor, 6 * PER_LEAF);
+      assertThat(pool.reads()).isEqualTo(reads);
+    }
+  }
+
+  @Test
+  void aScanReadsNoLeafBeyondItsRange() {
+    BufferPool pool = restart();
+    long before = pool.reads();
+    TreeCursor cursor = tree.ascending(key(0), key(50 * PER_LEAF));
+    skip(cursor, 50 * PER_LEAF);
+    assertThat(cursor.next()).isFalse();
+    pool.stopReadAhead();
+    assertThat(pool.reads() - before + pool.pagesReadAhead()).isEqualTo(50 + 1);
+  }
+
+  @Test
+  void aFailedBatchIsReadPageByPage() {
+    BufferPool pool = restart();
+    volume.failReads(1);
+    pool.prefetch(IntStream.range(2, 12).mapToLong(page -> PageId.of(SPACE, page)).toArray());
+    await().until(() -> pool.pagesReadAhead() == 10);
+    assertThat(tree.get(key(5))).isEqualTo(value(5));
+  }
+
+  @Test
+  void aReplicaAppliesPendingRedoToThePagesThatItReadsAhead() {
+    kernel.flushAndCheckpoint();
+    try (ReplicaKernel replica =
+        ReplicaKernel.open(volume.readOnlyMount(), SETTINGS, LogicalListener.NONE)) {
+      IntStream.range(0, KEYS).forEach(i -> tree.put(key(i), value(i + 1)));
+      kernel.waitDurable(kernel.newestLsn());
+      replica.applyTo(kernel.durableLsn());
+      TreeCursor cursor =
+          new BTree(replica, replica.treeLatches(), SPACE, root, INDEX).ascending(null, null);
+      for (int i = 0; i < KEYS; i++) {
+        assertThat(cursor.next()).isTrue();
+        assertThat(cursor.value()).isEqualTo(value(i + 1));
+        if (i == 3 * PER_LEAF) {
+          await().until(() -> replica.pool().pagesReadAhead() > 0);
+        }
+      }
+    }
+  }
+
+  @Test
+  void adjacentPagesAreFlushedWithOneRequest() {
+    kernel.flushAndCheckpoint();
+    assertThat(kernel.pagesWritten()).isGreaterThan(LEAVES);
+    assertThat(kernel.pageWriteRequests()).isLessThan(kernel.pagesWritten() / 4);
+  }
+}
