@@ -16,16 +16,17 @@ import java.util.List;
  * The row format. Every column is found without decoding the others. Immutable, any thread.
  *
  * <pre>
- * u8  flags: bit 0: offsets are u32, else u16
- * u16 columns stored (columns added to the table later read as NULL)
- * null bitmap, one bit per column, lowest bit first
- * fixed-width columns in column order (NULL: zeros), numbers little-endian
+ * u8  flags: bit 0: offsets are u32, else u16; bit 1: the row version is above 0
+ * u16 the row version (see {@link RowLayout}), or in version 0 the number of columns stored
+ * null bitmap, one bit per stored column, lowest bit first
+ * fixed-width columns in storage order (NULL: zeros), numbers little-endian
  * the end of each other column, counted from the end of this table of offsets
  * their bytes (UTF-8 for characters)
  * </pre>
  */
 public final class RowCodec {
   private static final int WIDE = 1;
+  private static final int VERSIONED = 2;
   private static final int HEADER = 3;
   private static final VarHandle SHORT =
       MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.LITTLE_ENDIAN);
@@ -35,26 +36,55 @@ public final class RowCodec {
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private final ColumnForm[] forms;
+  private final RowLayout layout;
+  private final int initialColumns;
 
-  /** For n stored columns: the bytes of the fixed part, and how many columns are not fixed. */
-  private final int[] fixedBytes;
+  /** By row version, filled on first use. A race only creates an equal immutable object. */
+  private final RowFormat[] formats;
 
-  private final int[] variableColumns;
+  /** Supplies the columns that a row lacks. */
+  private final Row defaults;
 
   public RowCodec(TableDef table) {
     this(table.columns());
   }
 
   public RowCodec(List<ColumnDef> columns) {
-    int count = columns.size();
-    forms = new ColumnForm[count];
-    fixedBytes = new int[count + 1];
-    variableColumns = new int[count + 1];
-    for (int i = 0; i < count; i++) {
-      forms[i] = new ColumnForm(columns.get(i).type());
-      fixedBytes[i + 1] = fixedBytes[i] + forms[i].width();
-      variableColumns[i + 1] = variableColumns[i] + (forms[i].width() == 0 ? 1 : 0);
+    this(columns, RowLayout.initial(columns));
+  }
+
+  public RowCodec(List<ColumnDef> columns, RowLayout layout) {
+    this.layout = layout;
+    forms = columns.stream().map(c -> new ColumnForm(c.type())).toArray(ColumnForm[]::new);
+    initialColumns = (int) layout.fields().stream().filter(field -> field.storedIn(0)).count();
+    formats = new RowFormat[layout.version() + 1];
+    byte[] stored = layout.defaults();
+    defaults = row(stored.length > 0 ? stored : encode(new Object[forms.length], 0), 0);
+  }
+
+  private RowFormat format(int version) {
+    RowFormat format = formats[version];
+    if (format == null) {
+      format =
+          new RowFormat(
+              layout.fields().stream().filter(field -> field.storedIn(version)).toList(),
+              forms.length);
+      formats[version] = format;
     }
+    return format;
+  }
+
+  private RowFormat formatOfHeader(boolean versioned, int number) {
+    if (versioned ? number > layout.version() : number > initialColumns) {
+      throw new EngineException.Corruption(
+          versioned
+              ? "row has version " + number + ", its table has " + layout.version()
+              : "row has " + number + " columns, its table has " + initialColumns);
+    }
+    if (versioned || number == initialColumns) {
+      return format(versioned ? number : 0);
+    }
+    return new RowFormat(layout.fields().subList(0, number), forms.length);
   }
 
   public int columns() {
@@ -67,32 +97,35 @@ public final class RowCodec {
     if (values.length != count) {
       throw new IllegalArgumentException(values.length + " values for " + count + " columns");
     }
-    byte[][] variable = new byte[variableColumns[count]][];
-    long data = variableValues(values, variable);
-    int fixedAt = headroom + HEADER + (count + 7) / 8;
-    int offsetsAt = fixedAt + fixedBytes[count];
+    int version = layout.version();
+    RowFormat format = format(version);
+    byte[][] variable = new byte[format.variableFields][];
+    long data = variableValues(format, values, variable);
+    int fixedAt = headroom + HEADER + format.bitmapBytes;
+    int offsetsAt = fixedAt + format.fixedBytes;
     boolean wide = data > 0xffff;
     long total = offsetsAt + (long) variable.length * (wide ? 4 : 2) + data;
     if (total > Integer.MAX_VALUE - 16) {
       throw new EngineException.TooLarge("row of " + total + " bytes");
     }
     byte[] bytes = new byte[(int) total];
-    bytes[headroom] = (byte) (wide ? WIDE : 0);
-    SHORT.set(bytes, headroom + 1, (short) count);
+    bytes[headroom] = (byte) ((wide ? WIDE : 0) | (version > 0 ? VERSIONED : 0));
+    SHORT.set(bytes, headroom + 1, (short) (version > 0 ? version : count));
     for (int i = 0; i < count; i++) {
+      int at = fixedAt + format.positions[i];
       if (values[i] == null) {
-        bytes[headroom + HEADER + i / 8] |= (byte) (1 << i % 8);
+        bytes[headroom + HEADER + format.bits[i] / 8] |= (byte) (1 << format.bits[i] % 8);
       } else if (forms[i].shape() == Shape.NUMBER) {
-        writeNumber(bytes, fixedAt + fixedBytes[i], forms[i].width(), forms[i].toNumber(values[i]));
+        writeNumber(bytes, at, forms[i].width(), forms[i].toNumber(values[i]));
       } else if (forms[i].shape() == Shape.DECIMAL) {
-        forms[i].writeDecimal((BigDecimal) values[i], bytes, fixedAt + fixedBytes[i]);
+        forms[i].writeDecimal((BigDecimal) values[i], bytes, at);
       }
     }
     writeVariable(bytes, offsetsAt, wide, variable);
     return bytes;
   }
 
-  private long variableValues(Object[] values, byte[][] variable) {
+  private long variableValues(RowFormat format, Object[] values, byte[][] variable) {
     long total = 0;
     for (int i = 0; i < forms.length; i++) {
       if (values[i] == null || forms[i].width() > 0) {
@@ -100,7 +133,7 @@ public final class RowCodec {
       }
       byte[] bytes =
           values[i] instanceof String s ? s.getBytes(StandardCharsets.UTF_8) : (byte[]) values[i];
-      variable[variableColumns[i]] = bytes;
+      variable[format.positions[i]] = bytes;
       total += bytes.length;
     }
     return total;
@@ -151,7 +184,7 @@ public final class RowCodec {
     private final RowCodec codec;
     private final byte[] bytes;
     private final int nullsAt;
-    private final int stored;
+    private final RowFormat format;
     private final int fixedAt;
     private final int offsetsAt;
     private final int dataAt;
@@ -164,15 +197,13 @@ public final class RowCodec {
       this.codec = codec;
       this.bytes = bytes;
       wide = (bytes[offset] & WIDE) != 0;
-      stored = (short) SHORT.get(bytes, offset + 1) & 0xffff;
-      if (stored > codec.forms.length) {
-        throw new EngineException.Corruption(
-            "row has " + stored + " columns, its table has " + codec.forms.length);
-      }
+      format =
+          codec.formatOfHeader(
+              (bytes[offset] & VERSIONED) != 0, (short) SHORT.get(bytes, offset + 1) & 0xffff);
       nullsAt = offset + HEADER;
-      fixedAt = nullsAt + (stored + 7) / 8;
-      offsetsAt = fixedAt + codec.fixedBytes[stored];
-      dataAt = offsetsAt + codec.variableColumns[stored] * (wide ? 4 : 2);
+      fixedAt = nullsAt + format.bitmapBytes;
+      offsetsAt = fixedAt + format.fixedBytes;
+      dataAt = offsetsAt + format.variableFields * (wide ? 4 : 2);
       if (dataAt > bytes.length) {
         throw new EngineException.Corruption("row of " + bytes.length + " bytes is cut short");
       }
@@ -185,18 +216,28 @@ public final class RowCodec {
 
     @Override
     public boolean isNull(int column) {
-      return column >= stored || (bytes[nullsAt + column / 8] & 1 << column % 8) != 0;
+      int bit = format.bits[column];
+      return lacks(column)
+          ? codec.defaults.isNull(column)
+          : (bytes[nullsAt + (bit >> 3)] & 1 << (bit & 7)) != 0;
+    }
+
+    private boolean lacks(int column) {
+      return format.bits[column] == RowFormat.ABSENT;
     }
 
     @Override
     public Object get(int column) {
+      if (lacks(column)) {
+        return codec.defaults.get(column);
+      }
       ColumnForm form = codec.forms[column];
       if (isNull(column)) {
         return null;
       }
       return switch (form.shape()) {
-        case NUMBER -> form.fromNumber(number(form, fixedAt + codec.fixedBytes[column]));
-        case DECIMAL -> form.readDecimal(bytes, fixedAt + codec.fixedBytes[column]);
+        case NUMBER -> form.fromNumber(number(form, fixedAt + format.positions[column]));
+        case DECIMAL -> form.readDecimal(bytes, fixedAt + format.positions[column]);
         case BYTES -> variable(column);
         case CHARACTERS -> {
           int from = start(column);
@@ -207,11 +248,16 @@ public final class RowCodec {
 
     @Override
     public long getLong(int column) {
-      return number(codec.forms[column], fixedAt + codec.fixedBytes[column]);
+      return lacks(column)
+          ? codec.defaults.getLong(column)
+          : number(codec.forms[column], fixedAt + format.positions[column]);
     }
 
     @Override
     public byte[] getBytes(int column) {
+      if (lacks(column)) {
+        return codec.defaults.getBytes(column);
+      }
       if (isNull(column)) {
         return null;
       }
@@ -229,12 +275,12 @@ public final class RowCodec {
     }
 
     private int start(int column) {
-      int index = codec.variableColumns[column];
+      int index = format.positions[column];
       return index == 0 ? dataAt : dataAt + storedEnd(index - 1);
     }
 
     private int end(int column) {
-      int end = dataAt + storedEnd(codec.variableColumns[column]);
+      int end = dataAt + storedEnd(format.positions[column]);
       if (end < start(column) || end > bytes.length) {
         throw new EngineException.Corruption("row has a column outside its bytes");
       }

@@ -238,7 +238,7 @@ public final class Dictionary {
       Map<String, String> options = new HashMap<>(table.def().options());
       if (!options.containsKey("CHARSET") && !options.containsKey("COLLATE")) {
         options.put("COLLATE", view.collations().get(name).sqlName());
-        putTable(new StoredTable(table.def().withOptions(options), table.indexes()));
+        putTable(table.withDef(table.def().withOptions(options)));
       }
     }
     return putSchema(name, collation);

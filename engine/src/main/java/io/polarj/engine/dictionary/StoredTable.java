@@ -1,5 +1,6 @@
 package io.polarj.engine.dictionary;
 
+import io.polarj.engine.codec.RowLayout;
 import io.polarj.engine.schema.TableDef;
 import java.util.List;
 
@@ -7,7 +8,7 @@ import java.util.List;
  * A table as the dictionary has it: its definition and where its trees begin. {@code indexes} goes
  * with the definition's indexes, one by one. The tablespace's id is the table's. Immutable.
  */
-public record StoredTable(TableDef def, List<StoredIndex> indexes) {
+public record StoredTable(TableDef def, List<StoredIndex> indexes, RowLayout layout) {
   /** {@code builtLsn}: the index has what snapshots at or above it see. */
   public record StoredIndex(long indexId, int rootPageNo, long builtLsn) {}
 
@@ -19,6 +20,11 @@ public record StoredTable(TableDef def, List<StoredIndex> indexes) {
     }
   }
 
+  /** A table without earlier row versions. */
+  public StoredTable(TableDef def, List<StoredIndex> indexes) {
+    this(def, indexes, RowLayout.initial(def.columns()));
+  }
+
   public long id() {
     return def.id();
   }
@@ -28,6 +34,6 @@ public record StoredTable(TableDef def, List<StoredIndex> indexes) {
   }
 
   public StoredTable withDef(TableDef value) {
-    return new StoredTable(value, indexes);
+    return new StoredTable(value, indexes, layout);
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.engine.dictionary;
 
+import io.polarj.engine.codec.RowLayout;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.CheckConstraint;
 import io.polarj.engine.schema.Collation;
@@ -31,7 +32,8 @@ import java.util.TreeMap;
 /**
  * The stored form of a table's definition: big-endian, strings as {u32 length, UTF-8}, enums by
  * name, lists as {u16 count, elements}; the first byte is the format's number. Format 1 is still
- * read: it lacks the last fields of columns and indexes, and its collations have key version 1.
+ * read: it lacks the row layout and the last fields of columns and indexes, and its collations have
+ * key version 1.
  */
 final class TableCodec {
   private static final int FORMAT = 2;
@@ -67,6 +69,7 @@ final class TableCodec {
       for (Constraint constraint : def.constraints()) {
         constraint(out, constraint);
       }
+      layout(out, table.layout());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -137,6 +140,19 @@ final class TableCodec {
     }
   }
 
+  private static void layout(DataOutputStream out, RowLayout layout) throws IOException {
+    out.writeByte(layout.version());
+    out.writeInt(layout.fields().size());
+    for (RowLayout.Field field : layout.fields()) {
+      out.writeShort(field.column());
+      out.writeByte(field.width());
+      out.writeByte(field.first());
+      out.writeByte(field.last());
+    }
+    out.writeInt(layout.defaults().length);
+    out.write(layout.defaults());
+  }
+
   private static void strings(DataOutputStream out, List<String> values) throws IOException {
     out.writeShort(values.size());
     for (String value : values) {
@@ -180,7 +196,8 @@ final class TableCodec {
       List<Constraint> constraints = format == 1 ? extractChecks(options) : constraints(in);
       TableDef def =
           new TableDef(id, version, schema, name, columns, indexes, options, constraints);
-      return new StoredTable(KeyVersions.upgradeUnindexed(def), stored);
+      RowLayout layout = format == 1 ? RowLayout.initial(columns) : layout(in, columns.size());
+      return new StoredTable(KeyVersions.upgradeUnindexed(def), stored, layout);
     } catch (IOException | IllegalArgumentException e) {
       throw new EngineException.Corruption("table definition cannot be read: " + e.getMessage());
     }
@@ -290,6 +307,21 @@ final class TableCodec {
           });
     }
     return constraints;
+  }
+
+  private static RowLayout layout(DataInputStream in, int columns) throws IOException {
+    int version = in.readUnsignedByte();
+    List<RowLayout.Field> fields = new ArrayList<>();
+    for (int n = in.readInt(); n > 0; n--) {
+      int column = in.readShort();
+      if (column < RowLayout.NONE || column >= columns) {
+        throw new IOException("stored field of column " + column);
+      }
+      fields.add(
+          new RowLayout.Field(
+              column, in.readUnsignedByte(), in.readUnsignedByte(), in.readUnsignedByte()));
+    }
+    return new RowLayout(version, fields, in.readNBytes(in.readInt()));
   }
 
   private static List<String> strings(DataInputStream in) throws IOException {

@@ -115,7 +115,7 @@ final class PreparedChange {
   }
 
   TableContents contents() {
-    return new TableContents(tables.preview(result, copies() ? result : old));
+    return new TableContents(tables.preview(result, copies() ? result : old).data());
   }
 
   /** The dictionary rows that commit the change. */

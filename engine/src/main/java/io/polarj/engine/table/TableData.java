@@ -2,6 +2,7 @@ package io.polarj.engine.table;
 
 import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.codec.RowCodec;
+import io.polarj.engine.codec.RowLayout;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
@@ -37,11 +38,15 @@ public final class TableData {
   }
 
   public TableData(
-      TableDef def, IndexTree clustered, List<IndexTree> secondaries, Counters counters) {
+      TableDef def,
+      RowLayout layout,
+      IndexTree clustered,
+      List<IndexTree> secondaries,
+      Counters counters) {
     this.def = def;
     this.clustered = clustered;
     this.secondaries = List.copyOf(secondaries);
-    this.rows = new RowCodec(def);
+    this.rows = new RowCodec(def.columns(), layout);
     this.hiddenKey = def.primary().columns().isEmpty();
     this.counters = counters;
   }

@@ -65,8 +65,8 @@ public final class TableRegistry {
   }
 
   /** The data of {@code current} under a definition that has not been committed. */
-  public TableData preview(StoredTable pending, StoredTable current) {
-    return build(pending, of(current)).data();
+  public EngineTable preview(StoredTable pending, StoredTable current) {
+    return build(pending, of(current));
   }
 
   private EngineTable build(StoredTable stored, EngineTable before) {
@@ -79,7 +79,8 @@ public final class TableRegistry {
         before != null
             ? before.data().counters()
             : new TableData.Counters(autoIncrements.apply(def.id()));
-    TableData data = new TableData(def, trees.get(0), trees.subList(1, trees.size()), counters);
+    TableData data =
+        new TableData(def, stored.layout(), trees.get(0), trees.subList(1, trees.size()), counters);
     if (before == null && counted) {
       data.initializeCounters();
     }

@@ -180,16 +180,20 @@ public final class Transactions {
       mtr.logical(
           rolledBack ? LogicalType.TRX_ROLLBACK : LogicalType.TRX_COMMIT,
           LogicalPayload.of(trxId, System.currentTimeMillis()));
-      synchronized (endOrder) {
-        lsn = mtr.commit();
-        durableEnds.add(lsn, log.durableLsn());
-        table.end(trxId, lsn);
+      // A reader of the segment's groups that sees this commit must find its group (RowLog).
+      synchronized (segment) {
+        synchronized (endOrder) {
+          lsn = mtr.commit();
+          durableEnds.add(lsn, log.durableLsn());
+          table.end(trxId, lsn);
+        }
+        segment.add(
+            new UndoSegment.Group(
+                trxId, lsn, undone, lease.start(), segment.end(), lease.records()));
       }
     } finally {
       mtr.close();
     }
-    segment.add(
-        new UndoSegment.Group(trxId, lsn, undone, lease.start(), segment.end(), lease.records()));
     segments.release(segment);
     (rolledBack ? rollbacks : commits).increment();
     return lsn;

@@ -1,6 +1,7 @@
 package io.polarj.engine.trx;
 
 import java.util.ArrayDeque;
+import java.util.List;
 
 /**
  * A rollback segment: a stream of undo records. It is leased by one transaction at a time, which
@@ -49,6 +50,14 @@ final class UndoSegment {
   synchronized Group purgeable(long bound) {
     Group first = groups.peekFirst();
     return first != null && first.endLsn() <= bound ? first : null;
+  }
+
+  /** The groups that ended above one LSN and at or below another. */
+  synchronized List<Group> endedBetween(long afterLsn, long upToLsn) {
+    return groups.reversed().stream()
+        .takeWhile(group -> group.endLsn() > afterLsn)
+        .filter(group -> group.endLsn() <= upToLsn)
+        .toList();
   }
 
   synchronized void purged() {

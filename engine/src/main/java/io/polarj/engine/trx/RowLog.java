@@ -1,0 +1,39 @@
+package io.polarj.engine.trx;
+
+import java.util.function.Consumer;
+
+/**
+ * Tells online DDL which rows changed between two snapshots. The undo log already names every
+ * changed row, and the older snapshot keeps it from being purged, so writers log nothing extra.
+ * Thread-safe.
+ */
+public final class RowLog {
+  private final Transactions transactions;
+
+  public RowLog(Transactions transactions) {
+    this.transactions = transactions;
+  }
+
+  /**
+   * Visits the undo records, of all tables and in no order, of the transactions that only the newer
+   * snapshot sees. That includes changes that were rolled back. Both snapshots must be open.
+   */
+  public void forEachChange(long olderSnapshot, long newerSnapshot, Consumer<UndoRecord> action) {
+    for (UndoSegment segment : transactions.segments().all()) {
+      for (UndoSegment.Group group : segment.endedBetween(olderSnapshot, newerSnapshot)) {
+        forEachRecord(group, action);
+      }
+    }
+  }
+
+  private void forEachRecord(UndoSegment.Group group, Consumer<UndoRecord> action) {
+    UndoLog log = transactions.undoLog();
+    for (UndoLog.Entry entry = log.forward(group.start(), true);
+        !entry.isEnd();
+        entry = log.forward(entry.next(), true)) {
+      if (entry.isRowChange()) {
+        action.accept(entry.record());
+      }
+    }
+  }
+}
