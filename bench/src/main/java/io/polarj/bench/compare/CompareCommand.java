@@ -5,6 +5,7 @@ import io.polarj.bench.jdbc.Arguments;
 import io.polarj.bench.jdbc.ClientOptions;
 import io.polarj.bench.jdbc.Dataset;
 import io.polarj.bench.jdbc.SqlErrors;
+import io.polarj.bench.jdbc.TimedWorkload;
 import io.polarj.bench.jdbc.Workload;
 import io.polarj.bench.sysbench.SysbenchOptions;
 import io.polarj.bench.tpcc.TpccOptions;
@@ -19,6 +20,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,11 +35,21 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Compare servers on sysbench and TPC-C and write an HTML report.",
+      "Compare servers on sysbench, TPC-C, TPC-H and bulk work, and write an HTML report.",
       "Loads the same data into each server, warms them up, measures them in alternating rounds,"
           + " checks the data and drops it."
     })
 public final class CompareCommand implements Callable<Integer> {
+  private record Selection(List<Workload> throughput, List<TimedWorkload> timed) {
+    List<Dataset> datasets() {
+      return Stream.concat(
+              throughput.stream().map(Workload::dataset),
+              timed.stream().flatMap(workload -> workload.datasets().stream()))
+          .distinct()
+          .toList();
+    }
+  }
+
   @Spec private CommandSpec spec;
 
   @Parameters(
@@ -52,7 +65,7 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "NAME",
       split = ",",
       defaultValue = "oltp_point_select,oltp_read_only,oltp_read_write,oltp_write_only,tpcc",
-      description = "tpcc and any sysbench tests (default: ${DEFAULT-VALUE}).")
+      description = "tpcc, tpch, large_table and any sysbench tests (default: ${DEFAULT-VALUE}).")
   private List<String> workloadNames;
 
   @Option(
@@ -99,6 +112,13 @@ public final class CompareCommand implements Callable<Integer> {
       description = "Run on benchmark tables that already exist, and keep all tables afterwards.")
   private boolean reuse;
 
+  @Option(
+      names = "--large-table-size",
+      paramLabel = "ROWS",
+      defaultValue = "4000000",
+      description = "Rows of the large_table workload (default: ${DEFAULT-VALUE}).")
+  private int largeTableSize;
+
   @Mixin private SysbenchOptions sysbench;
   @Mixin private TpccOptions tpcc;
   @Mixin private ClientOptions client;
@@ -107,7 +127,7 @@ public final class CompareCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     Arguments arguments = new Arguments(spec.commandLine());
     List<Target> targets = targets(arguments);
-    List<Workload> workloads = workloads(arguments);
+    Selection workloads = workloads(arguments);
     Comparison.Method method = method(targets.getFirst(), arguments);
     threadCounts.forEach(threads -> arguments.atLeast(1, threads, "--threads"));
     arguments.checkWritable(report, "--report");
@@ -115,14 +135,15 @@ public final class CompareCommand implements Callable<Integer> {
       arguments.checkWritable(json, "--json");
     }
     Comparison comparison =
-        new Comparison(method, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        new Comparison(
+            method, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     try {
       measure(targets, workloads, comparison);
     } catch (SQLException e) {
       comparison.problems().add(SqlErrors.describe(e));
     }
     // Results that were complete before a failure are still reported.
-    if (!comparison.results().isEmpty()) {
+    if (!comparison.results().isEmpty() || !comparison.timings().isEmpty()) {
       write(comparison);
     }
     comparison
@@ -131,19 +152,23 @@ public final class CompareCommand implements Callable<Integer> {
     return comparison.problems().isEmpty() ? 0 : 1;
   }
 
-  private void measure(List<Target> targets, List<Workload> workloads, Comparison comparison)
+  private void measure(List<Target> targets, Selection workloads, Comparison comparison)
       throws SQLException, InterruptedException {
     for (Target target : targets) {
       comparison.servers().add(target.open());
     }
-    List<Dataset> datasets = workloads.stream().map(Workload::dataset).distinct().toList();
-    TestData data = new TestData(targets, datasets, reuse, System.out);
+    TestData data = new TestData(targets, workloads.datasets(), reuse, System.out);
     data.load(client.seed());
     Rounds schedule = new Rounds(targets, comparison.method(), System.out);
-    for (Workload workload : workloads) {
+    for (Workload workload : workloads.throughput()) {
       for (int threads : threadCounts) {
         comparison.results().add(schedule.measure(workload, threads));
       }
+    }
+    TimedRounds timed =
+        new TimedRounds(targets, comparison.method(), comparison.problems(), System.out);
+    for (TimedWorkload workload : workloads.timed()) {
+      comparison.timings().add(timed.measure(workload));
     }
     comparison.problems().addAll(data.violations());
     if (!reuse && comparison.problems().isEmpty()) {
@@ -178,16 +203,31 @@ public final class CompareCommand implements Callable<Integer> {
     return targets;
   }
 
-  private List<Workload> workloads(Arguments arguments) {
+  private Selection workloads(Arguments arguments) {
     List<Workload> available = new ArrayList<>(sysbench.workloads(arguments));
     available.add(tpcc.workload(arguments));
-    List<String> names = available.stream().map(Workload::name).toList();
+    int rows = arguments.between(1, 1_000_000_000, largeTableSize, "--large-table-size");
+    List<TimedWorkload> timed = List.of(sysbench.largeTable(rows, arguments));
+    List<String> names =
+        Stream.concat(
+                available.stream().map(Workload::name), timed.stream().map(TimedWorkload::name))
+            .toList();
     for (String name : workloadNames) {
       arguments.check(
           names.contains(name),
           "--workloads: '" + name + "' is not one of " + String.join(", ", names));
     }
-    return workloadNames.stream().distinct().map(names::indexOf).map(available::get).toList();
+    arguments.check(
+        !workloadNames.containsAll(List.of("tpcc", "tpch")),
+        "--workloads: tpcc and tpch use the same table names. Compare them separately.");
+    return new Selection(selected(available, Workload::name), selected(timed, TimedWorkload::name));
+  }
+
+  private <W> List<W> selected(List<W> available, Function<W, String> nameOf) {
+    return workloadNames.stream()
+        .distinct()
+        .flatMap(name -> available.stream().filter(workload -> nameOf.apply(workload).equals(name)))
+        .toList();
   }
 
   private Comparison.Method method(Target baseline, Arguments arguments) {

@@ -11,10 +11,17 @@ import java.util.function.ToDoubleFunction;
  * The results of a comparison. The first server is the baseline of all ratios. The component names
  * are the keys of the JSON output.
  *
- * @param problems failed consistency checks, and the error that ended the comparison early
+ * @param results the throughput workloads
+ * @param timings the timed workloads
+ * @param problems failed consistency checks, results that differ between servers, and the error
+ *     that ended the comparison early
  */
 record Comparison(
-    Method method, List<Server> servers, List<Result> results, List<String> problems) {
+    Method method,
+    List<Server> servers,
+    List<Result> results,
+    List<Timing> timings,
+    List<String> problems) {
   record Method(
       String startedAt,
       String client,
@@ -57,7 +64,7 @@ record Comparison(
     }
   }
 
-  private static double medianOf(List<Measurement> rounds, ToDoubleFunction<Measurement> value) {
+  static <T> double medianOf(List<T> rounds, ToDoubleFunction<T> value) {
     double[] sorted = rounds.stream().mapToDouble(value).sorted().toArray();
     return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
   }

@@ -32,6 +32,7 @@ final class HtmlReport {
         .collect(Collectors.groupingBy(Result::workload, LinkedHashMap::new, Collectors.toList()))
         .values()
         .forEach(report::workload);
+    comparison.timings().forEach(timing -> report.timing(comparison, timing));
     report.servers(comparison.servers());
     try (InputStream page = HtmlReport.class.getResourceAsStream("report.html")) {
       return new String(page.readAllBytes(), StandardCharsets.UTF_8)
@@ -43,12 +44,9 @@ final class HtmlReport {
     Comparison.Method method = comparison.method();
     element(
         "p",
-        "Medians of %d alternating round(s) of %d s, after a warm-up of %d s. Ratios are to %s."
+        "Medians of %d alternating round(s), after a warm-up of %d s. Ratios are to %s."
             .formatted(
-                method.rounds(),
-                method.seconds(),
-                method.warmupSeconds(),
-                comparison.servers().getFirst().name()));
+                method.rounds(), method.warmupSeconds(), comparison.servers().getFirst().name()));
     element(
         "p",
         "Started %s. Client: %s, %s statements, seed %d."
@@ -62,7 +60,36 @@ final class HtmlReport {
       comparison.problems().forEach(problem -> element("li", problem));
       html.append("</ul></aside>\n");
     }
-    table(TextReport.summary(comparison));
+    if (!comparison.results().isEmpty()) {
+      element("p", "Each throughput round lasts %d s.".formatted(method.seconds()));
+      table(TextReport.summary(comparison));
+    }
+  }
+
+  private void timing(Comparison comparison, Timing timing) {
+    element("h2", timing.workload());
+    element("p", timing.description() + ". A ratio below 1 means less time than the baseline.");
+    table(TextReport.summary(comparison, timing));
+    html.append("<div class=\"charts\">");
+    timing.steps().forEach(this::chart);
+    html.append("</div>\n");
+  }
+
+  /** Each step has its own scale, because the steps differ by orders of magnitude. */
+  private void chart(Timing.Step step) {
+    double max =
+        step.series().stream()
+            .flatMap(series -> series.roundSeconds().stream())
+            .reduce(Double.MIN_NORMAL, Math::max);
+    html.append("<figure>");
+    element("figcaption", step.name() + " in seconds, lower is better");
+    for (int i = 0; i < step.series().size(); i++) {
+      Timing.Series series = step.series().get(i);
+      element("span", series.server());
+      bar(i, series.medianSeconds(), series.roundSeconds(), max);
+      element("b", series.medianText());
+    }
+    html.append("</figure>\n");
   }
 
   private void workload(List<Result> results) {
@@ -113,19 +140,25 @@ final class HtmlReport {
       for (int i = 0; i < result.series().size(); i++) {
         Series series = result.series().get(i);
         element("span", series.server());
-        html.append(
-            "<svg aria-hidden=\"true\"><rect class=\"color%d\" width=\"%s\" height=\"100%%\"/>"
-                .formatted(i % COLORS, percent(series.median(value) / max)));
-        for (Measurement round : series.rounds()) {
-          html.append(
-              "<circle cx=\"%s\" cy=\"50%%\" r=\"3\"/>"
-                  .formatted(percent(value.applyAsDouble(round) / max)));
-        }
-        html.append("</svg>");
+        bar(
+            i,
+            series.median(value),
+            series.rounds().stream().map(value::applyAsDouble).toList(),
+            max);
         element("b", number(series.median(value)));
       }
     }
     html.append("</figure>\n");
+  }
+
+  private void bar(int server, double median, List<Double> rounds, double max) {
+    html.append(
+        "<svg aria-hidden=\"true\"><rect class=\"color%d\" width=\"%s\" height=\"100%%\"/>"
+            .formatted(server % COLORS, percent(median / max)));
+    for (double round : rounds) {
+      html.append("<circle cx=\"%s\" cy=\"50%%\" r=\"3\"/>".formatted(percent(round / max)));
+    }
+    html.append("</svg>");
   }
 
   private void servers(List<Server> servers) {

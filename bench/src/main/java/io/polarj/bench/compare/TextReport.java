@@ -6,12 +6,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The medians and ratios as an aligned Markdown table. */
+/** The medians and ratios as aligned Markdown tables. */
 final class TextReport {
   private TextReport() {}
 
   static String of(Comparison comparison) {
-    List<List<String>> rows = summary(comparison);
+    List<String> tables = new ArrayList<>();
+    if (!comparison.results().isEmpty()) {
+      tables.add(table(summary(comparison)));
+    }
+    comparison.timings().forEach(timing -> tables.add(table(summary(comparison, timing))));
+    return String.join("\n", tables);
+  }
+
+  private static String table(List<List<String>> rows) {
     int[] widths = new int[rows.getFirst().size()];
     List<String> rule = new ArrayList<>();
     for (int column = 0; column < widths.length; column++) {
@@ -34,10 +42,7 @@ final class TextReport {
 
   /** A header row, then one row for each workload and thread count. */
   static List<List<String>> summary(Comparison comparison) {
-    List<String> names = comparison.servers().stream().map(Comparison.Server::name).toList();
-    List<String> header = new ArrayList<>(List.of("Workload", "Unit", "Threads"));
-    header.addAll(names);
-    names.stream().skip(1).forEach(name -> header.add(name + " / " + names.getFirst()));
+    List<String> header = header(comparison, "Workload", "Unit", "Threads");
     List<List<String>> rows = new ArrayList<>(List.of(header));
     for (Result result : comparison.results()) {
       List<String> row =
@@ -48,6 +53,27 @@ final class TextReport {
       rows.add(row);
     }
     return rows;
+  }
+
+  /** A header row, then one row for each step. */
+  static List<List<String>> summary(Comparison comparison, Timing timing) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(header(comparison, timing.workload() + ", seconds"));
+    for (Timing.Step step : timing.steps()) {
+      List<String> row = new ArrayList<>(List.of(step.name()));
+      step.series().forEach(series -> row.add(series.medianText()));
+      step.series().stream().skip(1).map(Timing.Series::ratioText).forEach(row::add);
+      rows.add(row);
+    }
+    return rows;
+  }
+
+  private static List<String> header(Comparison comparison, String... labels) {
+    List<String> names = comparison.servers().stream().map(Comparison.Server::name).toList();
+    List<String> header = new ArrayList<>(List.of(labels));
+    header.addAll(names);
+    names.stream().skip(1).forEach(name -> header.add(name + " / " + names.getFirst()));
+    return header;
   }
 
   static String number(double value) {

@@ -1,6 +1,7 @@
 package io.polarj.bench.sysbench;
 
 import io.polarj.bench.jdbc.Arguments;
+import io.polarj.bench.jdbc.TimedWorkload;
 import io.polarj.bench.jdbc.Workload;
 import java.util.Arrays;
 import java.util.List;
@@ -37,6 +38,11 @@ public final class SysbenchOptions {
     return Arrays.stream(OltpTest.values())
         .<Workload>map(test -> workload(test, arguments))
         .toList();
+  }
+
+  /** Bulk work on one table of {@code rows} rows. */
+  public TimedWorkload largeTable(int rows, Arguments arguments) {
+    return new LargeTable(rows, arguments.choice(Distribution.class, distribution, "--rand-type"));
   }
 
   SysbenchWorkload workload(OltpTest test, Arguments arguments) {

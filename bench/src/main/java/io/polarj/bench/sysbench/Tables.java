@@ -2,6 +2,7 @@ package io.polarj.bench.sysbench;
 
 import io.polarj.bench.jdbc.Dataset;
 import io.polarj.bench.jdbc.Endpoint;
+import io.polarj.bench.jdbc.MultiRowInsert;
 import io.polarj.bench.jdbc.ParallelTasks;
 import java.io.PrintStream;
 import java.sql.Connection;
@@ -14,8 +15,6 @@ import java.util.stream.IntStream;
 
 /** The tables {@code sbtest1} ... {@code sbtestN}. */
 record Tables(int count, int rows, Distribution distribution) implements Dataset {
-  private static final int INSERT_CHARS = 256 * 1024;
-
   @Override
   public List<String> tables() {
     return IntStream.rangeClosed(1, count).mapToObj(table -> "sbtest" + table).toList();
@@ -40,12 +39,7 @@ record Tables(int count, int rows, Distribution distribution) implements Dataset
     try (Connection connection = endpoint.connect();
         Statement statement = connection.createStatement()) {
       out.println("Creating table 'sbtest" + table + "'...");
-      statement.execute(
-          "CREATE TABLE sbtest"
-              + table
-              + " (id INTEGER NOT NULL AUTO_INCREMENT, k INTEGER DEFAULT '0' NOT NULL, "
-              + "c CHAR(120) DEFAULT '' NOT NULL, pad CHAR(60) DEFAULT '' NOT NULL, "
-              + "PRIMARY KEY (id)) /*! ENGINE = innodb */");
+      statement.execute(createStatement("sbtest" + table));
       out.println("Inserting " + rows + " records into 'sbtest" + table + "'");
       insertRows(statement, table, random);
       out.println("Creating a secondary index on 'sbtest" + table + "'...");
@@ -53,26 +47,21 @@ record Tables(int count, int rows, Distribution distribution) implements Dataset
     }
   }
 
+  static String createStatement(String table) {
+    return "CREATE TABLE "
+        + table
+        + " (id INTEGER NOT NULL AUTO_INCREMENT, k INTEGER DEFAULT '0' NOT NULL, "
+        + "c CHAR(120) DEFAULT '' NOT NULL, pad CHAR(60) DEFAULT '' NOT NULL, "
+        + "PRIMARY KEY (id)) /*! ENGINE = innodb */";
+  }
+
   private void insertRows(Statement statement, int table, SplittableRandom random)
       throws SQLException {
-    String head = "INSERT INTO sbtest" + table + "(k, c, pad) VALUES";
-    StringBuilder sql = new StringBuilder(INSERT_CHARS + 1024);
+    MultiRowInsert insert = new MultiRowInsert(statement, "sbtest" + table + "(k, c, pad)");
     for (int row = 0; row < rows; row++) {
-      sql.append(sql.isEmpty() ? head : ",")
-          .append('(')
-          .append(distribution.draw(random, rows))
-          .append(",'")
-          .append(DigitText.c(random))
-          .append("','")
-          .append(DigitText.pad(random))
-          .append("')");
-      if (sql.length() >= INSERT_CHARS) {
-        statement.executeUpdate(sql.toString());
-        sql.setLength(0);
-      }
+      int k = distribution.draw(random, rows);
+      insert.add(k + ",'" + DigitText.c(random) + "','" + DigitText.pad(random) + "'");
     }
-    if (!sql.isEmpty()) {
-      statement.executeUpdate(sql.toString());
-    }
+    insert.flush();
   }
 }

@@ -2,15 +2,22 @@ package io.polarj.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.polarj.bench.BenchCommand;
 import io.polarj.bench.TestServer;
+import io.polarj.bench.jdbc.Dataset;
 import io.polarj.bench.jdbc.Endpoint;
+import io.polarj.bench.jdbc.TimedWorkload;
 import io.polarj.bench.jdbc.Workload.Measurement;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,6 +45,77 @@ class CompareTest {
     assertThat(series.median()).isEqualTo(30);
     assertThat(series.ratioText()).isEqualTo("1.50");
     assertThat(Comparison.Series.of("b", rounds(1), rounds(0)).ratioText()).isEqualTo("n/a");
+  }
+
+  @Test
+  void largeTableReportsEveryStepAndDropsItsTable(@TempDir Path data) throws Exception {
+    Path html = directory.resolve("report.html");
+    Path json = directory.resolve("report.json");
+    try (TestServer server = new TestServer(data)) {
+      int exitCode =
+          bench(
+              "compare",
+              "a=" + server.endpoint("first").url(),
+              "b=" + server.endpoint("second").url(),
+              "--workloads=large_table",
+              "--large-table-size=1001",
+              "--rounds=2",
+              "--warmup=0",
+              "--report=" + html,
+              "--json=" + json);
+      assertThat(exitCode).as("%s", errors).isZero();
+      assertThat(server.endpoint("first").existing(List.of("sbtest_large"))).isEmpty();
+    }
+    JsonNode steps = new ObjectMapper().readTree(json.toFile()).at("/timings/0/steps");
+    assertThat(steps.findValuesAsText("name"))
+        .containsExactly(
+            "load", "full scan", "ADD COLUMN", "CREATE INDEX", "UPDATE", "DELETE", "total");
+    JsonNode update = steps.at("/4/series");
+    assertThat(update.at("/1/result").asText()).isEqualTo("250");
+    assertThat(update.at("/1/roundSeconds")).hasSize(2);
+    assertThat(update.at("/1/ratio").asDouble())
+        .isEqualTo(
+            update.at("/1/medianSeconds").asDouble() / update.at("/0/medianSeconds").asDouble());
+    assertThat(Files.readString(html)).contains("CREATE INDEX in seconds", "b / a");
+  }
+
+  @Test
+  void resultThatDiffersBetweenServersIsAProblem() throws Exception {
+    TimedWorkload workload =
+        new TimedWorkload() {
+          @Override
+          public String name() {
+            return "echo";
+          }
+
+          @Override
+          public String description() {
+            return "Returns the URL";
+          }
+
+          @Override
+          public List<Dataset> datasets() {
+            return List.of();
+          }
+
+          @Override
+          public void run(Endpoint endpoint, long seed, Stopwatch stopwatch) throws SQLException {
+            stopwatch.time("seed", () -> seed);
+            stopwatch.time("url", endpoint::url);
+          }
+        };
+    List<Target> targets =
+        List.of(
+            new Target("a", new Endpoint("x", "root", "", false)),
+            new Target("b", new Endpoint("y", "root", "", false)));
+    List<String> problems = new ArrayList<>();
+    new TimedRounds(
+            targets,
+            new Comparison.Method("", "", 2, 0, 1, false, 1),
+            problems,
+            new PrintStream(OutputStream.nullOutputStream()))
+        .measure(workload);
+    assertThat(problems).containsExactly("echo url: b returned y, but a returned x");
   }
 
   @Test
