@@ -20,6 +20,7 @@ import io.polarj.server.config.SupportedPlatform;
 import io.polarj.server.ctl.CtlCommand;
 import io.polarj.server.history.HistoryCommand;
 import io.polarj.server.pfs.PfsCommand;
+import io.polarj.server.security.CertsCommand;
 import io.polarj.server.sql.SqlCommand;
 import io.polarj.server.trial.FailoverCommand;
 import io.polarj.server.trial.FaultsCommand;
@@ -51,6 +52,7 @@ import picocli.CommandLine.Command;
       BackupCommand.class,
       RestoreCommand.class,
       BranchCommand.class,
+      CertsCommand.class,
       SqlCommand.class,
       CtlCommand.class,
       CheckCommand.class,

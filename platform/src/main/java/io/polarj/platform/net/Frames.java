@@ -21,6 +21,10 @@ public final class Frames {
   static final int HEADER_BYTES = 12;
   private static final int CHECKSUM_AT = 8;
   private static final int MAGIC = 'P' | 'L' << 8 | 'R' << 16 | 'J' << 24;
+
+  /** The first two bytes of a TLS ClientHello, in little-endian order. */
+  private static final int TLS_HANDSHAKE = 0x0316;
+
   private static final int VERSION = 1;
 
   /** What the length counts besides the body. */
@@ -49,6 +53,10 @@ public final class Frames {
   /** Takes the peer's hello off the buffer and refuses a stranger's. */
   public static void checkHello(ByteBuf in, long clusterId) {
     int magic = in.readIntLE();
+    if ((magic & 0xFFFF) == TLS_HANDSHAKE) {
+      throw new MalformedMessageException(
+          "the peer uses TLS, but this host has no certificate; see docs/SECURITY.md");
+    }
     if (magic != MAGIC) {
       throw new MalformedMessageException(
           "the peer does not speak PolarJ: it began with 0x" + Integer.toHexString(magic));

@@ -16,6 +16,9 @@ import org.slf4j.LoggerFactory;
  */
 final class TcpCallerLink implements Link {
   private static final Logger LOG = LoggerFactory.getLogger(TcpCallerLink.class);
+  private static final String CLOSED_EARLY =
+      "the peer closed the connection; it may belong to another cluster, or only one side has"
+          + " certificates";
   private final TcpNetwork network;
   private final Link face;
   private final Address peer;
@@ -153,7 +156,7 @@ final class TcpCallerLink implements Link {
       if (greeted) {
         outbox.dropAll();
       } else {
-        failed("closed before its hello");
+        failed(TlsChannels.failure(old).orElse(CLOSED_EARLY));
       }
     }
   }

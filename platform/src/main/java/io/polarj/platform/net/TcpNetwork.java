@@ -26,11 +26,13 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.platform.net.tls.MutualTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -52,6 +54,7 @@ public final class TcpNetwork implements Network {
   private final ThreadLoop loop;
   private final CodecRegistry codecs;
   private final TcpSettings settings;
+  private final Optional<TlsChannels> tls;
   private final boolean epoll;
   private final LoopSockets shared;
   private final EventLoopGroup group;
@@ -62,10 +65,26 @@ public final class TcpNetwork implements Network {
   private volatile boolean closed;
 
   public TcpNetwork(ThreadLoop loop, CodecRegistry codecs, TcpSettings settings) {
-    this(loop, codecs, settings, Epoll.isAvailable());
+    this(loop, codecs, settings, Optional.empty());
+  }
+
+  /** With {@code tls}, every connection is authenticated and encrypted, also within a host. */
+  public TcpNetwork(
+      ThreadLoop loop, CodecRegistry codecs, TcpSettings settings, Optional<MutualTls> tls) {
+    this(loop, codecs, settings, tls, Epoll.isAvailable());
   }
 
   TcpNetwork(ThreadLoop loop, CodecRegistry codecs, TcpSettings settings, boolean epoll) {
+    this(loop, codecs, settings, Optional.empty(), epoll);
+  }
+
+  private TcpNetwork(
+      ThreadLoop loop,
+      CodecRegistry codecs,
+      TcpSettings settings,
+      Optional<MutualTls> tls,
+      boolean epoll) {
+    this.tls = tls.map(TlsChannels::new);
     this.epoll = epoll;
     this.loop = loop;
     this.codecs = codecs;
@@ -253,6 +272,7 @@ public final class TcpNetwork implements Network {
     if (channel instanceof EpollSocketChannel tcp) {
       SocketTuning.apply(tcp, settings);
     }
+    tls.ifPresent(security -> security.secure(channel));
     channel
         .pipeline()
         .addLast(new FrameDecoder(codecs, settings.clusterId(), onHello))

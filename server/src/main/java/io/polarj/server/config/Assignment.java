@@ -59,6 +59,10 @@ record Assignment(String origin, String key, String value, String source) {
     return value;
   }
 
+  boolean hasKeyOf(Assignment other) {
+    return SettingValues.canonical(key).equals(SettingValues.canonical(other.key));
+  }
+
   String message(String text) {
     return origin + ": " + key + ": " + text;
   }

@@ -143,7 +143,8 @@ public final class DataDirectory implements AutoCloseable {
    * settings. A directory with other content may be shared, and keeps its permissions.
    */
   public void restrictIfDedicated() throws IOException {
-    Set<String> own = Set.of(Settings.FILE, PID_FILE, "lock", "log");
+    Set<String> own =
+        Set.of(Settings.FILE, SecurityDirectory.DEFAULT_NAME, PID_FILE, "lock", "log");
     try (Stream<Path> entries = Files.list(path)) {
       if (entries.allMatch(entry -> own.contains(entry.getFileName().toString()))
           && Files.getOwner(path).equals(Files.getOwner(path.resolve(PID_FILE)))) {

@@ -19,6 +19,7 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 import io.polarj.platform.disk.DeviceMode;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.sql.protocol.auth.AuthPlugin;
+import java.io.File;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -506,6 +507,13 @@ public final class Keys {
           host(),
           "127.0.0.1",
           "Address of the connections between roles. Fixed when the cluster is created.");
+  public static final Setting<String> SECURITY_DIRECTORY =
+      declare(
+          "security.directory",
+          new ValueType<>("the path of a directory", text -> text, text -> new File(text).exists()),
+          "",
+          "This host's files from `polarj certs`, which turn on mutual TLS. If empty, the"
+              + " subdirectory security of the data directory is used if it exists.");
   public static final Setting<Transport> NET_TRANSPORT =
       declare(
           "net.transport",

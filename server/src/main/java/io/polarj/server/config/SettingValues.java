@@ -32,7 +32,7 @@ final class SettingValues {
   }
 
   /** Keys ignore letter case; user names do not. */
-  private static String canonical(String key) {
+  static String canonical(String key) {
     Matcher user = USER_KEY.matcher(key);
     return user.matches() ? "user." + user.group(1) + ".password" : key.toLowerCase(Locale.ROOT);
   }

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 
@@ -48,22 +49,34 @@ public final class Settings {
     return of(new Properties());
   }
 
-  /** Reads the file in the data directory. Without a file, every setting has its default. */
+  /**
+   * Reads the file in the data directory, and the secrets in its {@link SecurityDirectory}. Without
+   * them, every setting has its default.
+   */
   public static Settings read(Path dataDirectory) {
     Path file = dataDirectory.resolve(FILE);
-    if (Files.notExists(file)) {
-      return defaults();
-    }
     try {
-      SettingValues values = new SettingValues(SettingsFile.read(file));
+      List<Assignment> configured = Files.notExists(file) ? List.of() : SettingsFile.read(file);
+      SettingValues values = new SettingValues(configured);
       List<String> warnings = new ArrayList<>(values.warnings());
-      if (values.holdPasswords() && isReadableByOthers(file)) {
-        warnings.add(
-            file + " holds passwords and is readable by other users; run: chmod 600 " + file);
+      if (values.holdPasswords()) {
+        warnIfReadableByOthers(file, warnings);
+      }
+      Optional<Path> security = SecurityDirectory.locate(dataDirectory, values);
+      if (security.isPresent()) {
+        warnIfReadableByOthers(security.get().resolve(SecurityDirectory.SECRETS_FILE), warnings);
+        values = new SettingValues(SecurityDirectory.merge(security.get(), configured));
       }
       return new Settings(values, warnings);
     } catch (IOException e) {
       throw new StartException("cannot read the settings in " + file + ": " + e, e);
+    }
+  }
+
+  private static void warnIfReadableByOthers(Path file, List<String> warnings) throws IOException {
+    if (Files.exists(file) && isReadableByOthers(file)) {
+      warnings.add(
+          file + " holds passwords and is readable by other users; run: chmod 600 " + file);
     }
   }
 

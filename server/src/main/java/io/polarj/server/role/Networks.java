@@ -16,6 +16,7 @@ import io.polarj.platform.net.rdma.RdmaNetwork;
 import io.polarj.platform.net.rdma.RdmaProbe;
 import io.polarj.platform.net.rdma.RdmaSettings;
 import io.polarj.platform.net.rdma.RdmaUnavailableException;
+import io.polarj.platform.net.tls.MutualTls;
 import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.protocol.CtrlCodec;
 import io.polarj.polarctrl.topology.Topology;
@@ -26,10 +27,12 @@ import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.Transport;
 import io.polarj.server.monitor.SnapshotCodec;
+import io.polarj.server.security.ClusterSecurity;
 import io.polarj.storage.chunkserver.PeerCodec;
 import io.polarj.storage.protocol.StorageCodec;
 import io.polarj.storage.raft.RaftCodec;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -40,13 +43,19 @@ import java.util.TreeSet;
 public final class Networks {
   private final ClusterIdentity cluster;
   private final Settings settings;
+  private final Optional<MutualTls> tls;
   private final InProcessHub hub;
   private final Set<Address> members = new TreeSet<>();
   private final Path switchSocket;
 
   private Networks(
       ClusterIdentity cluster, Settings settings, InProcessHub hub, Path switchSocket) {
+    this.tls = ClusterSecurity.tls(settings);
     if (settings.transport() == Transport.RDMA) {
+      if (tls.isPresent()) {
+        throw new StartException(
+            "RDMA connections cannot use the cluster's certificates; set net.transport = tcp");
+      }
       RdmaProbe.missing()
           .ifPresent(missing -> {
             throw new StartException(new RdmaUnavailableException(missing).getMessage());
@@ -84,7 +93,7 @@ public final class Networks {
   public Network forNode(ThreadLoop loop) {
     Network outside =
         switch (settings.transport()) {
-          case TCP -> new TcpNetwork(loop, codecs(), tcpSettings());
+          case TCP -> new TcpNetwork(loop, codecs(), tcpSettings(), tls);
           case RDMA -> rdma(loop);
         };
     return hub == null ? outside : new NodeNetwork(hub, loop, outside, members);

@@ -1,0 +1,100 @@
+package io.polarj.platform.net;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.polarj.platform.net.tls.MutualTls;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds mutual TLS to the connections of one {@link TcpNetwork}, and explains its failures. No frame
+ * passes in either direction before the peer is authenticated. On the socket's thread.
+ */
+final class TlsChannels {
+  private static final Logger LOG = LoggerFactory.getLogger(TlsChannels.class);
+  private static final AttributeKey<String> FAILURE = AttributeKey.valueOf("tls.failure");
+
+  /** A refused peer retries ten times a second. */
+  private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** A peer that does not read must not delay a shutdown. */
+  private static final long CLOSE_MILLIS = 200;
+
+  /** Handshakes in a cold JVM would stall a node's loop for longer than an election timeout. */
+  private static final Executor HANDSHAKES =
+      Executors.newCachedThreadPool(new DefaultThreadFactory("tls-handshake", true));
+
+  private final MutualTls tls;
+  private long nextLogNanos = System.nanoTime();
+
+  TlsChannels(MutualTls tls) {
+    this.tls = tls;
+  }
+
+  /** Why TLS closed the channel, if it did. */
+  static Optional<String> failure(Channel channel) {
+    return Optional.ofNullable(channel.attr(FAILURE).get());
+  }
+
+  void secure(Channel channel) {
+    boolean accepted = channel.parent() != null;
+    SslHandler handler =
+        new SslHandler(accepted ? tls.serverEngine() : tls.clientEngine(), HANDSHAKES);
+    handler.setCloseNotifyFlushTimeoutMillis(CLOSE_MILLIS);
+    handler
+        .handshakeFuture()
+        .addListener(handshake -> {
+          if (handshake.cause() instanceof SSLException error) {
+            failed(channel, error);
+          }
+        });
+    channel.pipeline().addLast(handler, new Failures());
+  }
+
+  private void failed(Channel channel, Throwable cause) {
+    String reason = explain(cause);
+    boolean first = channel.attr(FAILURE).setIfAbsent(reason) == null;
+    if (first && channel.parent() != null && System.nanoTime() - nextLogNanos >= 0) {
+      nextLogNanos = System.nanoTime() + LOG_INTERVAL_NANOS;
+      LOG.warn("refused the connection {}: {}", channel, reason);
+    }
+  }
+
+  private static String explain(Throwable cause) {
+    String message = String.valueOf(cause.getMessage()).replaceFirst("^\\(\\w+\\) ", "");
+    if (cause instanceof NotSslRecordException) {
+      return "the peer does not use TLS; install a certificate from `polarj certs` on its host";
+    } else if (message.startsWith("Empty client certificate")) {
+      return "the peer presented no certificate";
+    } else if (message.matches("Received fatal alert: .*(certificate|unknown_ca).*")) {
+      return "the peer refused this host's certificate; its log has the reason";
+    }
+    return message.startsWith("the certificate of")
+        ? message + "; install a current certificate from `polarj certs` on that host"
+        : "TLS failed: " + message;
+  }
+
+  /** In TLS 1.3 a client learns of a refused certificate only after its own handshake ends. */
+  private final class Failures extends ChannelInboundHandlerAdapter {
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      Throwable tlsError = cause instanceof SSLException ? cause : cause.getCause();
+      if (tlsError instanceof SSLException) {
+        failed(context.channel(), tlsError);
+        context.close();
+      } else {
+        context.fireExceptionCaught(cause);
+      }
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package io.polarj.platform.net.tls;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A host's identity in TLS, read from {@value #HOST_FILE} (its key and certificate) and {@value
+ * #AUTHORITY_FILE} (the authorities that it trusts). Each handshake looks for changed files, so a
+ * renewal needs no restart and leaves open connections alone. Files that fail verification, such as
+ * a partial copy, are logged and never replace a working version. Thread-safe.
+ */
+public final class MutualTls {
+  public static final String HOST_FILE = "host.pem";
+  public static final String AUTHORITY_FILE = "ca.pem";
+  private static final Logger LOG = LoggerFactory.getLogger(MutualTls.class);
+
+  private final Path directory;
+  private final KeyManager keys = new RenewableKeys(this::current);
+  private final ClusterTrust trust = new ClusterTrust(() -> current().authorities());
+  private final SSLContext context = context(keys, trust);
+  private List<String> fileVersions;
+  private HostCertificate certificate;
+
+  /** Throws if the files are missing, damaged, expired, mismatched or open to other users. */
+  public MutualTls(Path directory) throws IOException {
+    this.directory = directory;
+    this.fileVersions = fileVersions();
+    this.certificate = HostCertificate.load(directory);
+  }
+
+  /** {@code keys} is null for a client without a certificate. */
+  public static SSLContext context(KeyManager keys, TrustManager trust) {
+    try {
+      SSLContext context = SSLContext.getInstance("TLSv1.3");
+      context.init(keys == null ? null : new KeyManager[] {keys}, new TrustManager[] {trust}, null);
+      // A resumed session skips certificate validation, and would outlive its certificate.
+      context.getServerSessionContext().setSessionTimeout(1);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("this JDK does not support TLS 1.3", e);
+    }
+  }
+
+  /** Presents this host's certificate, and trusts only the cluster's authority. */
+  public SSLContext context() {
+    return context;
+  }
+
+  public KeyManager keys() {
+    return keys;
+  }
+
+  public ClusterTrust trust() {
+    return trust;
+  }
+
+  public SSLEngine clientEngine() {
+    return engine(true);
+  }
+
+  /** An engine that refuses a client without a certificate. */
+  public SSLEngine serverEngine() {
+    SSLEngine engine = engine(false);
+    engine.setNeedClientAuth(true);
+    return engine;
+  }
+
+  private SSLEngine engine(boolean client) {
+    SSLEngine engine = context.createSSLEngine();
+    engine.setUseClientMode(client);
+    engine.setEnabledProtocols(new String[] {"TLSv1.3"});
+    return engine;
+  }
+
+  /** When the certificate that a new connection would use expires. */
+  public Instant expiry() {
+    X509Certificate own = current().chain().getFirst();
+    return own.getNotAfter().toInstant();
+  }
+
+  private synchronized HostCertificate current() {
+    List<String> now = fileVersions();
+    if (!now.equals(fileVersions)) {
+      fileVersions = now;
+      try {
+        certificate = HostCertificate.load(directory);
+        LOG.info("loaded the renewed certificate in {}; it expires at {}", directory, expiry());
+      } catch (IOException e) {
+        LOG.warn("the previous certificate stays in use: {}", e.getMessage());
+      }
+    }
+    return certificate;
+  }
+
+  /** The change time also moves with a chmod, and with a copy that preserves the file's times. */
+  private List<String> fileVersions() {
+    return Stream.of(HOST_FILE, AUTHORITY_FILE)
+        .map(name -> {
+          try {
+            return Files.readAttributes(directory.resolve(name), "unix:ctime,ino,size,mode")
+                .toString();
+          } catch (IOException e) {
+            return e.toString(); // loading reports it
+          }
+        })
+        .toList();
+  }
+}

@@ -1,0 +1,98 @@
+package io.polarj.platform.net.tls;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The certificates and the PKCS #8 private key in a PEM file. Every error names the file. */
+public final class Pem {
+  public static final String CERTIFICATE = "CERTIFICATE";
+  public static final String PRIVATE_KEY = "PRIVATE KEY";
+  private static final int MAX_BYTES = 1 << 20;
+
+  private final Path file;
+  private final String text;
+
+  private Pem(Path file, String text) {
+    this.file = file;
+    this.text = text;
+  }
+
+  public static Pem read(Path file) throws IOException {
+    try (var input = Files.newInputStream(file)) {
+      return new Pem(file, new String(input.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1));
+    } catch (NoSuchFileException e) {
+      throw new IOException(file + " is missing", e);
+    } catch (IOException e) {
+      throw new IOException("cannot read " + file + " (" + e + ")", e);
+    }
+  }
+
+  public static String block(String label, byte[] der) {
+    String base64 = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
+    return "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n".formatted(label, base64);
+  }
+
+  /** Returns at least one certificate. */
+  public List<X509Certificate> certificates() throws IOException {
+    List<X509Certificate> certificates = new ArrayList<>();
+    try {
+      CertificateFactory factory = CertificateFactory.getInstance("X.509");
+      for (byte[] der : blocks(CERTIFICATE)) {
+        certificates.add(
+            (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(der)));
+      }
+    } catch (CertificateException e) {
+      throw new IOException(file + " holds a damaged certificate", e);
+    }
+    return List.copyOf(certificates);
+  }
+
+  /** Returns the key of the first certificate. Refuses a file that other users can access. */
+  public PrivateKey privateKey() throws IOException {
+    if (!PosixFilePermissions.toString(Files.getPosixFilePermissions(file)).endsWith("------")) {
+      throw new IOException(
+          "%1$s holds a private key and is open to other users (run `chmod 600 %1$s`)"
+              .formatted(file));
+    }
+    try {
+      return KeyFactory.getInstance(certificates().getFirst().getPublicKey().getAlgorithm())
+          .generatePrivate(new PKCS8EncodedKeySpec(blocks(PRIVATE_KEY).getFirst()));
+    } catch (GeneralSecurityException e) {
+      throw new IOException(file + " holds a damaged private key", e);
+    }
+  }
+
+  private List<byte[]> blocks(String label) throws IOException {
+    List<byte[]> blocks;
+    try {
+      blocks =
+          Pattern.compile("-----BEGIN %1$s-----([^-]*)-----END %1$s-----".formatted(label))
+              .matcher(text)
+              .results()
+              .map(match -> Base64.getMimeDecoder().decode(match.group(1)))
+              .toList();
+    } catch (IllegalArgumentException e) {
+      throw new IOException(file + " holds a damaged " + label + " block", e);
+    }
+    if (blocks.isEmpty()) {
+      throw new IOException(file + " holds no complete " + label + " block");
+    }
+    return blocks;
+  }
+}

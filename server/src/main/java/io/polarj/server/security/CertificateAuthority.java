@@ -1,0 +1,164 @@
+package io.polarj.server.security;
+
+import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.platform.net.tls.MutualTls;
+import io.polarj.platform.net.tls.Pem;
+import io.polarj.server.config.Keys;
+import io.polarj.server.config.SecurityDirectory;
+import io.polarj.server.config.StartException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.security.auth.x500.X500Principal;
+
+/**
+ * A cluster's certificate authority: a directory with its key, the cluster's secrets, and one
+ * subdirectory for each host. The authority's key is never in a host's subdirectory. Every file is
+ * replaced atomically, so an interrupted run can be repeated.
+ */
+public final class CertificateAuthority {
+  /** The authority's private key and certificate. */
+  static final String KEY_FILE = "authority.pem";
+
+  private static final Set<String> OWN_FILES =
+      Set.of(KEY_FILE, MutualTls.AUTHORITY_FILE, SecurityDirectory.SECRETS_FILE);
+  private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(30 * 365);
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private final Path directory;
+  private final Certificates signer;
+
+  /** Opens the authority in the directory, and creates it if there is none. */
+  public CertificateAuthority(Path directory) {
+    this.directory = directory;
+    try {
+      if (!exists(directory)) {
+        create();
+      }
+      Pem own = Pem.read(directory.resolve(KEY_FILE));
+      X509Certificate certificate = own.certificates().getFirst();
+      signer =
+          new Certificates(
+              certificate.getSubjectX500Principal(),
+              new KeyPair(certificate.getPublicKey(), own.privateKey()));
+      createIfMissing(
+          MutualTls.AUTHORITY_FILE, Pem.block(Pem.CERTIFICATE, certificate.getEncoded()));
+    } catch (IOException | GeneralSecurityException e) {
+      throw failure(e);
+    }
+  }
+
+  static boolean exists(Path directory) {
+    return Files.exists(directory.resolve(KEY_FILE));
+  }
+
+  private void create() throws IOException, GeneralSecurityException {
+    PrivateFiles.createDirectories(directory);
+    if (Files.exists(directory.resolve(MutualTls.AUTHORITY_FILE))) {
+      throw new IOException(
+          KEY_FILE
+              + " is missing. Name the directory in which the authority was created, or an empty"
+              + " one for a new authority");
+    }
+    createIfMissing(
+        SecurityDirectory.SECRETS_FILE,
+        "# Settings that are the same on every host. polarj.conf overrides them.\n"
+            + (Keys.CTRL_HTTP_TOKEN.name() + " = " + randomHex(24) + "\n")
+            + ("user.root.password = " + randomHex(16) + "\n"));
+    KeyPair keys = Certificates.newKeys();
+    X500Principal name = new X500Principal("CN=PolarJ authority " + randomHex(4));
+    PrivateFiles.write(
+        directory.resolve(KEY_FILE),
+        withKey(keys, new Certificates(name, keys).forAuthority(AUTHORITY_VALIDITY)));
+  }
+
+  private void createIfMissing(String name, String text) throws IOException {
+    if (Files.notExists(directory.resolve(name))) {
+      PrivateFiles.write(directory.resolve(name), text);
+    }
+  }
+
+  /** The hosts that have a certificate, in order. */
+  public List<String> hosts() {
+    try (Stream<Path> entries = Files.list(directory)) {
+      return entries
+          .filter(entry -> Files.exists(entry.resolve(MutualTls.HOST_FILE)))
+          .map(entry -> entry.getFileName().toString())
+          .sorted()
+          .toList();
+    } catch (IOException e) {
+      throw failure(e);
+    }
+  }
+
+  /**
+   * Gives a host a new key and certificate, and returns the directory to copy to it. Without {@code
+   * addresses}, a renewed certificate keeps its present ones.
+   */
+  public Path issue(String host, List<String> addresses, Duration validity) {
+    checkNames(host, addresses);
+    Path bundle = directory.resolve(host);
+    Path file = bundle.resolve(MutualTls.HOST_FILE);
+    try {
+      List<String> names =
+          addresses.isEmpty() && Files.exists(file)
+              ? names(file)
+              : Stream.concat(Stream.of(host), addresses.stream()).toList();
+      PrivateFiles.createDirectories(bundle);
+      for (String shared : List.of(MutualTls.AUTHORITY_FILE, SecurityDirectory.SECRETS_FILE)) {
+        PrivateFiles.write(bundle.resolve(shared), Files.readString(directory.resolve(shared)));
+      }
+      KeyPair keys = Certificates.newKeys();
+      PrivateFiles.write(
+          file, withKey(keys, signer.forHost(host, names, keys.getPublic(), validity)));
+      return bundle;
+    } catch (IOException | GeneralSecurityException e) {
+      throw failure(e);
+    }
+  }
+
+  static void checkNames(String host, List<String> addresses) {
+    if (!host.matches("\\p{Alnum}[\\w.-]{0,63}") || OWN_FILES.contains(host)) {
+      throw new StartException(
+          "'" + host + "' is not a host name: use up to 64 letters, digits, dots and dashes");
+    }
+    for (String address : addresses) {
+      if (!address.matches("\\w[\\w.-]{0,252}|\\p{XDigit}*:\\p{XDigit}*:[\\p{XDigit}:.]*")) {
+        throw new StartException("'" + address + "' is not a host name or an IP address");
+      }
+    }
+  }
+
+  private static List<String> names(Path file) throws IOException, GeneralSecurityException {
+    X509Certificate certificate = Pem.read(file).certificates().getFirst();
+    return Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.<List<?>>of())
+        .stream()
+        .map(typeAndName -> typeAndName.get(1).toString())
+        .toList();
+  }
+
+  private static String withKey(KeyPair keys, String certificate) {
+    return Pem.block(Pem.PRIVATE_KEY, keys.getPrivate().getEncoded()) + certificate;
+  }
+
+  private static String randomHex(int bytes) {
+    byte[] random = new byte[bytes];
+    RANDOM.nextBytes(random);
+    return HexFormat.of().formatHex(random);
+  }
+
+  private StartException failure(Exception e) {
+    String reason = e.getClass() == IOException.class ? e.getMessage() : e.toString();
+    return new StartException("cannot use the authority in " + directory + ": " + reason, e);
+  }
+}

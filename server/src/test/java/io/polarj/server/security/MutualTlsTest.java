@@ -1,0 +1,288 @@
+package io.polarj.server.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.platform.net.Address;
+import io.polarj.platform.net.CodecRegistry;
+import io.polarj.platform.net.Frames;
+import io.polarj.platform.net.Link;
+import io.polarj.platform.net.Message;
+import io.polarj.platform.net.MessageCodec;
+import io.polarj.platform.net.MessageReader;
+import io.polarj.platform.net.MessageWriter;
+import io.polarj.platform.net.TcpNetwork;
+import io.polarj.platform.net.TcpSettings;
+import io.polarj.platform.net.tls.ClusterTrust;
+import io.polarj.platform.net.tls.MutualTls;
+import io.polarj.platform.net.tls.Pem;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+
+/** The transport between roles, with the certificates that the authority issues. */
+final class MutualTlsTest {
+  private static final long CLUSTER = 77;
+  private static final Duration YEAR = Duration.ofDays(365);
+  private static final Duration EXPIRED = Duration.ofHours(-1);
+
+  private record Text(String text) implements Message {}
+
+  private static final class TextCodec implements MessageCodec {
+    @Override
+    public boolean handles(Class<? extends Message> type) {
+      return type == Text.class;
+    }
+
+    @Override
+    public int typeBase() {
+      return 0xfe00;
+    }
+
+    @Override
+    public int encode(Message message, MessageWriter out) {
+      out.putBytes(((Text) message).text().getBytes(StandardCharsets.UTF_8));
+      return typeBase();
+    }
+
+    @Override
+    public Message decode(int typeId, MessageReader in) {
+      return new Text(new String(in.getBytes(), StandardCharsets.UTF_8));
+    }
+  }
+
+  @TempDir Path directory;
+  private final ThreadLoop loop = ThreadLoop.start("tls-test");
+  private final List<TcpNetwork> networks = new ArrayList<>();
+  private final Queue<Message> heard = new ConcurrentLinkedQueue<>();
+  private final BlockingQueue<Message> answers = new LinkedBlockingQueue<>();
+  private final Queue<String> log = new ConcurrentLinkedQueue<>();
+  private final Logger logger = (Logger) LoggerFactory.getLogger("io.polarj.platform.net");
+  private final AppenderBase<ILoggingEvent> appender =
+      new AppenderBase<>() {
+        @Override
+        protected void append(ILoggingEvent event) {
+          log.add(event.getFormattedMessage());
+        }
+      };
+  private CertificateAuthority authority;
+  private Path serverFiles;
+  private boolean hostSockets;
+
+  @BeforeEach
+  void createAuthority() {
+    appender.start();
+    logger.addAppender(appender);
+    authority = new CertificateAuthority(directory.resolve("own"));
+    serverFiles = authority.issue("server", List.of(), YEAR);
+  }
+
+  @AfterEach
+  void stop() {
+    networks.forEach(TcpNetwork::close);
+    loop.close();
+    logger.detachAppender(appender);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void hostsOfOneAuthorityExchangeMessages(boolean unixSockets) throws Exception {
+    hostSockets = unixSockets;
+    Link link = connect(authority.issue("client", List.of(), YEAR), listen(serverFiles));
+    assertEchoes(link, "small");
+    assertEchoes(link, "larger than a TLS record ".repeat(40_000));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void peerWithoutTlsIsRefused(boolean unixSockets) throws Exception {
+    hostSockets = unixSockets;
+    connect(null, listen(serverFiles)).send(new Text("plain"));
+    assertRefused("the peer does not use TLS");
+  }
+
+  @Test
+  void hostWithoutCertificateSaysThatItsPeerUsesTls() throws Exception {
+    connect(serverFiles, listen(null)).send(new Text("secret"));
+    assertRefused("the peer uses TLS, but this host has no certificate");
+    assertRefused("only one side has certificates");
+  }
+
+  @Test
+  void clientWithoutCertificateIsRefused() throws Exception {
+    assertThat(greets(listen(serverFiles), null)).isFalse();
+    assertRefused("the peer presented no certificate");
+  }
+
+  @Test
+  void clientWithForeignCertificateIsRefused() throws Exception {
+    assertThat(greets(listen(serverFiles), unverifiedKeys(foreignFiles()))).isFalse();
+    assertRefused("the certificate of stranger is not a host certificate of this cluster's");
+  }
+
+  @Test
+  void clientWithExpiredCertificateIsRefused() throws Exception {
+    Address server = listen(serverFiles);
+    assertThat(greets(server, unverifiedKeys(authority.issue("late", List.of(), EXPIRED))))
+        .isFalse();
+    assertRefused("the certificate of late expired at");
+    assertThat(greets(server, unverifiedKeys(authority.issue("late", List.of(), YEAR)))).isTrue();
+  }
+
+  @Test
+  void foreignServerGetsNoMessage() throws Exception {
+    connect(serverFiles, listen(foreignFiles())).send(new Text("secret"));
+    assertRefused("the certificate of stranger is not a host certificate");
+  }
+
+  @Test
+  void renewalServesNewConnectionsAndKeepsOpenOnes() throws Exception {
+    Address server = listen(serverFiles);
+    Link open = connect(authority.issue("client", List.of(), YEAR), server);
+    assertEchoes(open, "before");
+    X509Certificate first = presentedBy(server);
+
+    Files.writeString(serverFiles.resolve(MutualTls.HOST_FILE), "-----BEGIN PRIVATE KEY-----\nMEE");
+    assertThat(presentedBy(server)).isEqualTo(first);
+    assertThat(log).anyMatch(line -> line.contains("the previous certificate stays in use"));
+
+    authority.issue("server", List.of("db.example"), YEAR.multipliedBy(2));
+    assertThat(presentedBy(server).getNotAfter()).isAfter(first.getNotAfter());
+    assertEchoes(open, "after");
+  }
+
+  @Test
+  void unusableFilesAreRefusedWithTheirCause() throws Exception {
+    assertUnusable(directory, "host.pem is missing");
+    assertUnusable(authority.issue("late", List.of(), EXPIRED), "of late expired at");
+
+    Path stranger = foreignFiles();
+    Files.writeString(stranger.resolve("ca.pem"), Files.readString(serverFiles.resolve("ca.pem")));
+    assertUnusable(stranger, "is not a host certificate of this cluster's authority");
+
+    Path file = serverFiles.resolve("host.pem");
+    Files.writeString(
+        file,
+        Pem.block(Pem.PRIVATE_KEY, Certificates.newKeys().getPrivate().getEncoded())
+            + Files.readString(file));
+    assertUnusable(serverFiles, "the private key does not belong to the certificate");
+
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
+    assertUnusable(serverFiles, "chmod 600 " + file);
+  }
+
+  private static void assertUnusable(Path files, String reason) {
+    assertThatThrownBy(() -> new MutualTls(files)).hasMessageContaining(reason);
+  }
+
+  private void assertEchoes(Link link, String text) throws InterruptedException {
+    link.send(new Text(text));
+    assertThat(answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new Text(text));
+  }
+
+  private void assertRefused(String reason) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> assertThat(log).anyMatch(line -> line.contains(reason)));
+    assertThat(heard).isEmpty();
+  }
+
+  private Path foreignFiles() {
+    return new CertificateAuthority(directory.resolve("other")).issue("stranger", List.of(), YEAR);
+  }
+
+  /** {@code files} is null for a network without TLS. */
+  private TcpNetwork network(Path files) throws IOException {
+    networks.add(
+        new TcpNetwork(
+            loop,
+            new CodecRegistry(new TextCodec()),
+            TcpSettings.forCluster(CLUSTER).withHostSockets(hostSockets),
+            files == null ? Optional.empty() : Optional.of(new MutualTls(files))));
+    return networks.getLast();
+  }
+
+  private Address listen(Path files) throws IOException {
+    TcpNetwork network = network(files);
+    network.listen(
+        new Address("127.0.0.1", 0),
+        (from, message) -> {
+          heard.add(message);
+          from.send(message);
+        });
+    return network.localAddress();
+  }
+
+  private Link connect(Path files, Address server) throws IOException {
+    return network(files).connect(server, (_, message) -> answers.add(message));
+  }
+
+  private SSLSocket socket(Address server, KeyManager keys) throws IOException {
+    ClusterTrust trust = ClusterTrust.of(directory.resolve("own/ca.pem"));
+    return (SSLSocket)
+        MutualTls.context(keys, trust)
+            .getSocketFactory()
+            .createSocket(server.host(), server.port());
+  }
+
+  /** Whether the server answers the hello of a client with these keys. */
+  private boolean greets(Address server, KeyManager keys) {
+    try (SSLSocket socket = socket(server, keys)) {
+      socket
+          .getOutputStream()
+          .write(ByteBufUtil.getBytes(Frames.hello(UnpooledByteBufAllocator.DEFAULT, CLUSTER)));
+      return socket.getInputStream().read() >= 0;
+    } catch (IOException refused) {
+      return false;
+    }
+  }
+
+  private X509Certificate presentedBy(Address server) throws Exception {
+    try (SSLSocket socket = socket(server, unverifiedKeys(directory.resolve("own/client")))) {
+      return (X509Certificate) socket.getSession().getPeerCertificates()[0];
+    }
+  }
+
+  private static KeyManager unverifiedKeys(Path files) throws Exception {
+    Pem pem = Pem.read(files.resolve(MutualTls.HOST_FILE));
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    char[] password = {'x'};
+    store.setKeyEntry(
+        "own", pem.privateKey(), password, pem.certificates().toArray(Certificate[]::new));
+    KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
+    factory.init(store, password);
+    return factory.getKeyManagers()[0];
+  }
+}
