@@ -9,6 +9,7 @@ import io.polarj.bench.jdbc.TimedWorkload;
 import io.polarj.bench.jdbc.Workload;
 import io.polarj.bench.sysbench.SysbenchOptions;
 import io.polarj.bench.tpcc.TpccOptions;
+import io.polarj.bench.tpch.TpchOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,6 +122,7 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Mixin private SysbenchOptions sysbench;
   @Mixin private TpccOptions tpcc;
+  @Mixin private TpchOptions tpch;
   @Mixin private ClientOptions client;
 
   @Override
@@ -207,7 +209,8 @@ public final class CompareCommand implements Callable<Integer> {
     List<Workload> available = new ArrayList<>(sysbench.workloads(arguments));
     available.add(tpcc.workload(arguments));
     int rows = arguments.between(1, 1_000_000_000, largeTableSize, "--large-table-size");
-    List<TimedWorkload> timed = List.of(sysbench.largeTable(rows, arguments));
+    List<TimedWorkload> timed =
+        List.of(sysbench.largeTable(rows, arguments), tpch.workload(arguments));
     List<String> names =
         Stream.concat(
                 available.stream().map(Workload::name), timed.stream().map(TimedWorkload::name))

@@ -1,0 +1,106 @@
+package io.polarj.bench.tpch;
+
+import static java.util.stream.Collectors.joining;
+
+import io.polarj.bench.jdbc.Dataset;
+import io.polarj.bench.jdbc.Endpoint;
+import io.polarj.bench.jdbc.MultiRowInsert;
+import io.polarj.bench.jdbc.ParallelTasks;
+import io.trino.tpch.TpchColumn;
+import io.trino.tpch.TpchColumnType;
+import io.trino.tpch.TpchEntity;
+import io.trino.tpch.TpchTable;
+import java.io.PrintStream;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.StringJoiner;
+
+/** The eight TPC-H tables. The specification fixes their contents, so the seed has no effect. */
+record TpchDataset(double scale) implements Dataset {
+  private record Table(TpchTable<?> source, String primaryKey, List<String> indexes) {
+    Table(TpchTable<?> source, String primaryKey, String... indexes) {
+      this(source, primaryKey, List.of(indexes));
+    }
+
+    String name() {
+      return source.getTableName();
+    }
+  }
+
+  private static final List<Table> TABLES =
+      List.of(
+          new Table(TpchTable.REGION, "r_regionkey"),
+          new Table(TpchTable.NATION, "n_nationkey", "n_regionkey"),
+          new Table(TpchTable.SUPPLIER, "s_suppkey", "s_nationkey"),
+          new Table(TpchTable.CUSTOMER, "c_custkey", "c_nationkey"),
+          new Table(TpchTable.PART, "p_partkey"),
+          new Table(TpchTable.PART_SUPPLIER, "ps_partkey, ps_suppkey", "ps_suppkey"),
+          new Table(TpchTable.ORDERS, "o_orderkey", "o_custkey"),
+          new Table(
+              TpchTable.LINE_ITEM,
+              "l_orderkey, l_linenumber",
+              "l_partkey, l_suppkey",
+              "l_suppkey"));
+
+  @Override
+  public List<String> tables() {
+    return TABLES.stream().map(Table::name).toList();
+  }
+
+  @Override
+  public void load(Endpoint endpoint, int threads, long seed, PrintStream out)
+      throws SQLException, InterruptedException {
+    endpoint.createDatabase();
+    ParallelTasks.run(
+        TABLES.reversed().stream()
+            .<ParallelTasks.Task>map(table -> () -> load(endpoint, table, out))
+            .toList(),
+        threads,
+        _ -> {});
+  }
+
+  private void load(Endpoint endpoint, Table table, PrintStream out) throws SQLException {
+    out.println("Loading table '" + table.name() + "'...");
+    try (Connection connection = endpoint.connect();
+        Statement statement = connection.createStatement()) {
+      String columns =
+          table.source.getColumns().stream().map(TpchDataset::definition).collect(joining(", "));
+      statement.execute(
+          "CREATE TABLE %s (%s, PRIMARY KEY (%s))"
+              .formatted(table.name(), columns, table.primaryKey));
+      MultiRowInsert insert = new MultiRowInsert(statement, table.name());
+      for (TpchEntity row : table.source.createGenerator(scale, 1, 1)) {
+        insert.add(literals(table.source, row));
+      }
+      insert.flush();
+      for (String index : table.indexes) {
+        statement.execute("ALTER TABLE %s ADD INDEX (%s)".formatted(table.name(), index));
+      }
+      statement.execute("ANALYZE TABLE " + table.name());
+    }
+  }
+
+  private static String definition(TpchColumn<?> column) {
+    String type =
+        switch (column.getType().getBase()) {
+          case IDENTIFIER, INTEGER -> "INT";
+          case DOUBLE -> "DECIMAL(15,2)";
+          case DATE -> "DATE";
+          case VARCHAR -> "VARCHAR(" + column.getType().getPrecision().orElseThrow() + ")";
+        };
+    return column.getColumnName() + " " + type + " NOT NULL";
+  }
+
+  private static String literals(TpchTable<?> table, TpchEntity row) {
+    String[] fields = row.toLine().split("\\|", -1);
+    StringJoiner literals = new StringJoiner(",");
+    for (int i = 0; i < table.getColumns().size(); i++) {
+      TpchColumnType.Base type = table.getColumns().get(i).getType().getBase();
+      boolean quoted = type == TpchColumnType.Base.VARCHAR || type == TpchColumnType.Base.DATE;
+      literals.add(quoted ? "'" + fields[i].replace("'", "''") + "'" : fields[i]);
+    }
+    return literals.toString();
+  }
+}
