@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.server.PolarCtrlServer;
 import io.polarj.polarctrl.state.Operator;
@@ -25,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,18 +81,37 @@ public final class AdminServer implements AutoCloseable {
       String token,
       AdminExtension extension)
       throws IOException {
-    HttpServer http = HttpServer.create(address, BACKLOG);
+    return start(ctrl, address, aliases, token, extension, Optional.empty());
+  }
+
+  /** Serves HTTPS instead of HTTP if {@code tls} is present. */
+  public static AdminServer start(
+      PolarCtrlServer ctrl,
+      InetSocketAddress address,
+      List<String> aliases,
+      String token,
+      AdminExtension extension,
+      Optional<SSLContext> tls)
+      throws IOException {
+    HttpServer http =
+        tls.isEmpty() ? HttpServer.create(address, BACKLOG) : https(address, tls.get());
     AdminServer server =
         new AdminServer(
             ctrl,
             http,
-            new SameOrigin(address, aliases),
+            new SameOrigin(address, aliases, tls.isPresent()),
             new TokenPolicy(token, address.getAddress()),
             extension);
     http.setExecutor(server.threads);
     http.createContext("/", server::serve);
     http.start();
     return server;
+  }
+
+  private static HttpServer https(InetSocketAddress address, SSLContext tls) throws IOException {
+    HttpsServer https = HttpsServer.create(address, BACKLOG);
+    https.setHttpsConfigurator(new HttpsConfigurator(tls));
+    return https;
   }
 
   public InetSocketAddress address() {

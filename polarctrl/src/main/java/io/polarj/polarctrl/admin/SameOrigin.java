@@ -26,11 +26,15 @@ final class SameOrigin {
   /** Off loopback, address translation can give the server addresses that it does not know. */
   private final boolean anyAddress;
 
-  SameOrigin(InetSocketAddress bound, List<String> aliases) {
+  /** Over HTTPS, the browser has already compared the name with the server's certificate. */
+  private final boolean anyName;
+
+  SameOrigin(InetSocketAddress bound, List<String> aliases, boolean https) {
+    anyName = https;
     names.addAll(List.of("localhost", "127.0.0.1", "[::1]", bound.getHostString()));
     names.addAll(aliases);
     anyAddress = !bound.getAddress().isLoopbackAddress();
-    if (anyAddress) {
+    if (anyAddress && !anyName) {
       try {
         InetAddress self = InetAddress.getLocalHost();
         names.addAll(List.of(self.getHostName(), self.getCanonicalHostName()));
@@ -55,6 +59,6 @@ final class SameOrigin {
   }
 
   private boolean isOwn(String name) {
-    return names.contains(name) || (anyAddress && IP_ADDRESS.matcher(name).matches());
+    return anyName || names.contains(name) || (anyAddress && IP_ADDRESS.matcher(name).matches());
   }
 }

@@ -14,9 +14,9 @@ import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.node.NodeRow;
 import io.polarj.server.role.Networks;
+import io.polarj.server.security.AdminPort;
 import io.polarj.sql.monitor.LatencyHistogram;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -58,16 +58,15 @@ public final class WebConsole implements AdminExtension {
     }
     String host = settings.get(Keys.CTRL_HTTP_HOST);
     String line =
-        "console              http://%s:%d/"
-            .formatted(
-                host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host,
-                cluster.adminPort());
-    if (!settings.get(Keys.CTRL_HTTP_TOKEN).isEmpty()) {
-      return line + "   (the password is ctrl.http.token)";
+        "console              " + AdminPort.url(host, cluster.adminPort(), settings) + "/";
+    if (AdminPort.isOpen(host, settings)) {
+      return line
+          + "   (disabled until ctrl.http.token is set)\nwarning: "
+          + AdminPort.OPEN_WARNING;
     }
-    return new InetSocketAddress(host, 0).getAddress().isLoopbackAddress()
+    return settings.get(Keys.CTRL_HTTP_TOKEN).isEmpty()
         ? line
-        : line + "   (disabled until ctrl.http.token is set)";
+        : line + "   (the password is ctrl.http.token)";
   }
 
   @Override

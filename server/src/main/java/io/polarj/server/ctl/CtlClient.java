@@ -2,6 +2,7 @@ package io.polarj.server.ctl;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
 import java.net.URI;
@@ -9,37 +10,42 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
 
 /** PolarCtrl's admin API as the tools use it; every failure is one sentence for the user. */
 public final class CtlClient implements AutoCloseable {
   static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration PATIENCE = Duration.ofSeconds(15);
-  private final HttpClient http =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(3))
-          .build();
+  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
+  static final String UNREACHABLE_ADVICE =
+      "reads and writes continue without it. Is the cluster up, and its setting ctrl.http.host"
+          + " not off? Give another address with --ctrl HOST:PORT, and add --ca if the cluster"
+          + " has certificates";
+  private final HttpClient http;
   private final String base;
   private final String advice;
   private final String token;
 
-  /** {@code base} is HOST:PORT. */
+  /** {@code base} is HOST:PORT. The credentials come from the environment. */
   public CtlClient(String base) {
-    this(base, System.getenv().getOrDefault("POLARJ_TOKEN", "").strip());
+    this(base, AdminCredentials.ofEnvironment(Optional.empty()), UNREACHABLE_ADVICE);
   }
 
-  CtlClient(String base, String token) {
-    this(
-        base,
-        token,
-        "reads and writes continue without it. Is the cluster up, and its setting"
-            + " ctrl.http.host not off? Give another address with --ctrl HOST:PORT");
+  /** A client with the token and certificates of a cluster's settings. */
+  public static CtlClient of(String base, Settings settings) {
+    return new CtlClient(base, AdminCredentials.of(settings), UNREACHABLE_ADVICE);
   }
 
-  /** {@code advice}: what to think of when nobody answers. */
-  CtlClient(String base, String token, String advice) {
-    this.token = token;
-    this.base = "http://" + base;
+  /** {@code advice} ends the error message if the server does not answer. */
+  CtlClient(String base, AdminCredentials credentials, String advice) {
+    HttpClient.Builder builder =
+        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_LIMIT);
+    credentials.tls().ifPresent(builder::sslContext);
+    String scheme = credentials.tls().isPresent() ? "https://" : "http://";
+    this.http = builder.build();
+    this.token = credentials.token();
+    this.base = scheme + base;
     this.advice = advice;
   }
 
@@ -87,6 +93,9 @@ public final class CtlClient implements AutoCloseable {
     HttpResponse<String> response;
     try {
       response = http.send(request.timeout(PATIENCE).build(), HttpResponse.BodyHandlers.ofString());
+    } catch (SSLException e) {
+      throw new StartException(
+          "no TLS connection to %s (%s); see docs/SECURITY.md".formatted(base, e.getMessage()), e);
     } catch (IOException e) {
       throw new StartException(
           "polarctrl can't be reached at "

@@ -6,6 +6,7 @@ import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** Which PolarCtrl is meant, and how its answers are shown. */
@@ -22,6 +23,14 @@ final class CtlTarget {
       paramLabel = "HOST:PORT",
       description = "The admin API of PolarCtrl; no data directory is needed then.")
   private String address;
+
+  @Option(
+      names = "--ca",
+      paramLabel = "FILE",
+      description =
+          "With --ctrl: use HTTPS, and verify PolarCtrl against the cluster's ca.pem (default:"
+              + " POLARJ_CA). The token is read from POLARJ_TOKEN.")
+  private Path authority;
 
   @Option(names = "--json", description = "Print PolarCtrl's response as JSON.")
   private boolean json;
@@ -40,7 +49,15 @@ final class CtlTarget {
   }
 
   CtlClient open() {
-    return address != null ? new CtlClient(address) : local(data());
+    if (address == null && authority != null) {
+      throw new StartException("--ca requires --ctrl HOST:PORT");
+    }
+    return address == null
+        ? local(data())
+        : new CtlClient(
+            address,
+            AdminCredentials.ofEnvironment(Optional.ofNullable(authority)),
+            CtlClient.UNREACHABLE_ADVICE);
   }
 
   static CtlClient local(Path data) {
@@ -56,12 +73,11 @@ final class CtlTarget {
     String host = settings.get(Keys.CTRL_HTTP_HOST);
     String reachable = host.equals("0.0.0.0") ? "127.0.0.1" : host;
     String admin = reachable + ":" + cluster.adminPort();
-    String token = settings.get(Keys.CTRL_HTTP_TOKEN);
     return DataDirectory.inUse(data)
-        ? new CtlClient(admin, token)
+        ? CtlClient.of(admin, settings)
         : new CtlClient(
             admin,
-            token,
+            AdminCredentials.of(settings),
             "nothing runs in %1$s: `polarj up --data %1$s` starts it".formatted(data));
   }
 }

@@ -3,6 +3,7 @@ package io.polarj.server.role;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Network;
+import io.polarj.platform.net.tls.MutualTls;
 import io.polarj.polarctrl.admin.AdminExtension;
 import io.polarj.polarctrl.admin.AdminServer;
 import io.polarj.polarctrl.jdbc.JdbcCtrlStore;
@@ -14,6 +15,8 @@ import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.security.AdminPort;
+import io.polarj.server.security.ClusterSecurity;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -111,6 +114,10 @@ public final class PolarCtrlRole implements Role {
   private void listen(Settings settings, AdminExtension console) {
     String host = settings.get(Keys.CTRL_HTTP_HOST);
     InetSocketAddress address = new InetSocketAddress(host, cluster.adminPort());
+    AdminPort.requireToken(host, settings);
+    if (AdminPort.isOpen(host, settings)) {
+      LOG.warn(AdminPort.OPEN_WARNING);
+    }
     try {
       running.push(
           AdminServer.start(
@@ -118,8 +125,9 @@ public final class PolarCtrlRole implements Role {
               address,
               settings.get(Keys.CTRL_HTTP_NAMES),
               settings.get(Keys.CTRL_HTTP_TOKEN),
-              console));
-      api = ", admin http://" + host + ":" + cluster.adminPort();
+              console,
+              ClusterSecurity.tls(settings).map(MutualTls::context)));
+      api = ", admin " + AdminPort.url(host, cluster.adminPort(), settings);
     } catch (IOException e) {
       throw new StartException(
           "polarctrl: the admin API can't listen at "

@@ -1,0 +1,46 @@
+package io.polarj.server.security;
+
+import io.polarj.server.config.Keys;
+import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+
+/** How a cluster's settings protect its admin port. */
+public final class AdminPort {
+  public static final String OPEN_WARNING =
+      "the admin API is open to the network, and any client can delete the database; set"
+          + " ctrl.http.token";
+
+  private AdminPort() {}
+
+  /** The admin port's URL, without a path. A cluster with certificates uses HTTPS. */
+  public static String url(String host, int port, Settings settings) {
+    return "%s://%s:%d"
+        .formatted(
+            settings.get(Keys.SECURITY_DIRECTORY).isEmpty() ? "http" : "https",
+            host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host,
+            port);
+  }
+
+  /** Whether the port accepts requests from other hosts without a token. */
+  public static boolean isOpen(String boundHost, Settings settings) {
+    InetAddress bound = new InetSocketAddress(boundHost, 0).getAddress();
+    return settings.get(Keys.CTRL_HTTP_TOKEN).isEmpty()
+        && bound != null
+        && !bound.isLoopbackAddress();
+  }
+
+  /**
+   * Refuses an open port in a cluster with certificates. A one-host cluster without them may have
+   * one, because earlier releases had no token and their settings remain valid.
+   */
+  public static void requireToken(String boundHost, Settings settings) {
+    if (isOpen(boundHost, settings) && !settings.get(Keys.SECURITY_DIRECTORY).isEmpty()) {
+      throw new StartException(
+          "the admin API needs a token off loopback: set ctrl.http.token, or copy secrets.conf"
+              + " from `polarj certs` into "
+              + settings.get(Keys.SECURITY_DIRECTORY));
+    }
+  }
+}
