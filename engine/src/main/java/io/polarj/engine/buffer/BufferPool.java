@@ -6,12 +6,14 @@ import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageOps;
 import io.polarj.engine.page.PageType;
+import io.polarj.engine.redo.RedoGroup;
 import io.polarj.platform.memory.LazyMemory;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
@@ -149,6 +151,12 @@ public final class BufferPool implements AutoCloseable {
 
   /** The pool's values of SHOW STATUS. */
   public Map<String, Long> counters() {
+    Map<String, Long> counters = new TreeMap<>(pending.counters());
+    counters.putAll(pageCounters());
+    return counters;
+  }
+
+  private Map<String, Long> pageCounters() {
     return Map.of(
         "Innodb_buffer_pool_pages_total",
         (long) frameCount(),
@@ -181,7 +189,7 @@ public final class BufferPool implements AutoCloseable {
    */
   public Frame fixNew(long pageId) {
     requests.increment();
-    return fix(pageId, pending.of(pageId) != null);
+    return fix(pageId, pending.contains(pageId));
   }
 
   private Frame fix(long pageId, boolean read) {
@@ -270,11 +278,10 @@ public final class BufferPool implements AutoCloseable {
     flushList.dirtied(frame, startLsn);
   }
 
-  /** Applies a change to a cached page, exclusively latched, unless it has it already. */
-  public void applyTo(Frame frame, PendingRedo.Change change) {
-    if (frame.loadError == null && change.endLsn() > PageBytes.lsn(frame.memory)) {
-      PageOps.apply(
-          frame.memory, change.bytes(), change.offset(), change.length(), change.endLsn());
+  /** Applies a group's operations to an exclusively latched page, unless it has them already. */
+  public void applyTo(Frame frame, RedoGroup group, int offset, int length) {
+    if (frame.loadError == null && group.endLsn() > PageBytes.lsn(frame.memory)) {
+      PageOps.apply(frame.memory, group.bytes(), offset, length, group.endLsn());
     }
   }
 
@@ -384,7 +391,7 @@ public final class BufferPool implements AutoCloseable {
    */
   public void dropSpace(int spaceId, boolean unlink) {
     Tablespace space = tablespaces.forget(spaceId);
-    pending.removeIf(pageId -> PageId.space(pageId) == spaceId);
+    pending.dropSpace(spaceId);
     for (Frame frame : frames) {
       long pageId = frame.pageId;
       if (pageId == PageId.NONE || PageId.space(pageId) != spaceId || !frame.tryTake()) {
@@ -412,6 +419,7 @@ public final class BufferPool implements AutoCloseable {
   @Override
   public void close() {
     readAhead.close();
+    pending.close();
     arena.close();
   }
 }

@@ -4,10 +4,8 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.page.PageBytes;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
-import io.polarj.engine.page.PageOps;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
-import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
@@ -30,7 +28,7 @@ final class PageLoader {
   }
 
   /** A load in progress. {@code changes} is null if the page has no pending redo. */
-  record Load(Frame frame, long pageId, Source source, List<PendingRedo.Change> changes) {}
+  record Load(Frame frame, long pageId, Source source, PendingRedo.Changes changes) {}
 
   private final Tablespaces tablespaces;
   private final PendingRedo pending;
@@ -54,12 +52,10 @@ final class PageLoader {
    */
   Load begin(Frame frame, long pageId) {
     boolean inheritable = inherited.take(pageId);
-    List<PendingRedo.Change> changes = pending.of(pageId);
-    for (int i = changes == null ? -1 : changes.size() - 1; i >= 0; i--) {
-      if (changes.get(i).isInit()) {
-        frame.memory.fill((byte) 0);
-        return new Load(frame, pageId, Source.REDO, changes.subList(i, changes.size()));
-      }
+    PendingRedo.Changes changes = pending.of(pageId);
+    if (changes != null && changes.initializes()) {
+      frame.memory.fill((byte) 0);
+      return new Load(frame, pageId, Source.REDO, changes);
     }
     if (inheritable && inherited.copy(pageId, frame.memory)) {
       copies.increment();
@@ -73,29 +69,25 @@ final class PageLoader {
    * valid image the page is read on its own.
    */
   void finish(Load load, MemorySegment image) {
-    Frame frame = load.frame;
-    if (load.source == Source.STORAGE) {
-      if (image != null && PageBytes.defect(image, load.pageId) == null) {
-        frame.memory.copyFrom(image);
-      } else {
-        readVerified(frame, load.pageId);
+    try (PendingRedo.Changes changes = load.changes) {
+      if (load.source == Source.STORAGE) {
+        if (image != null && PageBytes.defect(image, load.pageId) == null) {
+          load.frame.memory.copyFrom(image);
+        } else {
+          readVerified(load.frame, load.pageId);
+        }
+        readListener.accept(PageBytes.lsn(load.frame.memory));
       }
-      readListener.accept(PageBytes.lsn(frame.memory));
-    }
-    if (load.changes != null) {
-      applyPending(load);
+      if (changes != null) {
+        applyPending(load);
+      }
     }
   }
 
   private void applyPending(Load load) {
-    MemorySegment page = load.frame.memory;
-    boolean applied = false;
-    for (PendingRedo.Change change : load.changes) {
-      if (change.endLsn() > PageBytes.lsn(page)) {
-        PageOps.apply(page, change.bytes(), change.offset(), change.length(), change.endLsn());
-        applied = true;
-      }
-    }
+    long baseLsn = PageBytes.lsn(load.frame.memory);
+    load.changes.applyTo(load.frame.memory);
+    boolean applied = PageBytes.lsn(load.frame.memory) != baseLsn;
     if (recoveryLsn != 0) {
       // An inherited page may already contain changes that storage lacks.
       if (applied || load.source == Source.INHERITED) {

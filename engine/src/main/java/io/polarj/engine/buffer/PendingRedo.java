@@ -1,86 +1,211 @@
 package io.polarj.engine.buffer;
 
-import io.polarj.engine.page.PageOps;
+import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageSet;
+import io.polarj.engine.redo.RedoGroup;
+import io.polarj.platform.spill.SpillSpace;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongPredicate;
+import java.util.Map;
+import java.util.function.Consumer;
 
 /**
- * Redo of pages that are not (or not certainly) as new in storage: recovery's whole log, a
- * replica's changes that the primary has not flushed. Applied to a page when it is read, before
- * anybody sees it. Records of a page are in LSN order.
+ * Redo that the stored pages may lack: the log that recovery has scanned, or the changes that a
+ * replica's primary has not flushed. A page receives its changes when it is loaded.
+ *
+ * <p>The redo lies outside the heap in {@link RedoSegment}s, which spill to temporary files beyond
+ * a memory limit. The heap holds one bit per page. Thread-safe.
  */
-public final class PendingRedo {
-  /** What one group did to one page: a range of the group's bytes. */
-  public record Change(long startLsn, long endLsn, byte[] bytes, int offset, int length) {
-    boolean isInit() {
-      return PageOps.beginsWithInit(bytes, offset, length);
+public final class PendingRedo implements AutoCloseable {
+  /** A segment that a reader has pinned, and a link or offset in it as of that moment. */
+  private record Pin(RedoSegment segment, int mark) {}
+
+  /** The changes of one page. They survive {@link #dropBelow} until this object is closed. */
+  final class Changes implements AutoCloseable {
+    private final long pageId;
+    private final List<Pin> chains;
+    private long initLsn;
+
+    private Changes(long pageId, List<Pin> chains) {
+      this.pageId = pageId;
+      this.chains = chains;
+      for (int i = chains.size() - 1; i >= 0 && initLsn == 0; i--) {
+        initLsn = chains.get(i).segment.initLsn(pageId, chains.get(i).mark);
+      }
+    }
+
+    /** Whether the changes build the page from scratch, so that it need not be read. */
+    boolean initializes() {
+      return initLsn != 0;
+    }
+
+    /** Applies the changes above the page's LSN. If they initialize it, the page must be zeros. */
+    void applyTo(MemorySegment page) {
+      for (Pin chain : chains) {
+        chain.segment.apply(pageId, chain.mark, initLsn - 1, page);
+      }
+    }
+
+    @Override
+    public void close() {
+      unpin(chains);
     }
   }
 
-  private final ConcurrentHashMap<Long, List<Change>> pages = new ConcurrentHashMap<>();
+  private final SegmentMemory memory;
+  private final Deque<RedoSegment> segments = new ArrayDeque<>();
 
-  /** Adds in LSN order; one thread at a time. */
-  public void add(long pageId, Change change) {
-    pages.compute(
-        pageId,
-        (_, known) -> {
-          List<Change> list = known == null ? new ArrayList<>(2) : known;
-          list.add(change);
-          return list;
-        });
+  /** Recovery removes each page once it is loaded. A replica keeps a superset. */
+  private final PageSet pages = new PageSet();
+
+  private volatile boolean empty = true;
+
+  public PendingRedo(long memoryLimitBytes, SpillSpace spill) {
+    memory = new SegmentMemory(memoryLimitBytes, spill);
   }
 
-  /** The page's changes, or null. */
-  List<Change> of(long pageId) {
-    List<Change>[] copy = new List[1];
-    pages.computeIfPresent(
-        pageId,
-        (_, known) -> {
-          copy[0] = List.copyOf(known);
-          return known;
+  /** Adds the next group of the log. Throws {@code StorageFailure} if it cannot be spilled. */
+  public synchronized void add(RedoGroup group) {
+    if (segments.isEmpty() || !segments.getLast().accepts(group)) {
+      segments.add(new RedoSegment(memory.acquire(), group.startLsn()));
+    }
+    RedoSegment segment = segments.getLast();
+    int start = segment.append(group.bytes());
+    group.visit(
+        new RedoGroup.Visitor() {
+          @Override
+          public void page(long pageId, byte[] bytes, int offset, int length) {
+            segment.link(pageId, start + offset);
+            pages.add(pageId);
+          }
+
+          @Override
+          public void logical(int type, byte[] payload) {
+            // Only pages are indexed.
+          }
+
+          @Override
+          public void structureChange(long indexId) {
+            // Only pages are indexed.
+          }
         });
-    return copy[0];
+    if (empty && pages.size() > 0) {
+      empty = false;
+    }
   }
 
-  void remove(long pageId) {
+  boolean contains(long pageId) {
+    if (empty) {
+      return false;
+    }
+    synchronized (this) {
+      return pages.contains(pageId);
+    }
+  }
+
+  /** The page's changes, which the caller must close, or null. */
+  Changes of(long pageId) {
+    if (empty) {
+      return null;
+    }
+    List<Pin> chains = new ArrayList<>();
+    synchronized (this) {
+      if (!pages.contains(pageId)) {
+        return null;
+      }
+      for (RedoSegment segment : segments) {
+        int link = segment.newestLink(pageId);
+        if (link != 0) {
+          chains.add(pin(segment, link));
+        }
+      }
+    }
+    return new Changes(pageId, chains);
+  }
+
+  /** Passes the groups from the LSN on to the action, in order. */
+  public void forEachGroup(long fromLsn, Consumer<RedoGroup> action) {
+    List<Pin> pinned;
+    synchronized (this) {
+      pinned = segments.stream().map(segment -> pin(segment, segment.redoBytes())).toList();
+    }
+    try {
+      pinned.forEach(pin -> pin.segment.forEachGroup(fromLsn, pin.mark, action));
+    } finally {
+      unpin(pinned);
+    }
+  }
+
+  private static Pin pin(RedoSegment segment, int mark) {
+    segment.references++;
+    return new Pin(segment, mark);
+  }
+
+  private synchronized void unpin(List<Pin> pinned) {
+    pinned.forEach(pin -> release(pin.segment));
+  }
+
+  private void release(RedoSegment segment) {
+    if (--segment.references == 0) {
+      memory.release(segment.block);
+    }
+  }
+
+  /** Recovery has applied the page's changes. */
+  synchronized void remove(long pageId) {
     pages.remove(pageId);
+    empty = pages.size() == 0;
   }
 
-  /** Forgets a tablespace's pages. */
-  public void removeIf(LongPredicate pageIds) {
-    pages.keySet().removeIf(pageIds::test);
+  /** Forgets the changes of a tablespace. */
+  public synchronized void dropSpace(int spaceId) {
+    pages.removeSpace(spaceId);
+    empty = pages.size() == 0;
   }
 
+  /** Drops the segments that end at or below the LSN: storage has their changes. */
+  public synchronized void dropBelow(long lsn) {
+    while (!segments.isEmpty() && segments.getFirst().endLsn() <= lsn) {
+      release(segments.removeFirst());
+    }
+    if (segments.isEmpty()) {
+      pages.clear();
+      empty = true;
+    }
+  }
+
+  /** Whether no page has changes. */
   public boolean isEmpty() {
-    return pages.isEmpty();
+    return empty;
   }
 
-  public int pageCount() {
+  public synchronized long pageCount() {
     return pages.size();
   }
 
-  /** Ids of the pages that have changes now. */
-  public long[] pageIds() {
-    return pages.keySet().stream().mapToLong(Long::longValue).toArray();
+  /** The lowest page id from {@code from} on that has changes, or {@link PageId#NONE}. */
+  public synchronized long nextPage(long from) {
+    return pages.next(from);
   }
 
-  /** Drops changes that ended at or below the LSN: storage has them. */
-  public void dropBelow(long lsn) {
-    for (Long pageId : pages.keySet()) {
-      pages.computeIfPresent(
-          pageId,
-          (_, known) -> {
-            int from = 0;
-            while (from < known.size() && known.get(from).endLsn() <= lsn) {
-              from++;
-            }
-            if (from == 0) {
-              return known;
-            }
-            return from == known.size() ? null : new ArrayList<>(known.subList(from, known.size()));
-          });
-    }
+  /** The values for SHOW STATUS. */
+  public synchronized Map<String, Long> counters() {
+    return Map.of(
+        "Polarj_pending_redo_bytes",
+        segments.stream().mapToLong(RedoSegment::redoBytes).sum(),
+        "Polarj_pending_redo_memory_bytes",
+        memory.memoryBytes(),
+        "Polarj_pending_redo_spilled_bytes",
+        memory.spilledBytes());
+  }
+
+  /** Drops all redo and frees its memory. Idempotent. */
+  @Override
+  public synchronized void close() {
+    memory.close();
+    dropBelow(Long.MAX_VALUE);
   }
 }

@@ -1,6 +1,8 @@
 package io.polarj.engine.instance;
 
 import io.polarj.engine.kernel.KernelSettings;
+import io.polarj.platform.spill.SpillSpace;
+import java.nio.file.Path;
 
 /**
  * Settings of an engine.
@@ -11,6 +13,8 @@ import io.polarj.engine.kernel.KernelSettings;
  * @param maxCheckpointAgeBytes how far the checkpoint may be behind before writers wait
  * @param dirtyPercent share of the pool that may be dirty, 1 to 95
  * @param lockWaitSeconds how long a transaction waits for a lock if it does not say otherwise
+ * @param pendingRedoBytes memory for the pending redo of a replica or of recovery
+ * @param spillDirectory where pending redo beyond that memory is kept
  */
 public record EngineConfig(
     long bufferPoolBytes,
@@ -18,7 +22,9 @@ public record EngineConfig(
     int logBufferBytes,
     long maxCheckpointAgeBytes,
     int dirtyPercent,
-    int lockWaitSeconds) {
+    int lockWaitSeconds,
+    long pendingRedoBytes,
+    Path spillDirectory) {
   public EngineConfig {
     require(bufferPoolBytes >= 1 << 20, "bufferPoolBytes", bufferPoolBytes, "at least 1 MiB");
     require(
@@ -42,6 +48,25 @@ public record EngineConfig(
         "lockWaitSeconds",
         lockWaitSeconds,
         "1 to 2^30");
+    require(pendingRedoBytes >= 4 << 20, "pendingRedoBytes", pendingRedoBytes, "at least 4 MiB");
+  }
+
+  public EngineConfig(
+      long bufferPoolBytes,
+      long redoFileBytes,
+      int logBufferBytes,
+      long maxCheckpointAgeBytes,
+      int dirtyPercent,
+      int lockWaitSeconds) {
+    this(
+        bufferPoolBytes,
+        redoFileBytes,
+        logBufferBytes,
+        maxCheckpointAgeBytes,
+        dirtyPercent,
+        lockWaitSeconds,
+        KernelSettings.DEFAULT_PENDING_REDO_BYTES,
+        SpillSpace.inSystemDirectory().directory());
   }
 
   private static void require(boolean ok, String name, long value, String allowed) {
@@ -61,7 +86,14 @@ public record EngineConfig(
 
   public EngineConfig withBufferPoolBytes(long bytes) {
     return new EngineConfig(
-        bytes, redoFileBytes, logBufferBytes, maxCheckpointAgeBytes, dirtyPercent, lockWaitSeconds);
+        bytes,
+        redoFileBytes,
+        logBufferBytes,
+        maxCheckpointAgeBytes,
+        dirtyPercent,
+        lockWaitSeconds,
+        pendingRedoBytes,
+        spillDirectory);
   }
 
   public EngineConfig withLockWaitSeconds(int seconds) {
@@ -71,11 +103,31 @@ public record EngineConfig(
         logBufferBytes,
         maxCheckpointAgeBytes,
         dirtyPercent,
-        seconds);
+        seconds,
+        pendingRedoBytes,
+        spillDirectory);
+  }
+
+  public EngineConfig withPendingRedo(long bytes, Path directory) {
+    return new EngineConfig(
+        bufferPoolBytes,
+        redoFileBytes,
+        logBufferBytes,
+        maxCheckpointAgeBytes,
+        dirtyPercent,
+        lockWaitSeconds,
+        bytes,
+        directory);
   }
 
   KernelSettings kernel() {
     return new KernelSettings(
-        bufferPoolBytes, redoFileBytes, logBufferBytes, maxCheckpointAgeBytes, dirtyPercent);
+        bufferPoolBytes,
+        redoFileBytes,
+        logBufferBytes,
+        maxCheckpointAgeBytes,
+        dirtyPercent,
+        pendingRedoBytes,
+        spillDirectory);
   }
 }

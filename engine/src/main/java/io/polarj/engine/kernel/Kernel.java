@@ -97,7 +97,8 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   public static Kernel open(
       FileSystem fileSystem, KernelSettings settings, Environment environment, WarmStart warm) {
     Tablespaces tablespaces = new Tablespaces(fileSystem, false);
-    PendingRedo pending = new PendingRedo();
+    PendingRedo pending = settings.newPendingRedo();
+    Kernel kernel = null;
     try {
       if (StandbyMarker.read(fileSystem).isPresent()) {
         throw new EngineException.ReadOnly(
@@ -106,7 +107,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
       Checkpoint checkpoint = CheckpointFile.read(fileSystem);
       RedoScan.End end =
           new RedoScan(tablespaces, pending, environment.recoveryListener())
-              .run(fileSystem, checkpoint, warm.groups());
+              .run(fileSystem, checkpoint, warm.redo());
       // The new epoch is durable before anything is written in it: blocks that a torn write left
       // beyond the end can not be taken for the continuation.
       Timelines forked = end.timelines().fork(new SecureRandom().nextLong() >>> 1 | 1, end.lsn());
@@ -115,12 +116,15 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
       if (warm.appliedLsn() < checkpoint.lsn()) {
         warm.pages().close(); // Recovery lacks the redo that these pages are missing.
       }
-      Kernel kernel =
-          new Kernel(fileSystem, settings, environment, tablespaces, pending, begun, end);
+      kernel = new Kernel(fileSystem, settings, environment, tablespaces, pending, begun, end);
       kernel.pool.inherit(warm.pages());
       return kernel;
     } catch (IOException e) {
       throw new EngineException.StorageFailure("the volume cannot be read", e);
+    } finally {
+      if (kernel == null) {
+        pending.close();
+      }
     }
   }
 
@@ -215,10 +219,9 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   }
 
   private void touchPending() {
-    for (long pageId : pending.pageIds()) {
-      if (closed) {
-        return;
-      }
+    for (long pageId = pending.nextPage(0);
+        pageId != PageId.NONE && !closed;
+        pageId = pending.nextPage(pageId + 1)) {
       try {
         pool.unfix(pool.fix(pageId));
       } catch (RuntimeException e) {
@@ -229,6 +232,9 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
               e.toString());
         }
       }
+    }
+    if (pending.isEmpty()) {
+      pending.close();
     }
   }
 
@@ -351,7 +357,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   }
 
   /** Pages whose redo still waits to be applied. */
-  public int pagesToRecover() {
+  public long pagesToRecover() {
     return pending.pageCount();
   }
 

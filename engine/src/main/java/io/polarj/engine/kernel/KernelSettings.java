@@ -1,5 +1,9 @@
 package io.polarj.engine.kernel;
 
+import io.polarj.engine.buffer.PendingRedo;
+import io.polarj.platform.spill.SpillSpace;
+import java.nio.file.Path;
+
 /**
  * Sizes of a kernel.
  *
@@ -8,13 +12,34 @@ package io.polarj.engine.kernel;
  * @param logBufferBytes redo not yet written, a power of two of at least 4 MiB
  * @param maxCheckpointAgeBytes writers wait when the checkpoint is further behind than this
  * @param dirtyPercent share of the pool that may be dirty before flushing goes all out
+ * @param pendingRedoBytes memory for pending redo
+ * @param spillDirectory where pending redo beyond that memory is kept
  */
 public record KernelSettings(
     long bufferPoolBytes,
     long redoFileBytes,
     int logBufferBytes,
     long maxCheckpointAgeBytes,
-    int dirtyPercent) {
+    int dirtyPercent,
+    long pendingRedoBytes,
+    Path spillDirectory) {
+  public static final long DEFAULT_PENDING_REDO_BYTES = 160L << 20;
+
+  public KernelSettings(
+      long bufferPoolBytes,
+      long redoFileBytes,
+      int logBufferBytes,
+      long maxCheckpointAgeBytes,
+      int dirtyPercent) {
+    this(
+        bufferPoolBytes,
+        redoFileBytes,
+        logBufferBytes,
+        maxCheckpointAgeBytes,
+        dirtyPercent,
+        DEFAULT_PENDING_REDO_BYTES,
+        SpillSpace.inSystemDirectory().directory());
+  }
 
   public static KernelSettings defaults() {
     return new KernelSettings(256L << 20, 64L << 20, 16 << 20, 512L << 20, 75);
@@ -27,6 +52,17 @@ public record KernelSettings(
 
   public KernelSettings withBufferPoolBytes(long bytes) {
     return new KernelSettings(
-        bytes, redoFileBytes, logBufferBytes, maxCheckpointAgeBytes, dirtyPercent);
+        bytes,
+        redoFileBytes,
+        logBufferBytes,
+        maxCheckpointAgeBytes,
+        dirtyPercent,
+        pendingRedoBytes,
+        spillDirectory);
+  }
+
+  /** The size limit on the temporary files of queries does not apply: no query may stop a node. */
+  PendingRedo newPendingRedo() {
+    return new PendingRedo(pendingRedoBytes, new SpillSpace(spillDirectory, Long.MAX_VALUE));
   }
 }

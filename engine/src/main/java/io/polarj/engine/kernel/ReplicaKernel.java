@@ -22,9 +22,6 @@ import io.polarj.engine.redo.Timelines;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
@@ -40,11 +37,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
 
   private final FileSystem fileSystem;
   private final Tablespaces tablespaces;
-  private final PendingRedo pending = new PendingRedo();
-
-  /** The groups that {@code pending} refers to, kept for a promotion. */
-  private final Queue<RedoGroup> groups = new ConcurrentLinkedQueue<>();
-
+  private final PendingRedo pending;
   private final BufferPool pool;
   private final TreeLatches treeLatches = new TreeLatches();
   private final RedoReader reader;
@@ -74,6 +67,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
     this.fileSystem = fileSystem;
     this.start = checkpoint;
     tablespaces = new Tablespaces(fileSystem, true);
+    pending = settings.newPendingRedo();
     int frames = (int) Math.max(16, settings.bufferPoolBytes() / PageLayout.PAGE_BYTES);
     pool = new BufferPool(frames, tablespaces, pending, 0);
     reader = new RedoReader(fileSystem, checkpoint.redoFileBytes(), checkpoint.lsn());
@@ -150,7 +144,6 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
   public synchronized long applyTo(long durableLsn) {
     for (RedoGroup group; (group = next(durableLsn)) != null; ) {
       applier.apply(group);
-      groups.add(group);
       appliedLsn = group.endLsn();
     }
     return appliedLsn;
@@ -193,18 +186,15 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
    */
   public void release(long checkpointLsn) {
     pending.dropBelow(Math.min(checkpointLsn, appliedLsn));
-    while (!groups.isEmpty() && groups.peek().endLsn() <= checkpointLsn) {
-      groups.remove();
-    }
   }
 
   /** Lends pages and redo to a primary. This kernel must stay open until {@code release} runs. */
   public WarmStart warmStart(Runnable release) {
-    return new WarmStart(appliedLsn, new ArrayList<>(groups), new InheritedPages(pool, release));
+    return new WarmStart(appliedLsn, pending, new InheritedPages(pool, release));
   }
 
-  /** Pages with redo that is kept. */
-  public int pendingPages() {
+  /** An upper bound on the number of pages that have pending redo. */
+  public long pendingPages() {
     return pending.pageCount();
   }
 

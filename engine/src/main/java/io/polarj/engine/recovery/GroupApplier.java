@@ -3,7 +3,6 @@ package io.polarj.engine.recovery;
 import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.buffer.Frame;
 import io.polarj.engine.buffer.PendingRedo;
-import io.polarj.engine.buffer.PendingRedo.Change;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.redo.RedoGroup;
@@ -20,13 +19,15 @@ import java.util.concurrent.locks.StampedLock;
  * readers take them in the order of their trees, and the applier in the order of the group.
  */
 public final class GroupApplier {
+  /** The operations on one page, as a range of the group's bytes. */
+  private record Change(long pageId, int offset, int length) {}
+
   private final BufferPool pool;
   private final PendingRedo pending;
   private final TreeLatches treeLatches;
   private final LogicalListener listener;
 
   // Of the group at hand.
-  private final List<Long> pageIds = new ArrayList<>();
   private final List<Change> changes = new ArrayList<>();
   private final List<Frame> frames = new ArrayList<>();
   private final List<Change> frameChanges = new ArrayList<>();
@@ -52,10 +53,8 @@ public final class GroupApplier {
       held.add(latch);
     }
     try {
-      for (int i = 0; i < pageIds.size(); i++) {
-        pending.add(pageIds.get(i), changes.get(i));
-      }
-      applyToCached();
+      pending.add(group);
+      applyToCached(group);
     } finally {
       for (int i = 0; i < stamps.length; i++) {
         held.get(i).unlockWrite(stamps[i]);
@@ -68,7 +67,6 @@ public final class GroupApplier {
   }
 
   private void parse(RedoGroup group) {
-    pageIds.clear();
     changes.clear();
     trees.clear();
     logicalTypes.clear();
@@ -77,8 +75,7 @@ public final class GroupApplier {
         new RedoGroup.Visitor() {
           @Override
           public void page(long pageId, byte[] bytes, int offset, int length) {
-            pageIds.add(pageId);
-            changes.add(new Change(group.startLsn(), group.endLsn(), bytes, offset, length));
+            changes.add(new Change(pageId, offset, length));
           }
 
           @Override
@@ -94,20 +91,21 @@ public final class GroupApplier {
         });
   }
 
-  private void applyToCached() {
+  private void applyToCached(RedoGroup group) {
     frames.clear();
     frameChanges.clear();
-    for (int i = 0; i < pageIds.size(); i++) {
-      Frame frame = pool.fixIfCached(pageIds.get(i));
+    for (Change change : changes) {
+      Frame frame = pool.fixIfCached(change.pageId);
       if (frame != null) {
         frames.add(frame);
-        frameChanges.add(changes.get(i));
+        frameChanges.add(change);
       }
     }
     long[] stamps = latchAll();
     try {
       for (int i = 0; i < frames.size(); i++) {
-        pool.applyTo(frames.get(i), frameChanges.get(i));
+        Change change = frameChanges.get(i);
+        pool.applyTo(frames.get(i), group, change.offset, change.length);
       }
     } finally {
       for (int i = 0; i < stamps.length; i++) {

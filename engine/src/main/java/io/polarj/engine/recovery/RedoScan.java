@@ -12,7 +12,6 @@ import io.polarj.engine.redo.Timelines;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,9 +24,11 @@ public final class RedoScan {
   private final LogicalListener listener;
   private final Map<Integer, Boolean> spaces = new HashMap<>();
   private final Set<Integer> missing = new TreeSet<>();
+  private final Set<Integer> absent = new TreeSet<>();
   private final Set<Integer> lost = new TreeSet<>();
   private final Set<Integer> dropped = new TreeSet<>();
   private Timelines timelines;
+  private long scannedLsn;
 
   /**
    * Where the log ends.
@@ -45,23 +46,27 @@ public final class RedoScan {
     this.listener = listener;
   }
 
-  /** {@code cached}: groups of this log that are already in memory, in LSN order. */
-  public End run(FileSystem fileSystem, Checkpoint checkpoint, List<RedoGroup> cached)
+  /** {@code cached}: a part of this log that a replica has in memory, or null. */
+  public End run(FileSystem fileSystem, Checkpoint checkpoint, PendingRedo cached)
       throws IOException {
     timelines = checkpoint.timelines();
-    long lsn = checkpoint.lsn();
-    for (RedoGroup group : cached) {
-      if (group.startLsn() == lsn) {
-        add(group);
-        lsn = group.endLsn();
-      }
+    scannedLsn = checkpoint.lsn();
+    if (cached != null) {
+      cached.forEachGroup(
+          scannedLsn,
+          group -> {
+            if (group.startLsn() == scannedLsn) {
+              add(group);
+            }
+          });
     }
-    try (RedoReader reader = new RedoReader(fileSystem, checkpoint.redoFileBytes(), lsn)) {
+    try (RedoReader reader = new RedoReader(fileSystem, checkpoint.redoFileBytes(), scannedLsn)) {
       for (RedoGroup group; (group = reader.next(Long.MAX_VALUE)) != null; ) {
         add(group);
       }
       reader.checkEndIsPlausible();
       restoreMissingFiles();
+      absent.forEach(pending::dropSpace);
       return new End(
           reader.lsn(), Math.max(reader.epoch(), checkpoint.epoch()), reader.tail(), timelines);
     }
@@ -81,7 +86,7 @@ public final class RedoScan {
       spaces.remove(spaceId);
       dropped.add(spaceId);
       if (missing.remove(spaceId)) {
-        pending.removeIf(pageId -> PageId.space(pageId) == spaceId);
+        absent.add(spaceId);
       }
     }
   }
@@ -99,17 +104,19 @@ public final class RedoScan {
   }
 
   private void add(RedoGroup group) {
+    pending.add(group);
+    scannedLsn = group.endLsn();
     group.visit(
         new RedoGroup.Visitor() {
           @Override
           public void page(long pageId, byte[] bytes, int offset, int length) {
 
-            if (spaces.computeIfAbsent(PageId.space(pageId), tablespaces::exists)) {
-              pending.add(
-                  pageId,
-                  new PendingRedo.Change(group.startLsn(), group.endLsn(), bytes, offset, length));
-            } else if (!timelines.isInitial(group.endLsn())) { // Format 1 has no FILE_DROP.
-              lost.add(PageId.space(pageId));
+            int spaceId = PageId.space(pageId);
+            if (!spaces.computeIfAbsent(spaceId, tablespaces::exists)) {
+              absent.add(spaceId);
+              if (!timelines.isInitial(group.endLsn())) { // Format 1 has no FILE_DROP.
+                lost.add(spaceId);
+              }
             }
           }
 

@@ -34,10 +34,14 @@ public final class StandbyKernel implements AutoCloseable {
   private static final long MAX_BATCH_AGE_NANOS = 10_000_000_000L;
   private static final int REPLAY_WORKERS = 16;
 
+  /** A batch is held on the heap. */
+  private static final long MAX_BATCH_BYTES = 32L << 20;
+
   private final FileSystem fileSystem;
   private final ReceivedLog log;
   private final PageReplayer replayer;
   private final long batchBytes;
+  private final long backlogBytes;
   private final Thread thread;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile FlushBound flushBound = () -> 0;
@@ -90,7 +94,8 @@ public final class StandbyKernel implements AutoCloseable {
     this.fileSystem = fileSystem;
     this.checkpoint = checkpoint;
     replayedLsn = checkpoint.lsn();
-    batchBytes = maxBacklogBytes / 4;
+    batchBytes = Math.min(maxBacklogBytes / 4, MAX_BATCH_BYTES);
+    backlogBytes = maxBacklogBytes / 4 * 3;
     log = new ReceivedLog(fileSystem, checkpoint, end, tail);
     replayer = new PageReplayer(fileSystem, REPLAY_WORKERS);
     thread = Thread.ofPlatform().daemon().name("standby-replay").start(this::run);
@@ -130,9 +135,9 @@ public final class StandbyKernel implements AutoCloseable {
     return checkpoint;
   }
 
-  /** Whether the caller should pause: replicas keep all redo that is not replayed in memory. */
+  /** Whether the caller should pause: all redo that is not replayed is pending on replicas. */
   public boolean backlogged() {
-    return received().endLsn() - replayedLsn > 3 * batchBytes;
+    return received().endLsn() - replayedLsn > backlogBytes;
   }
 
   /** False once the log has failed. */

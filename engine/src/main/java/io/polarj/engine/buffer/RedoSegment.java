@@ -1,0 +1,163 @@
+package io.polarj.engine.buffer;
+
+import static io.polarj.engine.page.PageBytes.BYTE;
+import static io.polarj.engine.page.PageBytes.INT;
+import static io.polarj.engine.page.PageBytes.LONG;
+
+import io.polarj.engine.page.PageBytes;
+import io.polarj.engine.page.PageOps;
+import io.polarj.engine.redo.RedoFormat;
+import io.polarj.engine.redo.RedoGroup;
+import java.lang.foreign.MemorySegment;
+import java.util.Arrays;
+import java.util.function.Consumer;
+
+/**
+ * Consecutive redo groups in one block of memory, with a hash index from page id to changes.
+ *
+ * <pre>
+ * groups, growing upwards | unused | links, growing downwards | buckets
+ * </pre>
+ *
+ * A link is {u32 previous link of the bucket, u32 offset of the page operations, u32 end of their
+ * group}. A bucket holds its newest link, and 0 ends a chain.
+ *
+ * <p>{@link PendingRedo}'s monitor guards the fields and the buckets. Groups and links never
+ * change, so a thread that has pinned the segment reads them without a lock.
+ */
+final class RedoSegment {
+  /** Holds the largest group together with its links. */
+  static final int BYTES = 2 * RedoFormat.MAX_GROUP_BYTES;
+
+  private static final int BUCKET_BITS = 15;
+  private static final int BUCKETS = BYTES - (Integer.BYTES << BUCKET_BITS);
+  private static final int LINK_BYTES = 12;
+  private static final int LINK_OPERATIONS = 4;
+  private static final int LINK_GROUP_END = 8;
+
+  /** A page section has its length and the page id just before the operations. */
+  private static final int SECTION_LENGTH = -12;
+
+  private static final int SECTION_PAGE_ID = -8;
+
+  final SegmentMemory.Block block;
+  private final MemorySegment memory;
+  private final long startPosition;
+  private int groupsEnd;
+  private int linksStart = BUCKETS;
+
+  /** The list of segments holds one reference, and each reader another. */
+  int references = 1;
+
+  RedoSegment(SegmentMemory.Block block, long startLsn) {
+    this.block = block;
+    this.memory = block.memory();
+    this.startPosition = RedoFormat.position(startLsn);
+    memory.asSlice(BUCKETS).fill((byte) 0);
+  }
+
+  long endLsn() {
+    return lsnAt(groupsEnd);
+  }
+
+  int redoBytes() {
+    return groupsEnd;
+  }
+
+  private long lsnAt(int offset) {
+    return RedoFormat.lsn(startPosition + offset);
+  }
+
+  /** Whether the group continues this segment and fits, however many pages it changes. */
+  boolean accepts(RedoGroup group) {
+    int length = group.bytes().length;
+    int mostLinks = length / (RedoFormat.SECTION_HEADER + Long.BYTES);
+    return group.startLsn() == endLsn()
+        && groupsEnd + length + mostLinks * LINK_BYTES <= linksStart;
+  }
+
+  /** Returns the offset of the group, whose page sections the caller must {@link #link}. */
+  int append(byte[] group) {
+    MemorySegment.copy(group, 0, memory, BYTE, groupsEnd, group.length);
+    groupsEnd += group.length;
+    return groupsEnd - group.length;
+  }
+
+  /** Indexes the operations at that offset, which belong to the last group. */
+  void link(long pageId, int operations) {
+    linksStart -= LINK_BYTES;
+    memory.set(INT, linksStart, newestLink(pageId));
+    memory.set(INT, linksStart + LINK_OPERATIONS, operations);
+    memory.set(INT, linksStart + LINK_GROUP_END, groupsEnd);
+    memory.set(INT, bucket(pageId), linksStart);
+  }
+
+  /** The head of the chain that has the page's changes, if there are any. */
+  int newestLink(long pageId) {
+    return memory.get(INT, bucket(pageId));
+  }
+
+  private static int bucket(long pageId) {
+    return BUCKETS + Integer.BYTES * (int) (pageId * 0x9E3779B97F4A7C15L >>> (64 - BUCKET_BITS));
+  }
+
+  /** The end LSN of the newest change in the chain that initializes the page, or 0. */
+  long initLsn(long pageId, int newestLink) {
+    for (int link = newestLink; link != 0; link = memory.get(INT, link)) {
+      int operations = operations(link);
+      if (isOf(pageId, link) && length(link) > 0 && memory.get(BYTE, operations) == PageOps.INIT) {
+        return endLsn(link);
+      }
+    }
+    return 0;
+  }
+
+  /** Applies the chain's changes of the page that end above both the page's LSN and the floor. */
+  void apply(long pageId, int newestLink, long floorLsn, MemorySegment page) {
+    long above = Math.max(floorLsn, PageBytes.lsn(page));
+    int[] links = new int[16];
+    int count = 0;
+    int longest = 0;
+    for (int link = newestLink; link != 0 && endLsn(link) > above; link = memory.get(INT, link)) {
+      if (isOf(pageId, link)) {
+        links = count < links.length ? links : Arrays.copyOf(links, 2 * count);
+        links[count++] = link;
+        longest = Math.max(longest, length(link));
+      }
+    }
+    byte[] operations = new byte[longest];
+    for (int i = count - 1; i >= 0; i--) {
+      int length = length(links[i]);
+      MemorySegment.copy(memory, BYTE, operations(links[i]), operations, 0, length);
+      PageOps.apply(page, operations, 0, length, endLsn(links[i]));
+    }
+  }
+
+  private boolean isOf(long pageId, int link) {
+    return memory.get(LONG, operations(link) + SECTION_PAGE_ID) == pageId;
+  }
+
+  private int operations(int link) {
+    return memory.get(INT, link + LINK_OPERATIONS);
+  }
+
+  private int length(int link) {
+    return memory.get(INT, operations(link) + SECTION_LENGTH) - Long.BYTES;
+  }
+
+  private long endLsn(int link) {
+    return lsnAt(memory.get(INT, link + LINK_GROUP_END));
+  }
+
+  /** Passes copies of the groups that start at or after the LSN and below the offset. */
+  void forEachGroup(long fromLsn, int end, Consumer<RedoGroup> action) {
+    for (int at = 0; at < end; ) {
+      int length = memory.get(INT, at);
+      if (lsnAt(at) >= fromLsn) {
+        byte[] bytes = memory.asSlice(at, length).toArray(BYTE);
+        action.accept(new RedoGroup(lsnAt(at), lsnAt(at + length), bytes));
+      }
+      at += length;
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package io.polarj.engine.page;
+
+import java.util.BitSet;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A set of page ids that takes one bit per page of the files involved. Not thread-safe. */
+public final class PageSet {
+  private static final int CHUNK_BITS = 16;
+  private static final int IN_CHUNK = (1 << CHUNK_BITS) - 1;
+
+  private final TreeMap<Long, BitSet> chunks = new TreeMap<>();
+  private long size;
+
+  /** Returns false if the page was in the set. */
+  public boolean add(long pageId) {
+    BitSet chunk = chunks.computeIfAbsent(pageId >>> CHUNK_BITS, _ -> new BitSet());
+    if (chunk.get(bit(pageId))) {
+      return false;
+    }
+    chunk.set(bit(pageId));
+    size++;
+    return true;
+  }
+
+  public boolean contains(long pageId) {
+    BitSet chunk = chunks.get(pageId >>> CHUNK_BITS);
+    return chunk != null && chunk.get(bit(pageId));
+  }
+
+  public void remove(long pageId) {
+    BitSet chunk = chunks.get(pageId >>> CHUNK_BITS);
+    if (chunk != null && chunk.get(bit(pageId))) {
+      chunk.clear(bit(pageId));
+      size--;
+      if (chunk.isEmpty()) {
+        chunks.remove(pageId >>> CHUNK_BITS);
+      }
+    }
+  }
+
+  public void removeSpace(int spaceId) {
+    Map<Long, BitSet> range =
+        chunks.subMap(
+            PageId.of(spaceId, 0) >>> CHUNK_BITS,
+            true,
+            PageId.of(spaceId, -1) >>> CHUNK_BITS,
+            true);
+    range.values().forEach(chunk -> size -= chunk.cardinality());
+    range.clear();
+  }
+
+  /** The lowest id in the set that is at least {@code from}, or {@link PageId#NONE}. */
+  public long next(long from) {
+    for (Map.Entry<Long, BitSet> chunk : chunks.tailMap(from >>> CHUNK_BITS).entrySet()) {
+      long base = chunk.getKey() << CHUNK_BITS;
+      int found = chunk.getValue().nextSetBit(from > base ? bit(from) : 0);
+      if (found >= 0) {
+        return base + found;
+      }
+    }
+    return PageId.NONE;
+  }
+
+  public long size() {
+    return size;
+  }
+
+  public void clear() {
+    chunks.clear();
+    size = 0;
+  }
+
+  private static int bit(long pageId) {
+    return (int) pageId & IN_CHUNK;
+  }
+}
