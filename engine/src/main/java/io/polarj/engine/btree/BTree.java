@@ -9,8 +9,10 @@ import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.page.PageId;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
+import java.util.function.ObjIntConsumer;
 
 /**
  * A B+tree over byte keys, compared unsigned, and byte values. The root keeps its page number. Keys
@@ -22,6 +24,12 @@ import java.util.function.LongPredicate;
 public final class BTree {
   public static final int MAX_KEY_BYTES = NodeLayout.MAX_KEY;
   public static final int MAX_VALUE_BYTES = OverflowChain.MAX_VALUE;
+
+  /** Decides under the leaf latch whether the key at that position of a batch is removed. */
+  @FunctionalInterface
+  public interface RemovalTest {
+    boolean removes(int position, byte[] value);
+  }
 
   private final TreeContext tree;
   private final TreeSearch search;
@@ -38,7 +46,15 @@ public final class BTree {
       int rootPageNo,
       long indexId,
       LeafListener listener) {
-    this.tree = new TreeContext(mtrs, latches.of(indexId), spaceId, rootPageNo, indexId, listener);
+    this.tree =
+        new TreeContext(
+            mtrs,
+            latches.of(indexId),
+            latches.leafStructureOf(indexId),
+            spaceId,
+            rootPageNo,
+            indexId,
+            listener);
     this.search = new TreeSearch(tree);
   }
 
@@ -63,13 +79,7 @@ public final class BTree {
   public byte[] get(byte[] key) {
     Mtr mtr = tree.mtrs().read();
     try {
-      PageRef leaf;
-      long stamp = tree.latch().readLock();
-      try {
-        leaf = search.leaf(mtr, key, Latch.SHARED);
-      } finally {
-        tree.latch().unlockRead(stamp);
-      }
+      PageRef leaf = search.leaf(mtr, key, Latch.SHARED);
       int slot = NodeSearch.find(leaf, key);
       if (slot < 0) {
         return null;
@@ -91,35 +101,49 @@ public final class BTree {
 
   /** Latches the leaf where an ascending scan from the key begins; null means the first leaf. */
   public LatchedLeaf latchLeafFrom(byte[] key) {
-    return latchLeafFrom(key, null);
+    return LatchedLeaf.open(tree, mtr -> search.leafFrom(mtr, key, Latch.SHARED, null));
   }
 
   /** The same for a step of a scan with read-ahead. */
   public LatchedLeaf latchLeafFrom(byte[] key, ScanAhead ahead) {
-    return LatchedLeaf.open(tree, mtr -> search.leafFrom(mtr, key, ahead));
+    return LatchedLeaf.open(tree, mtr -> search.leafFrom(mtr, key, Latch.SHARED, ahead.prefetch));
   }
 
   /** Latches the leaf where a descending scan below the key begins; null means the last leaf. */
   public LatchedLeaf latchLeafBelow(byte[] key) {
-    return latchLeafBelow(key, null);
+    return LatchedLeaf.open(tree, mtr -> search.leafBelow(mtr, key, null));
   }
 
   /** The same for a step of a scan with read-ahead. */
   public LatchedLeaf latchLeafBelow(byte[] key, ScanAhead ahead) {
-    return LatchedLeaf.open(tree, mtr -> search.leafBelow(mtr, key, ahead));
+    return LatchedLeaf.open(tree, mtr -> search.leafBelow(mtr, key, ahead.prefetch));
   }
 
   /**
-   * Latches a leaf by page id, without its fence keys. Returns null unless {@code stillLeaf}, which
-   * is tested while no split or merge can run, confirms that the page is a leaf of this tree.
+   * Latches a leaf by page id, without its fence keys. Returns null unless {@code stillLeaf}
+   * confirms, before and after the page is latched, that it is a leaf of this tree.
    */
   public LatchedLeaf latchPage(long pageId, LongPredicate stillLeaf) {
     return LatchedLeaf.open(
         tree,
-        mtr ->
-            stillLeaf.test(pageId)
-                ? new TreeSearch.Leaf(mtr.fix(pageId, Latch.SHARED), null, null)
-                : null);
+        mtr -> {
+          PageRef page = stillLeaf.test(pageId) ? mtr.fix(pageId, Latch.SHARED) : null;
+          return page != null && stillLeaf.test(pageId)
+              ? new TreeSearch.Leaf(page, null, null)
+              : null;
+        });
+  }
+
+  /** Latches a leaf again. Returns null if it has changed since the bookmark was taken. */
+  public LatchedLeaf latchUnchanged(LatchedLeaf.Bookmark bookmark) {
+    return LatchedLeaf.open(
+        tree,
+        mtr -> {
+          PageRef page = mtr.fix(bookmark.pageId(), Latch.SHARED);
+          return page.lsn() == bookmark.lsn()
+              ? new TreeSearch.Leaf(page, bookmark.lowFence(), bookmark.highFence())
+              : null;
+        });
   }
 
   /** The lowest key that is at least {@code from}; null when there is none. */
@@ -128,13 +152,7 @@ public final class BTree {
     while (true) {
       Mtr mtr = tree.mtrs().read();
       try {
-        TreeSearch.Leaf leaf;
-        long stamp = tree.latch().readLock();
-        try {
-          leaf = search.leafFrom(mtr, position, null);
-        } finally {
-          tree.latch().unlockRead(stamp);
-        }
+        TreeSearch.Leaf leaf = search.leafFrom(mtr, position, Latch.SHARED, null);
         int slot = NodeSearch.lowerBound(leaf.page(), position);
         if (slot < NodeLayout.count(leaf.page())) {
           return NodeLayout.key(leaf.page(), slot);
@@ -177,6 +195,29 @@ public final class BTree {
   public long modify(byte[] key, Modifier modifier) {
     checkKey(key);
     return new TreeWrite(tree, search, key, modifier).run();
+  }
+
+  /**
+   * Makes the changes in order, with one mtr for consecutive changes of one leaf. Ascending keys
+   * also get read-ahead. Returns the position of the change that ended the batch, or its size.
+   */
+  public int modifyAll(List<? extends KeyChange> changes) {
+    List<byte[]> keys = changes.stream().map(KeyChange::key).toList();
+    keys.forEach(BTree::checkKey);
+    return new TreeBatch(tree, search, keys).modify(changes);
+  }
+
+  /** Removes those of the keys that are present and pass the test, leaf by leaf. */
+  public void removeAll(List<byte[]> ascendingKeys, RemovalTest test) {
+    new TreeBatch(tree, search, ascendingKeys).remove(test);
+  }
+
+  /**
+   * Passes the value and the position of each key that is present to the consumer, leaf by leaf.
+   * The consumer runs under the leaf latch.
+   */
+  public void getAll(List<byte[]> ascendingKeys, ObjIntConsumer<byte[]> values) {
+    new TreeBatch(tree, search, ascendingKeys).read(values);
   }
 
   /**

@@ -9,6 +9,9 @@ import java.util.function.Function;
  * holder must not wait for a lock or use any tree before closing it. Not thread-safe.
  */
 public final class LatchedLeaf implements AutoCloseable {
+  /** A leaf as it was at one LSN. Its key range cannot change without changing the page. */
+  public record Bookmark(long pageId, long lsn, byte[] lowFence, byte[] highFence) {}
+
   private final TreeContext tree;
   private final Mtr mtr;
   private final TreeSearch.Leaf leaf;
@@ -19,20 +22,27 @@ public final class LatchedLeaf implements AutoCloseable {
     this.leaf = leaf;
   }
 
-  /** Runs {@code search} under the shared tree latch. Returns null if it finds no leaf. */
+  /** Returns null if {@code search} finds no leaf. */
   static LatchedLeaf open(TreeContext tree, Function<Mtr, TreeSearch.Leaf> search) {
     Mtr mtr = tree.mtrs().read();
     TreeSearch.Leaf leaf = null;
-    long stamp = tree.latch().readLock();
     try {
       leaf = search.apply(mtr);
       return leaf == null ? null : new LatchedLeaf(tree, mtr, leaf);
     } finally {
-      tree.latch().unlockRead(stamp);
       if (leaf == null) {
         mtr.commit();
       }
     }
+  }
+
+  TreeSearch.Leaf fenced() {
+    return leaf;
+  }
+
+  /** A way back to this leaf without a descent: see {@link BTree#latchUnchanged}. */
+  public Bookmark bookmark() {
+    return new Bookmark(pageId(), leaf.page().lsn(), leaf.low(), leaf.high());
   }
 
   public long pageId() {

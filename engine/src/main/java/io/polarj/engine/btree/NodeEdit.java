@@ -2,12 +2,27 @@ package io.polarj.engine.btree;
 
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
+import io.polarj.engine.page.ByteDiff;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageType;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.BitSet;
 
-/** Changes the records of one exclusively latched page. Stateless. */
+/**
+ * Changes the records of one exclusively latched page. Bytes that the page already holds are moved
+ * instead of written, which keeps them out of the redo log. Stateless.
+ */
 final class NodeEdit {
+  /** The redo that one more page operation costs, about. */
+  private static final int OPERATION_BYTES = 6;
+
+  /** A shorter value is cheaper to log whole than to move and patch. */
+  private static final int MIN_PATCHED_BYTES = 48;
+
+  private static final int NO_SLOT = -1;
+
   private NodeEdit() {}
 
   /** A new, empty page of the tree without neighbours. */
@@ -37,12 +52,7 @@ final class NodeEdit {
     int count = NodeLayout.count(page);
     int level = NodeLayout.level(page);
     if (NodeLayout.gap(page) < length + NodeLayout.SLOT_BYTES) {
-      NodeImage image = new NodeImage();
-      image.append(page, 0, slot);
-      image.append(key, value, overflow);
-      image.append(page, slot, count);
-      image.writeTo(mtr, page, level);
-      return true;
+      compact(mtr, page, NO_SLOT);
     }
     int at = NodeLayout.heapTop(page) - length;
     putRecord(mtr, page, at, key, value, overflow);
@@ -63,54 +73,119 @@ final class NodeEdit {
     int keyLength = NodeLayout.keyLength(page, record);
     int oldLength = NodeLayout.valueLength(page, record);
     int growth = value.length - oldLength;
-    if (growth <= 0) {
-      overwrite(mtr, page, slot, value, overflow);
-      return true;
-    }
     if (NodeLayout.used(page) + growth > NodeLayout.CAPACITY) {
       return false;
     }
-    int length = NodeLayout.recordBytes(keyLength, value.length);
-    int level = NodeLayout.level(page);
-    int count = NodeLayout.count(page);
-    byte[] key = NodeLayout.key(page, slot);
-    if (NodeLayout.gap(page) < length) {
-      NodeImage image = new NodeImage();
-      image.append(page, 0, slot);
-      image.append(key, value, overflow);
-      image.append(page, slot + 1, count);
-      image.writeTo(mtr, page, level);
+    if (growth <= 0) {
+      patch(mtr, page, slot, record, value, overflow);
+      if (growth < 0) {
+        mtr.putShort(page, NodeLayout.STATE + 6, NodeLayout.garbage(page) - growth);
+      }
       return true;
     }
+    int length = NodeLayout.recordBytes(keyLength, value.length);
+    byte[] key = NodeLayout.key(page, slot);
+    boolean compacts = NodeLayout.gap(page) < length;
+    int garbage = compacts ? 0 : NodeLayout.garbage(page) + length - growth;
+    if (compacts) {
+      compact(mtr, page, slot);
+    }
     int at = NodeLayout.heapTop(page) - length;
-    int garbage = NodeLayout.garbage(page) + NodeLayout.recordBytes(keyLength, oldLength);
-    putRecord(mtr, page, at, key, value, overflow);
+    if (compacts || oldLength < MIN_PATCHED_BYTES) {
+      putRecord(mtr, page, at, key, value, overflow);
+    } else {
+      patch(mtr, page, slot, at, value, overflow);
+    }
     mtr.putShort(page, NodeLayout.slotOffset(slot), at);
-    mtr.putLong(page, NodeLayout.STATE, NodeLayout.state(level, count, at, garbage));
+    mtr.putLong(
+        page,
+        NodeLayout.STATE,
+        NodeLayout.state(NodeLayout.level(page), NodeLayout.count(page), at, garbage));
     return true;
   }
 
-  /** Writes only the bytes that differ. */
-  private static void overwrite(Mtr mtr, PageRef page, int slot, byte[] value, boolean overflow) {
+  /**
+   * Writes the slot's record with a new value at {@code target}, which is its present place or free
+   * space. Logs only the bytes that differ.
+   */
+  private static void patch(
+      Mtr mtr, PageRef page, int slot, int target, byte[] value, boolean overflow) {
     int record = NodeLayout.record(page, slot);
     byte[] old = NodeLayout.storedValue(page, slot);
-    int at = record + NodeLayout.RECORD_HEADER + NodeLayout.keyLength(page, record);
-    if (old.length != value.length || overflow != NodeLayout.overflow(page, record)) {
-      mtr.putShort(page, record + 2, value.length | (overflow ? NodeLayout.OVERFLOW : 0));
+    int head = NodeLayout.RECORD_HEADER + NodeLayout.keyLength(page, record);
+    boolean sameHeader =
+        old.length == value.length && overflow == NodeLayout.overflow(page, record);
+    int suffix = ByteDiff.shiftedSuffix(old, value);
+    if (target != record) {
+      mtr.move(page, target, record, head + old.length - suffix);
     }
-    if (old.length != value.length) {
-      int garbage = NodeLayout.garbage(page) + old.length - value.length;
-      mtr.putShort(page, NodeLayout.STATE + 6, garbage);
+    if (suffix > 0) {
+      int from = record + head + old.length - suffix;
+      mtr.move(page, target + head + value.length - suffix, from, suffix);
     }
-    int from = Arrays.mismatch(old, value);
-    if (from < 0 || from >= value.length) {
+    if (!sameHeader) {
+      mtr.putShort(page, target + 2, value.length | (overflow ? NodeLayout.OVERFLOW : 0));
+    }
+    ByteDiff.ranges(
+        old,
+        value,
+        suffix,
+        OPERATION_BYTES,
+        (from, to) -> mtr.putBytes(page, target + head + from, value, from, to - from));
+  }
+
+  /**
+   * Slides the records to the end of the page, so that all free space lies in the gap. The record
+   * of {@code dropped} is overwritten, and the caller must give that slot a new one.
+   */
+  private static void compact(Mtr mtr, PageRef page, int dropped) {
+    int count = NodeLayout.count(page);
+    int[] byOffset = new int[count];
+    Arrays.setAll(byOffset, slot -> NodeLayout.record(page, slot) << 16 | slot);
+    Arrays.sort(byOffset);
+    ByteBuffer slots =
+        ByteBuffer.allocate(count * NodeLayout.SLOT_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    int top = PageLayout.PAGE_BYTES;
+    int runEnd = top;
+    int shift = 0;
+    for (int i = count - 1; i >= 0; i--) {
+      int slot = byOffset[i] & 0xffff;
+      int record = byOffset[i] >>> 16;
+      if (slot == dropped) {
+        continue;
+      }
+      int length = NodeLayout.recordBytes(page, record);
+      if (top - length - record != shift) {
+        slide(mtr, page, top, runEnd, shift);
+        runEnd = top;
+        shift = top - length - record;
+      }
+      top -= length;
+      slots.putShort(slot * NodeLayout.SLOT_BYTES, (short) top);
+    }
+    slide(mtr, page, top, runEnd, shift);
+    mtr.putBytes(page, NodeLayout.SLOTS, slots.array(), 0, slots.capacity());
+    mtr.putLong(page, NodeLayout.STATE, NodeLayout.state(NodeLayout.level(page), count, top, 0));
+  }
+
+  /** Fills the range with the bytes that lie {@code shift} below it. */
+  private static void slide(Mtr mtr, PageRef page, int from, int to, int shift) {
+    if (shift != 0) {
+      mtr.move(page, from, from - shift, to - from);
+    }
+  }
+
+  /** Adds all records of {@code source} after those of the page. They must fit. */
+  static void appendAll(Mtr mtr, PageRef page, PageRef source) {
+    if (NodeLayout.count(source) == 0) {
       return;
     }
-    int to = value.length;
-    while (old.length == value.length && to > from + 1 && old[to - 1] == value[to - 1]) {
-      to--;
+    NodeImage image = new NodeImage();
+    image.append(source, 0, NodeLayout.count(source));
+    if (NodeLayout.gap(page) < image.used()) {
+      compact(mtr, page, NO_SLOT);
     }
-    mtr.putBytes(page, at + from, value, from, to - from);
+    image.appendTo(mtr, page);
   }
 
   private static void putRecord(
@@ -148,6 +223,27 @@ final class NodeEdit {
       garbage = 0;
     }
     mtr.putLong(page, NodeLayout.STATE, NodeLayout.state(level, count - 1, heapTop, garbage));
+  }
+
+  /** Removes the slots and their records, with one move for each run of remaining slots. */
+  static void removeAll(Mtr mtr, PageRef page, BitSet slots) {
+    int count = NodeLayout.count(page);
+    int garbage = NodeLayout.garbage(page);
+    for (int slot = slots.nextSetBit(0); slot >= 0; slot = slots.nextSetBit(slot + 1)) {
+      garbage += NodeLayout.recordBytes(page, NodeLayout.record(page, slot));
+    }
+    int kept = slots.nextSetBit(0);
+    for (int from = slots.nextClearBit(kept); from < count; ) {
+      int removed = slots.nextSetBit(from);
+      int to = removed < 0 ? count : removed;
+      int bytes = (to - from) * NodeLayout.SLOT_BYTES;
+      mtr.move(page, NodeLayout.slotOffset(kept), NodeLayout.slotOffset(from), bytes);
+      kept += to - from;
+      from = slots.nextClearBit(to);
+    }
+    int heapTop = kept == 0 ? PageLayout.PAGE_BYTES : NodeLayout.heapTop(page);
+    long state = NodeLayout.state(NodeLayout.level(page), kept, heapTop, kept == 0 ? 0 : garbage);
+    mtr.putLong(page, NodeLayout.STATE, state);
   }
 
   /** Drops the records from that slot on. */

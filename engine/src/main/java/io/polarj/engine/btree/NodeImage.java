@@ -57,6 +57,24 @@ final class NodeImage {
     bytes[offset + 1] = (byte) (value >>> 8);
   }
 
+  /** Adds the records after those of the page, whose gap must have space for them. */
+  void appendTo(Mtr mtr, PageRef page) {
+    int present = NodeLayout.count(page);
+    int shift = NodeLayout.heapTop(page) - PAGE_BYTES;
+    for (int slot = 0; slot < count; slot++) {
+      int at = NodeLayout.slotOffset(slot);
+      putShort(at, ((bytes[at] & 0xff) | (bytes[at + 1] & 0xff) << 8) + shift);
+    }
+    int slots = count * NodeLayout.SLOT_BYTES;
+    mtr.putBytes(page, NodeLayout.slotOffset(present), bytes, NodeLayout.SLOTS, slots);
+    mtr.putBytes(page, heapTop + shift, bytes, heapTop, PAGE_BYTES - heapTop);
+    mtr.putLong(
+        page,
+        NodeLayout.STATE,
+        NodeLayout.state(
+            NodeLayout.level(page), present + count, heapTop + shift, NodeLayout.garbage(page)));
+  }
+
   /** Replaces the records of the page. */
   void writeTo(Mtr mtr, PageRef page, int level) {
     if (count > 0) {

@@ -14,6 +14,7 @@ public final class ScanAhead {
 
   private final byte[] end;
   private final boolean reverse;
+  final LeafPrefetch prefetch = this::entering;
   private int currentLeaf;
   private long parentId;
   private int leaves;
@@ -27,8 +28,7 @@ public final class ScanAhead {
     this.reverse = reverse;
   }
 
-  /** The scan is about to enter the leaf at that slot of the latched parent. */
-  void entering(Mtr mtr, TreeContext tree, PageRef parent, int slot) {
+  private void entering(Mtr mtr, TreeContext tree, PageRef parent, int slot) {
     int leaf = NodeLayout.child(parent, slot);
     if (leaf == currentLeaf) {
       return;

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 
 /**
  * Walks a whole tree: order of keys inside pages and against the parents' separators, levels,
- * neighbours, use of the heap, overflow chains, pages used twice. It holds the tree latch shared,
+ * neighbours, use of the heap, overflow chains, pages used twice. It postpones splits and merges,
  * so records may be changed meanwhile but the structure may not. Stateless but for one run.
  */
 public final class TreeCheck {
@@ -58,6 +58,7 @@ public final class TreeCheck {
   }
 
   Report run() {
+    long leafStamp = tree.leafStructure().writeLock();
     long stamp = tree.latch().readLock();
     int height = 0;
     try {
@@ -78,6 +79,7 @@ public final class TreeCheck {
       findings.add(e.getMessage());
     } finally {
       tree.latch().unlockRead(stamp);
+      tree.leafStructure().unlockWrite(leafStamp);
     }
     return new Report(
         List.copyOf(findings), pages, overflowPages, height, records, leaves, usedLeafBytes);

@@ -3,6 +3,7 @@ package io.polarj.engine.btree;
 import static io.polarj.engine.page.PageLayout.PAGE_BYTES;
 
 import io.polarj.engine.btree.TreeSearch.Leaf;
+import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
 import java.util.Arrays;
@@ -87,20 +88,10 @@ public final class TreeCursor {
   private void copyLeaf() {
     Mtr mtr = tree.mtrs().read();
     try {
-      Leaf leaf;
-      long stamp = tree.latch().readLock();
-      try {
-        leaf =
-            reverse
-                ? search.leafBelow(mtr, position, ahead)
-                : search.leafFrom(mtr, position, ahead);
-      } finally {
-        tree.latch().unlockRead(stamp);
-      }
       if (reverse) {
-        copyDown(mtr, leaf);
+        copyDown(mtr, search.leafBelow(mtr, position, ahead.prefetch));
       } else {
-        copyUp(mtr, leaf);
+        copyUp(mtr, search.leafFrom(mtr, position, Latch.SHARED, ahead.prefetch));
       }
     } finally {
       mtr.commit();

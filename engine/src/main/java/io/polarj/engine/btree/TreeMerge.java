@@ -10,10 +10,12 @@ import io.polarj.engine.page.PageType;
 import java.util.List;
 
 /**
- * Puts pages that have become almost empty together with a neighbour under the same parent, from a
- * leaf upwards, and lowers the tree when the root has a single child. The caller holds the tree
- * latch exclusively. Records are not moved between pages that do not fit into one: such a page
- * stays as it is. Stateless.
+ * Merges an almost empty page with a sibling under the same parent, and lowers the tree when the
+ * root has a single child. Records are not moved between pages that do not fit into one. Stateless.
+ *
+ * <p>Leaves are merged under their parent's exclusive latch, beside other users of the tree. That
+ * cannot deadlock with a split or merge under another parent: each waits outside its parent only
+ * for the next leaf to the right, and latches that leaf last.
  */
 final class TreeMerge {
   /** A page that uses less is worth a merge. */
@@ -37,9 +39,33 @@ final class TreeMerge {
         || (usedBefore >= THRESHOLD / 4 && usedAfter < THRESHOLD / 4);
   }
 
-  /** Merges along the path to the key, where there is something to merge. */
-  void shrink(Mtr mtr, byte[] key) {
-    List<Step> path = search.path(mtr, key);
+  /** Merges along the path to the key, where there is something to merge. Holds no latch. */
+  void shrink(byte[] key) {
+    if (tree.changeLeaves(mtr -> mergeLeaf(mtr, key))
+        && tree.changeExclusively(mtr -> mergeInnerPages(mtr, key))) {
+      tree.changeLeaves(mtr -> mergeLeaf(mtr, key)); // An only child may have siblings now.
+    }
+  }
+
+  /** Returns whether the parent has become worth a merge. */
+  private boolean mergeLeaf(Mtr mtr, byte[] key) {
+    List<Step> path = search.parentAndLeaf(mtr, key);
+    if (path == null || NodeLayout.used(path.getLast().page()) >= THRESHOLD) {
+      return false;
+    }
+    PageRef parent = path.getFirst().page();
+    int before = NodeLayout.used(parent);
+    mergeWithNeighbour(mtr, path.getLast().page(), parent, path.getFirst().slot());
+    boolean sparse =
+        NodeLayout.count(parent) == 1
+            || (parent.pageId() != tree.root() && crossed(before, NodeLayout.used(parent)));
+    mtr.commit();
+    return sparse;
+  }
+
+  /** Returns whether anything changed. */
+  private boolean mergeInnerPages(Mtr mtr, byte[] key) {
+    List<Step> path = search.path(mtr, key, 1);
     for (int depth = path.size() - 1; depth > 0; depth--) {
       PageRef node = path.get(depth).page();
       if (NodeLayout.used(node) >= THRESHOLD) {
@@ -51,6 +77,7 @@ final class TreeMerge {
       }
     }
     lowerRoot(mtr, path.get(0).page());
+    return mtr.commit() != 0;
   }
 
   private boolean mergeWithNeighbour(Mtr mtr, PageRef node, PageRef parent, int slot) {
@@ -98,12 +125,7 @@ final class TreeMerge {
     if (NodeLayout.level(left) == 0) {
       tree.listener().merged(right.pageId(), left.pageId(), NodeLayout.count(left));
     }
-    if (NodeLayout.count(right) > 0) {
-      NodeImage image = new NodeImage();
-      image.append(left, 0, NodeLayout.count(left));
-      image.append(right, 0, NodeLayout.count(right));
-      image.writeTo(mtr, left, NodeLayout.level(left));
-    }
+    NodeEdit.appendAll(mtr, left, right);
     mtr.putInt(left, PageLayout.NEXT, nextNo);
     if (next != null) {
       mtr.putInt(next, PageLayout.PREVIOUS, PageId.pageNo(left.pageId()));

@@ -3,14 +3,15 @@ package io.polarj.engine.btree;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
+import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageType;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Goes down the tree. The caller holds the tree latch: shared for a single leaf, exclusively for a
- * path. Stateless.
+ * Descends a tree, coupling page latches. A search for a leaf takes the shared tree latch itself.
+ * The caller of a search for a path holds the tree latch. Stateless.
  */
 final class TreeSearch {
   /** A tree higher than this is not one. */
@@ -22,6 +23,13 @@ final class TreeSearch {
   /** A latched leaf; {@code low} and {@code high} are what its parents say about its keys. */
   record Leaf(PageRef page, byte[] low, byte[] high) {}
 
+  /** Which child a descent takes, and whether it collects fence keys. */
+  private enum Goal {
+    KEY,
+    FROM_KEY,
+    BELOW_KEY
+  }
+
   private final TreeContext tree;
 
   TreeSearch(TreeContext tree) {
@@ -30,57 +38,74 @@ final class TreeSearch {
 
   /** The leaf where the key is or would be. Only it is latched on return. */
   PageRef leaf(Mtr mtr, byte[] key, Latch latch) {
-    PageRef node = root(mtr, latch);
-    int level = NodeLayout.level(node);
-    while (level > 0) {
-      node = down(mtr, node, NodeSearch.childSlot(node, key), level, latch);
-      level--;
-    }
-    return node;
+    return descend(mtr, key, Goal.KEY, latch, null).page();
   }
 
-  /** As {@link #leaf}; null goes to the first leaf. {@code ahead} is null outside a scan. */
-  Leaf leafFrom(Mtr mtr, byte[] key, ScanAhead ahead) {
-    return fenced(mtr, key == null ? new byte[0] : key, false, false, ahead);
+  /** As {@link #leaf}; null goes to the first leaf. {@code ahead} may be null. */
+  Leaf leafFrom(Mtr mtr, byte[] key, Latch latch, LeafPrefetch ahead) {
+    return descend(mtr, key == null ? new byte[0] : key, Goal.FROM_KEY, latch, ahead);
   }
 
   /** The leaf of the highest keys below the given one; null goes to the last leaf. */
-  Leaf leafBelow(Mtr mtr, byte[] key, ScanAhead ahead) {
-    return fenced(mtr, key, true, key == null, ahead);
+  Leaf leafBelow(Mtr mtr, byte[] key, LeafPrefetch ahead) {
+    return descend(mtr, key, Goal.BELOW_KEY, Latch.SHARED, ahead);
   }
 
-  private Leaf fenced(Mtr mtr, byte[] key, boolean below, boolean last, ScanAhead ahead) {
-    PageRef node = root(mtr, Latch.SHARED);
-    int level = NodeLayout.level(node);
-    byte[] low = null;
-    byte[] high = null;
-    while (level > 0) {
-      int count = NodeLayout.count(node);
-      int slot;
-      if (last) {
-        slot = count - 1;
-      } else {
-        slot = below ? NodeSearch.childSlotBelow(node, key) : NodeSearch.childSlot(node, key);
+  /**
+   * An uncached leaf is loaded with no latch held, and the descent is repeated. Otherwise a split
+   * under the same parent, or a replica's applier, would wait for the read.
+   */
+  private Leaf descend(Mtr mtr, byte[] key, Goal goal, Latch latch, LeafPrefetch ahead) {
+    for (boolean first = true; ; first = false) {
+      long uncached = PageId.NONE;
+      long stamp = tree.latch().readLock();
+      try {
+        PageRef node = root(mtr, 0, latch);
+        byte[] low = null;
+        byte[] high = null;
+        for (int level = NodeLayout.level(node); level > 0; level--) {
+          int slot = childSlot(node, key, goal);
+          if (goal != Goal.KEY) {
+            low = slot > 0 ? NodeLayout.key(node, slot) : low;
+            high = slot + 1 < NodeLayout.count(node) ? NodeLayout.key(node, slot + 1) : high;
+          }
+          if (level == 1 && first) {
+            if (ahead != null) {
+              ahead.entering(mtr, tree, node, slot);
+            }
+            if (mtr.needsRead(tree.page(NodeLayout.child(node, slot)))) {
+              uncached = tree.page(NodeLayout.child(node, slot));
+              mtr.release(node);
+              break;
+            }
+          }
+          node = down(mtr, node, slot, level == 1 ? latch : Latch.SHARED);
+        }
+        if (uncached == PageId.NONE) {
+          return new Leaf(node, low, high);
+        }
+      } finally {
+        tree.latch().unlockRead(stamp);
       }
-      if (slot > 0) {
-        low = NodeLayout.key(node, slot);
-      }
-      if (slot + 1 < count) {
-        high = NodeLayout.key(node, slot + 1);
-      }
-      if (level == 1 && ahead != null && count > 0) {
-        ahead.entering(mtr, tree, node, slot);
-      }
-      node = down(mtr, node, slot, level, Latch.SHARED);
-      level--;
+      mtr.release(mtr.fix(uncached, Latch.SHARED));
     }
-    return new Leaf(node, low, high);
   }
 
-  private PageRef root(Mtr mtr, Latch leafLatch) {
+  private int childSlot(PageRef node, byte[] key, Goal goal) {
+    if (NodeLayout.count(node) == 0) {
+      throw tree.corrupt(node.pageId(), "inner page without children");
+    }
+    if (goal != Goal.BELOW_KEY) {
+      return NodeSearch.childSlot(node, key);
+    }
+    return key == null ? NodeLayout.count(node) - 1 : NodeSearch.childSlotBelow(node, key);
+  }
+
+  /** The root, with that latch if it is of that level, and otherwise with a shared one. */
+  private PageRef root(Mtr mtr, int targetLevel, Latch latch) {
     PageRef root = mtr.fix(tree.root(), Latch.SHARED);
     int level = NodeLayout.level(root);
-    if (level == 0 && leafLatch == Latch.EXCLUSIVE) {
+    if (level == targetLevel && latch == Latch.EXCLUSIVE) {
       // The root's level is stable under the tree latch.
       mtr.release(root);
       root = mtr.fix(tree.root(), Latch.EXCLUSIVE);
@@ -89,15 +114,28 @@ final class TreeSearch {
     return root;
   }
 
-  private PageRef down(Mtr mtr, PageRef node, int slot, int level, Latch leafLatch) {
-    if (NodeLayout.count(node) == 0) {
-      throw tree.corrupt(node.pageId(), "inner page without children");
-    }
-    long child = tree.page(NodeLayout.child(node, slot));
-    PageRef page = mtr.fix(child, level == 1 ? leafLatch : Latch.SHARED);
+  private PageRef down(Mtr mtr, PageRef node, int slot, Latch latch) {
+    int level = NodeLayout.level(node);
+    PageRef page = mtr.fix(tree.page(NodeLayout.child(node, slot)), latch);
     mtr.release(node);
     check(page, level - 1);
     return page;
+  }
+
+  /** The key's leaf and its parent, exclusively latched. Null if the root is a leaf. */
+  List<Step> parentAndLeaf(Mtr mtr, byte[] key) {
+    PageRef node = root(mtr, 1, Latch.EXCLUSIVE);
+    if (NodeLayout.level(node) == 0) {
+      return null;
+    }
+    for (int level = NodeLayout.level(node); level > 1; level--) {
+      Latch latch = level == 2 ? Latch.EXCLUSIVE : Latch.SHARED;
+      node = down(mtr, node, childSlot(node, key, Goal.KEY), latch);
+    }
+    int slot = childSlot(node, key, Goal.KEY);
+    PageRef leaf = mtr.fix(tree.page(NodeLayout.child(node, slot)), Latch.EXCLUSIVE);
+    check(leaf, 0);
+    return List.of(new Step(node, slot), new Step(leaf, 0));
   }
 
   /** All pages from the root to the leaf, exclusively latched. */
@@ -112,10 +150,7 @@ final class TreeSearch {
     int level = NodeLayout.level(node);
     check(node, level);
     while (level > toLevel) {
-      if (NodeLayout.count(node) == 0) {
-        throw tree.corrupt(node.pageId(), "inner page without children");
-      }
-      int slot = NodeSearch.childSlot(node, key);
+      int slot = childSlot(node, key, Goal.KEY);
       path.add(new Step(node, slot));
       node = mtr.fix(tree.page(NodeLayout.child(node, slot)), Latch.EXCLUSIVE);
       level--;

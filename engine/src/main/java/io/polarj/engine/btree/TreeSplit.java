@@ -15,9 +15,10 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Inserts where pages have to be split. The caller holds the tree latch exclusively and the path.
- * What is to be split is planned first, then the pages are allocated, then things are changed: so
- * that a full volume leaves the tree as it was. Stateless.
+ * Inserts where pages have to be split. The caller has latched the path exclusively: from the root,
+ * or from a parent that has space for the separator. What is to be split is planned first, then the
+ * pages are allocated, then things are changed: so that a full volume leaves the tree as it was.
+ * Stateless.
  *
  * <p>A record that goes to a page's end gets a new page of its own, so ascending keys fill their
  * pages; others split a page into halves.
@@ -37,6 +38,16 @@ final class TreeSplit {
 
   TreeSplit(TreeContext tree) {
     this.tree = tree;
+  }
+
+  /** Whether a split of the path's leaf, for a record with that key, cannot split its parent. */
+  static boolean parentTakesSeparator(List<Step> parentAndLeaf, byte[] key) {
+    PageRef leaf = parentAndLeaf.getLast().page();
+    int longest = key.length;
+    for (int slot = NodeLayout.count(leaf) - 1; slot >= 0; slot--) {
+      longest = Math.max(longest, NodeLayout.keyLength(leaf, NodeLayout.record(leaf, slot)));
+    }
+    return NodeEdit.fits(parentAndLeaf.getFirst().page(), longest, NodeLayout.CHILD_BYTES);
   }
 
   /** Inserts a record, whose key is not in the tree, at that slot of the path's leaf. */
@@ -270,11 +281,10 @@ final class TreeSplit {
     }
     right.append(node, plan.at() - 1, count);
     right.writeTo(mtr, added, level);
-    NodeImage left = new NodeImage();
-    left.append(node, 0, plan.slot());
-    left.append(plan.key(), value, plan.overflow());
-    left.append(node, plan.slot(), plan.at() - 1);
-    left.writeTo(mtr, node, level);
+    NodeEdit.truncate(mtr, node, plan.at() - 1);
+    if (!NodeEdit.insert(mtr, node, plan.slot(), plan.key(), value, plan.overflow())) {
+      throw new IllegalStateException("page " + PageId.toString(node.pageId()) + " has no space");
+    }
   }
 
   /**

@@ -9,16 +9,23 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One conditional change of one key. First tried with the leaf alone latched; when the leaf has no
- * room, again under the exclusive tree latch with the whole path. A long value is written to its
- * chain between two tries, when no latch is held, and used when the next try wants the same value.
- * One thread, one use.
+ * One conditional change of one key. The first attempt latches only the leaf. If the leaf is full,
+ * the second also latches its parent. If that is full too, the third excludes all descents and
+ * latches the whole path. A long value is written to its chain between two attempts, with no latch
+ * held, and used if the next attempt wants the same value. One thread, one use.
  */
 final class TreeWrite {
   private enum Result {
     DONE,
     NO_ROOM,
     CHAIN_WANTED
+  }
+
+  /** What an attempt latches. */
+  private enum Scope {
+    LEAF,
+    PARENT,
+    TREE
   }
 
   private final TreeContext tree;
@@ -47,14 +54,19 @@ final class TreeWrite {
   /** Does it and returns the LSN of its commit, 0 when nothing was to be changed. */
   long run() {
     try {
-      boolean withPath = false;
+      Scope scope = Scope.LEAF;
       while (true) {
-        Result result = withPath ? tryPath() : tryLeaf();
+        Result result =
+            switch (scope) {
+              case LEAF -> tryLeaf();
+              case PARENT -> tree.changeLeaves(this::tryParent);
+              case TREE -> tree.changeExclusively(mtr -> tryPath(mtr, search.path(mtr, key)));
+            };
         if (result == Result.DONE) {
           break;
         }
         if (result == Result.NO_ROOM) {
-          withPath = true;
+          scope = scope == Scope.LEAF ? Scope.PARENT : Scope.TREE;
         } else {
           dropChain();
           chain = chains.write(chainedValue);
@@ -67,7 +79,7 @@ final class TreeWrite {
       chains.free(replacedChain);
     }
     if (merge) {
-      shrink();
+      new TreeMerge(tree, search).shrink(key);
     }
     return commitLsn;
   }
@@ -83,14 +95,7 @@ final class TreeWrite {
   private Result tryLeaf() {
     Mtr mtr = tree.mtrs().begin();
     try {
-      PageRef leaf;
-      long stamp = tree.latch().readLock();
-      try {
-        leaf = search.leaf(mtr, key, Latch.EXCLUSIVE);
-      } finally {
-        tree.latch().unlockRead(stamp);
-      }
-      Result result = change(mtr, leaf, null);
+      Result result = change(mtr, search.leaf(mtr, key, Latch.EXCLUSIVE), null);
       finish(mtr, result);
       return result;
     } finally {
@@ -98,21 +103,17 @@ final class TreeWrite {
     }
   }
 
-  private Result tryPath() {
-    Mtr mtr = tree.mtrs().begin();
-    long stamp = tree.latch().writeLock();
-    try {
-      try {
-        List<Step> path = search.path(mtr, key);
-        Result result = change(mtr, path.get(path.size() - 1).page(), path);
-        finish(mtr, result);
-        return result;
-      } finally {
-        mtr.close();
-      }
-    } finally {
-      tree.latch().unlockWrite(stamp);
-    }
+  private Result tryParent(Mtr mtr) {
+    List<Step> path = search.parentAndLeaf(mtr, key);
+    return path != null && TreeSplit.parentTakesSeparator(path, key)
+        ? tryPath(mtr, path)
+        : Result.NO_ROOM;
+  }
+
+  private Result tryPath(Mtr mtr, List<Step> path) {
+    Result result = change(mtr, path.getLast().page(), path);
+    finish(mtr, result);
+    return result;
   }
 
   private void finish(Mtr mtr, Result result) {
@@ -161,17 +162,8 @@ final class TreeWrite {
 
   private Result store(
       Mtr mtr, PageRef leaf, List<Step> path, int slot, byte[] value, boolean isLong) {
-    if (slot >= 0) {
-      int growth = value.length - NodeLayout.storedValue(leaf, slot).length;
-      if (growth <= 0 || NodeLayout.used(leaf) + growth <= NodeLayout.CAPACITY) {
-        changed = true;
-        NodeEdit.replace(mtr, leaf, slot, value, isLong);
-        return Result.DONE;
-      }
-    } else if (NodeEdit.fits(leaf, key.length, value.length)) {
+    if (storeInLeaf(tree, mtr, leaf, slot, key, value, isLong)) {
       changed = true;
-      NodeEdit.insert(mtr, leaf, -slot - 1, key, value, isLong);
-      tree.listener().inserted(leaf.pageId(), -slot - 1);
       return Result.DONE;
     }
     if (path == null) {
@@ -194,15 +186,16 @@ final class TreeWrite {
     return Result.DONE;
   }
 
-  private void shrink() {
-    Mtr mtr = tree.mtrs().begin();
-    long stamp = tree.latch().writeLock();
-    try {
-      new TreeMerge(tree, search).shrink(mtr, key);
-      mtr.commit();
-    } finally {
-      mtr.close();
-      tree.latch().unlockWrite(stamp);
+  /** {@code slot} is the result of the search for the key. Returns false if the leaf is full. */
+  static boolean storeInLeaf(
+      TreeContext tree, Mtr mtr, PageRef leaf, int slot, byte[] key, byte[] value, boolean isLong) {
+    if (slot >= 0) {
+      return NodeEdit.replace(mtr, leaf, slot, value, isLong);
     }
+    if (!NodeEdit.insert(mtr, leaf, -slot - 1, key, value, isLong)) {
+      return false;
+    }
+    tree.listener().inserted(leaf.pageId(), -slot - 1);
+    return true;
   }
 }

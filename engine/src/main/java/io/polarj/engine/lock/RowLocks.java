@@ -24,7 +24,7 @@ import java.util.function.LongPredicate;
  * and repeats the request.
  *
  * <p>Thread-safe. Lock order: page latch, {@link PageLocks}, {@link RowLockHolder}. Only splits and
- * merges take the monitors of two pages, and the exclusive tree latch serializes them.
+ * merges take the monitors of two pages, whose exclusive latches they hold.
  */
 public final class RowLocks implements LeafListener {
   /** The result of a request. */

@@ -15,6 +15,11 @@ public interface Mtr {
    */
   PageRef fix(long pageId, Latch latch);
 
+  /** Whether fixing the page would probably have to read it. */
+  default boolean needsRead(long pageId) {
+    return false;
+  }
+
   /** A hint that these existing pages will be fixed soon. Never blocks. */
   default void prefetch(long[] pageIds) {}
 

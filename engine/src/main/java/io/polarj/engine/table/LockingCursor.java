@@ -19,9 +19,10 @@ import java.util.function.Predicate;
  * ScanLocks} prescribes. Through a secondary index it also locks each row's clustered record,
  * unless the scan is shared and the index covers it.
  *
- * <p>Each step descends to the position after the last record that the scan has passed, and reads
- * and locks the next record under the leaf's latch. A record that is inserted while the scan waits
- * is therefore found. No latch is held between steps. Not thread-safe.
+ * <p>Each step finds the position after the last record that the scan has passed, and reads and
+ * locks the next record under the leaf's latch. A record that is inserted while the scan waits is
+ * therefore found. No latch is held between steps, and a step descends the tree only if its leaf
+ * has changed. Not thread-safe.
  */
 final class LockingCursor implements RowCursor {
   private enum Step {
@@ -45,6 +46,12 @@ final class LockingCursor implements RowCursor {
 
   /** The scan continues at this key, or below it in reverse. Null is the edge of the index. */
   private byte[] position;
+
+  /** The leaf of the last step, or null. */
+  private LatchedLeaf.Bookmark bookmark;
+
+  /** The slot that the scan visits next if the bookmarked leaf is unchanged. */
+  private int nextSlot;
 
   private Savepoint skipWrittenSince;
   private byte[] key;
@@ -131,12 +138,32 @@ final class LockingCursor implements RowCursor {
     return rules.reverse() ? stepDown(onConflict) : stepUp(onConflict);
   }
 
+  /** Latches the leaf of the position, and sets {@link #nextSlot}. */
+  private LatchedLeaf latchPosition() {
+    LatchedLeaf leaf = bookmark == null ? null : index.tree().latchUnchanged(bookmark);
+    if (leaf != null) {
+      return leaf;
+    }
+    boolean reverse = rules.reverse();
+    leaf =
+        reverse
+            ? index.tree().latchLeafBelow(position, ahead)
+            : index.tree().latchLeafFrom(position, ahead);
+    try {
+      int above = position != null ? leaf.lowerBound(position) : reverse ? leaf.count() : 0;
+      nextSlot = reverse ? above - 1 : above;
+    } catch (RuntimeException e) {
+      leaf.close();
+      throw e;
+    }
+    bookmark = leaf.bookmark();
+    return leaf;
+  }
+
   private Step stepUp(LockWait onConflict) {
-    try (LatchedLeaf leaf = index.tree().latchLeafFrom(position, ahead)) {
-      for (int slot = position == null ? 0 : leaf.lowerBound(position);
-          slot < leaf.count();
-          slot++) {
-        Step step = visit(leaf, slot, onConflict);
+    try (LatchedLeaf leaf = latchPosition()) {
+      while (nextSlot < leaf.count()) {
+        Step step = visit(leaf, nextSlot, onConflict);
         if (step != Step.NO_RECORD || ended) {
           return step;
         }
@@ -147,11 +174,10 @@ final class LockingCursor implements RowCursor {
   }
 
   private Step stepDown(LockWait onConflict) {
-    try (LatchedLeaf leaf = index.tree().latchLeafBelow(position, ahead)) {
-      int above = position == null ? leaf.count() : leaf.lowerBound(position);
-      transaction.locks().lockGap(index, leaf, above, mode.lock());
-      for (int slot = above - 1; slot >= 0; slot--) {
-        Step step = visit(leaf, slot, onConflict);
+    try (LatchedLeaf leaf = latchPosition()) {
+      transaction.locks().lockGap(index, leaf, nextSlot + 1, mode.lock());
+      while (nextSlot >= 0) {
+        Step step = visit(leaf, nextSlot, onConflict);
         if (step != Step.NO_RECORD || ended) {
           return step;
         }
@@ -162,6 +188,7 @@ final class LockingCursor implements RowCursor {
 
   private Step continueAt(byte[] fence) {
     position = fence;
+    bookmark = null;
     ended = fence == null;
     return Step.NO_RECORD;
   }
@@ -186,6 +213,7 @@ final class LockingCursor implements RowCursor {
   private void passRecord() {
     ended = !rules.bounds().contains(key) || rules.isLast(key, index.deleted(value));
     position = rules.reverse() ? key : Arrays.copyOf(key, key.length + 1);
+    nextSlot += rules.reverse() ? -1 : 1;
   }
 
   /** The row of the locked record, or null if SKIP LOCKED skips its clustered record. */

@@ -20,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class BTreeConcurrencyTest {
@@ -189,6 +190,30 @@ class BTreeConcurrencyTest {
     }
     assertThat(steps.get()).isGreaterThan(1_000);
     assertThat(unguarded).hasValue(0);
+  }
+
+  /** The open shared latch stands for a descent of another thread, which a split would await. */
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void leavesSplitAndMergeWhileAnotherThreadHoldsTheTreeLatch() {
+    MemoryPages pages = new MemoryPages(false);
+    TreeLatches latches = new TreeLatches();
+    BTree tree = create(pages, latches);
+    for (int i = 0; i < 60; i++) {
+      tree.insert(key(0, i), new byte[1000]);
+    }
+    long leaves = tree.check().leaves();
+    long stamp = latches.of(1).readLock();
+    for (int i = 60; i < 400; i++) {
+      tree.insert(key(0, i), new byte[1000]);
+    }
+    assertThat(tree.check().leaves()).isGreaterThan(4 * leaves);
+    for (int i = 60; i < 400; i++) {
+      tree.remove(key(0, i));
+    }
+    latches.of(1).unlockRead(stamp);
+    assertThat(tree.check().leaves()).isLessThan(2 * leaves);
+    assertThat(tree.check().findings()).isEmpty();
   }
 
   private static void scan(BTree tree, boolean reverse) {

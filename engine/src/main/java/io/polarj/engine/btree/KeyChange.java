@@ -1,0 +1,11 @@
+package io.polarj.engine.btree;
+
+/** One change in a batch: see {@link BTree#modifyAll}. */
+public interface KeyChange extends Modifier {
+  byte[] key();
+
+  /** Asked after {@link #apply}. If true, the batch ends without the changes after this one. */
+  default boolean endsBatch() {
+    return false;
+  }
+}
