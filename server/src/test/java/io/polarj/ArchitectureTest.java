@@ -82,6 +82,7 @@ class ArchitectureTest {
           "trx",
           "dictionary",
           "table",
+          "alter",
           "check",
           "instance");
 

@@ -33,13 +33,20 @@ public final class CatalogEdit implements Catalog {
 
   /** Replaces the definition of the table with the same name. */
   public void redefine(TableDef definition) {
-    redefine(definition, changeOf(ObjectName.of(definition)).conversion());
+    ObjectName name = ObjectName.of(definition);
+    pending.put(name, changeOf(name).withDefinition(definition));
   }
 
   /** Replaces a definition and sets the {@link TableChange#conversion}. */
   public void redefine(TableDef definition, UnaryOperator<Object[]> conversion) {
     ObjectName name = ObjectName.of(definition);
     pending.put(name, new TableChange(changeOf(name).table(), definition, conversion));
+  }
+
+  /** Replaces a definition and sets the {@link TableChange#columns}. */
+  public void redefineInPlace(TableDef definition, TableChange.Columns columns) {
+    ObjectName name = ObjectName.of(definition);
+    pending.put(name, new TableChange(changeOf(name).table(), definition, null, columns));
   }
 
   /** Renames a table. Its generated constraint names and the keys that reference it follow. */
@@ -56,7 +63,7 @@ public final class CatalogEdit implements Catalog {
         old.constraints().stream().map(c -> renamed(c, from.table(), to.table())).toList();
     TableDef moved = old.withName(to.schema(), to.table()).withConstraints(constraints);
     pending.put(from, null);
-    pending.put(to, new TableChange(change.table(), moved, change.conversion()));
+    pending.put(to, change.withDefinition(moved));
     for (Reference reference : referencesTo(from)) {
       replace(reference, reference.key().withParent(to.schema(), to.table()));
     }

@@ -127,8 +127,9 @@ public interface Engine extends TableStore, AutoCloseable {
   default void blockWriters(List<ObjectName> tables, int waitSeconds) {}
 
   /**
-   * Changes several tables atomically. They stay readable while rows are copied, indexed or
-   * verified. After an exception, including {@code DuplicateKey}, all tables are unchanged.
+   * Changes several tables atomically. They stay writable while rows are copied or indexed, unless
+   * the caller has blocked the writers, and readable while rows are verified. After an exception,
+   * including {@code DuplicateKey}, all tables are unchanged.
    */
   @Override
   default void alterTables(
@@ -196,8 +197,8 @@ public interface Engine extends TableStore, AutoCloseable {
   void dropIndex(String schema, String table, String index, int waitSeconds);
 
   /**
-   * Ends the wait for a metadata lock of the DDL that the thread runs, if it runs one: with {@code
-   * Interrupted}, and nothing changed.
+   * Cancels the lock wait or the build of the DDL statement that the thread runs, if any. The
+   * statement fails with {@code Interrupted} and changes nothing.
    */
   default void interruptDefinition(Thread thread) {}
 

@@ -2,6 +2,8 @@ package io.polarj.engine.api;
 
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -12,15 +14,38 @@ import java.util.function.UnaryOperator;
  * @param table the table's current name
  * @param definition the new name and definition. An AUTO_INCREMENT option sets the counter, but not
  *     to an existing value or below.
- * @param conversion converts each row while the table is copied. If it is null, the rows stay in
- *     place and their format and primary key must not change. Indexes with id 0 are then built,
- *     indexes with an existing id are kept, and the others are dropped.
+ * @param conversion converts each row while the table is copied. Unless writers are blocked, it can
+ *     see a row again and must then return the same values. If it is null, the rows stay in place
+ *     and the primary key must not change. Indexes with id 0 are then built, indexes with an
+ *     existing id are kept, and the others are dropped.
+ * @param columns how the columns of rows that stay in place change; null if they do not
  */
 public record TableChange(
-    ObjectName table, TableDef definition, UnaryOperator<Object[]> conversion) {
+    ObjectName table, TableDef definition, UnaryOperator<Object[]> conversion, Columns columns) {
+
+  public TableChange(ObjectName table, TableDef definition, UnaryOperator<Object[]> conversion) {
+    this(table, definition, conversion, null);
+  }
+
+  public TableChange withDefinition(TableDef value) {
+    return new TableChange(table, value, conversion, columns);
+  }
+
+  /**
+   * Adds, drops and moves columns without rewriting rows. The remaining columns must keep the
+   * encoding of their values, and of their keys in the indexes that are kept.
+   *
+   * @param sources the old ordinal of each new column, or -1 for an added one
+   * @param addedValues the value of each added column in the existing rows, by its new ordinal
+   */
+  public record Columns(List<Integer> sources, Map<Integer, Object> addedValues) {}
+
   /** The rows that a table will have after the change. Writers are locked out. */
   public interface Contents {
     TableDef def();
+
+    /** Exact for a table that the change has copied. */
+    long rowCountEstimate();
 
     void forEachRow(Consumer<Object[]> action);
 

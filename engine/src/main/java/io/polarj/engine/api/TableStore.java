@@ -15,5 +15,13 @@ public interface TableStore {
 
   void blockWriters(List<ObjectName> tables, int waitSeconds);
 
+  /** Keeps other DDL from changing these tables until the statement ends. */
+  default void blockDdl(List<ObjectName> tables, int waitSeconds) {}
+
+  /** Whether columns can be added to the table or dropped from it without a copy. */
+  default boolean hasFreeRowVersion(TableDef table) {
+    return false;
+  }
+
   void alterTables(List<TableChange> changes, TableChange.Verifier verifier, int waitSeconds);
 }

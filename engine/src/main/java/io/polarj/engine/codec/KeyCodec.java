@@ -227,6 +227,18 @@ public final class KeyCodec {
     return false;
   }
 
+  /** Whether an index column of the entry with this key is NULL. */
+  public boolean hasNull(byte[] key) {
+    int at = 0;
+    for (KeyPart part : own) {
+      if (part.isNull(key, at)) {
+        return true;
+      }
+      at = part.skip(key, at);
+    }
+    return false;
+  }
+
   /** How many bytes of an entry's key its index columns take; the clustered key follows. */
   public int ownLength(byte[] key) {
     int at = 0;

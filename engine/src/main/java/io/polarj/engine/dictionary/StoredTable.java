@@ -3,6 +3,7 @@ package io.polarj.engine.dictionary;
 import io.polarj.engine.codec.RowLayout;
 import io.polarj.engine.schema.TableDef;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A table as the dictionary has it: its definition and where its trees begin. {@code indexes} goes
@@ -31,6 +32,15 @@ public record StoredTable(TableDef def, List<StoredIndex> indexes, RowLayout lay
 
   public int spaceId() {
     return Math.toIntExact(def.id());
+  }
+
+  /** Sets {@code builtLsn} for the selected indexes. */
+  public StoredTable withBuiltLsn(Predicate<StoredIndex> selected, long lsn) {
+    List<StoredIndex> changed =
+        indexes.stream()
+            .map(i -> selected.test(i) ? new StoredIndex(i.indexId(), i.rootPageNo(), lsn) : i)
+            .toList();
+    return new StoredTable(def, changed, layout);
   }
 
   public StoredTable withDef(TableDef value) {

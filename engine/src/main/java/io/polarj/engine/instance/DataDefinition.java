@@ -1,5 +1,6 @@
 package io.polarj.engine.instance;
 
+import io.polarj.engine.alter.SortSpace;
 import io.polarj.engine.api.CatalogEdit;
 import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.ObjectKey;
@@ -27,6 +28,7 @@ import io.polarj.engine.trx.Purge;
 import io.polarj.engine.trx.Transactions;
 import io.polarj.pfs.file.FileStat;
 import io.polarj.pfs.file.FileSystem;
+import io.polarj.platform.spill.SpillSpace;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,8 +43,8 @@ import java.util.stream.Stream;
 /**
  * Creates, changes and drops schemas and tables. A change commits with one dictionary row, under
  * exclusive metadata locks on every node. Files and trees are created before that row and removed
- * after it; startup removes what a crash left without a row. Tables stay readable while they are
- * copied or indexed. Thread-safe.
+ * after it; startup removes what a crash left without a row. Tables stay readable and writable
+ * while they are copied or indexed. Thread-safe.
  */
 final class DataDefinition {
   /** Keeps the key of a catalog object within the limit of the dictionary tree. */
@@ -58,6 +60,7 @@ final class DataDefinition {
   private final Purge purge;
   private final DdlRunner statements;
   private final Object dictionaryLock = new Object();
+  private volatile SortSpace sortSpace;
 
   DataDefinition(
       Kernel kernel,
@@ -67,7 +70,8 @@ final class DataDefinition {
       TableRegistry tables,
       LoserRollback losers,
       Purge purge,
-      DdlRunner statements) {
+      DdlRunner statements,
+      SortSpace sortSpace) {
     this.kernel = kernel;
     this.transactions = transactions;
     this.dictionary = dictionary;
@@ -77,6 +81,11 @@ final class DataDefinition {
     this.losers = losers;
     this.purge = purge;
     this.statements = statements;
+    this.sortSpace = sortSpace;
+  }
+
+  void spillSpace(SpillSpace files) {
+    sortSpace = new SortSpace(files, sortSpace.memoryBytes());
   }
 
   /** Runs a change under exclusive metadata locks. */
@@ -331,7 +340,10 @@ final class DataDefinition {
     statements.run(
         waitMillis,
         statement -> {
-          statement.lock(List.of(name), MetadataMode.SHARED_UPGRADABLE);
+          // The conversion of rebuildTable may count rows, so it must see each of them once.
+          statement.lock(
+              List.of(name),
+              conversion == null ? MetadataMode.SHARED_UPGRADABLE : MetadataMode.SHARED_NO_WRITE);
           TableDef def = definition.apply(require(name.schema(), name.table()).def());
           alterTables(List.of(new TableChange(name, def, conversion)), Verifier.NONE, waitMillis);
         });
@@ -365,17 +377,17 @@ final class DataDefinition {
     purge.wake();
   }
 
-  /** Builds and verifies the changes while the tables are readable, then locks them exclusively. */
+  /** Builds and verifies the changes while the tables are in use, then locks them exclusively. */
   private Collection<PreparedChange> prepare(
       DdlStatement statement, List<TableChange> changes, Verifier verifier, long waitMillis) {
     List<ObjectName> names =
         changes.stream()
             .flatMap(change -> Stream.of(change.table(), ObjectName.of(change.definition())))
             .toList();
-    statement.lock(names, MetadataMode.SHARED_NO_WRITE);
+    statement.lock(names, MetadataMode.SHARED_UPGRADABLE);
     names.forEach(this::requireNoView);
     Map<ObjectName, PreparedChange> prepared = new LinkedHashMap<>();
-    try {
+    try (TableBuilds builds = new TableBuilds(kernel, transactions, statement, sortSpace)) {
       for (TableChange change : changes) {
         StoredTable old = require(change.table().schema(), change.table().table());
         PreparedChange storage = new PreparedChange(this, kernel, tables, change, old);
@@ -383,8 +395,9 @@ final class DataDefinition {
         if (storage.touchesData()) {
           losers.await(waitMillis);
         }
-        storage.build();
+        storage.create().ifPresent(target -> builds.load(storage, target));
       }
+      builds.finish(names);
       verifier.verify(name -> {
         statement.lock(List.of(name), MetadataMode.SHARED_NO_WRITE);
         losers.await(waitMillis);
@@ -394,11 +407,21 @@ final class DataDefinition {
       });
       statement.lock(names, MetadataMode.EXCLUSIVE);
       prepared.values().forEach(PreparedChange::adjustCounter);
-    } catch (RuntimeException e) {
-      prepared.values().forEach(PreparedChange::abandon);
+    } catch (RuntimeException | Error e) {
+      abandon(prepared.values(), e);
       throw e;
     }
     return prepared.values();
+  }
+
+  private static void abandon(Collection<PreparedChange> changes, Throwable cause) {
+    try {
+      changes.forEach(PreparedChange::abandon);
+    } catch (EngineException e) {
+      if (e != cause) {
+        cause.addSuppressed(e);
+      }
+    }
   }
 
   private long store(Collection<PreparedChange> changes) {
@@ -419,18 +442,13 @@ final class DataDefinition {
     }
   }
 
-  /**
-   * Creates an empty index tree. Writers are locked out of the table, so an index of its current
-   * rows serves every snapshot from the latest commit on.
-   */
+  /** Creates an empty index tree that the dictionary does not list yet. */
   StoredIndex createIndexTree(StoredTable table) {
     long id;
     synchronized (dictionaryLock) {
       id = dictionary.reserveIds(1);
     }
-    long builtLsn = transactions.table().newestEnd();
-    kernel.waitDurable(builtLsn);
-    return new StoredIndex(id, createTree(table.spaceId(), id), builtLsn);
+    return new StoredIndex(id, createTree(table.spaceId(), id), 0);
   }
 
   /** At start: removes what a crash left of creations and drops that did not get to their end. */

@@ -1,6 +1,7 @@
 package io.polarj.engine.instance;
 
 import io.polarj.engine.api.Catalog;
+import io.polarj.engine.api.Client;
 import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.error.EngineException;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -63,6 +65,11 @@ final class DdlStatement implements AutoCloseable {
     return owner;
   }
 
+  /** The statement's session, or null. */
+  Client client() {
+    return request.client();
+  }
+
   /** Acquires or upgrades locks, together with intention locks on the tables' schemas. */
   void lock(Collection<ObjectName> names, MetadataMode mode) {
     Map<ObjectName, MetadataMode> ordered = new TreeMap<>();
@@ -82,6 +89,21 @@ final class DdlStatement implements AutoCloseable {
       }
     }
     lockOnReplicas(inUse);
+  }
+
+  /** Acquires non-exclusive locks, and keeps them only if the condition then holds. */
+  boolean lockIf(Collection<ObjectName> names, MetadataMode mode, BooleanSupplier condition) {
+    int heldBefore = owner.metadata().count();
+    lock(names, mode);
+    boolean keep = condition.getAsBoolean();
+    if (!keep) {
+      services.locks.releaseSince(owner, heldBefore);
+    }
+    return keep;
+  }
+
+  boolean blocksWriters(ObjectName table) {
+    return owner.metadata().covers(table, MetadataMode.SHARED_NO_WRITE);
   }
 
   /** Locks a schema and all its tables exclusively. */
@@ -128,9 +150,7 @@ final class DdlStatement implements AutoCloseable {
       if (state.granted()) {
         return;
       }
-      if (owner.takeInterrupt()) {
-        throw new EngineException.Interrupted();
-      }
+      checkInterrupted();
       if (!preempted && !state.readers().isEmpty() && System.nanoTime() - deadline >= 0) {
         if (!policy.preempt()) {
           throw new EngineException.ReplicaLockTimeout(limitSeconds, state.readers());
@@ -160,6 +180,12 @@ final class DdlStatement implements AutoCloseable {
 
   void interrupt() {
     owner.interrupt();
+  }
+
+  void checkInterrupted() {
+    if (owner.takeInterrupt()) {
+      throw new EngineException.Interrupted();
+    }
   }
 
   /** Releases the locks and waits until every replica serves the new definitions (R6). */

@@ -3,22 +3,24 @@ package io.polarj.engine.instance;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.btree.BTree;
+import io.polarj.engine.codec.RowLayout;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.dictionary.StoredTable.StoredIndex;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.engine.table.IndexBuild;
+import io.polarj.engine.table.BuildTarget;
+import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.table.TableContents;
-import io.polarj.engine.table.TableCopy;
 import io.polarj.engine.table.TableData;
 import io.polarj.engine.table.TableRegistry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * The storage for one {@link TableChange}: a copy of the table, or its new indexes. It is invisible
- * until the dictionary commits it. The caller keeps writers out of the table. Used by one thread.
+ * The storage for one {@link TableChange}: a copy of the table, or its new row layout and indexes.
+ * It is invisible until the dictionary commits it. Used by one thread.
  */
 final class PreparedChange {
   private final DataDefinition ddl;
@@ -26,7 +28,7 @@ final class PreparedChange {
   private final TableRegistry tables;
   private final TableChange change;
   private final StoredTable old;
-  private final List<BTree> builtIndexes = new ArrayList<>();
+  private final List<StoredIndex> newIndexes = new ArrayList<>();
   private StoredTable result;
 
   PreparedChange(
@@ -48,34 +50,57 @@ final class PreparedChange {
 
   /** Whether the change reads rows or drops indexes, which requires recovery to be complete. */
   boolean touchesData() {
-    return copies() || setsCounter() || !change.definition().indexes().equals(old.def().indexes());
+    return copies() || setsCounter() || !indexIds(change.definition()).equals(indexIds(old.def()));
+  }
+
+  private static List<Long> indexIds(TableDef table) {
+    return table.indexes().stream().map(IndexDef::id).toList();
   }
 
   long oldId() {
     return old.id();
   }
 
+  ObjectName oldName() {
+    return change.table();
+  }
+
   StoredTable result() {
     return result;
   }
 
-  void build() {
+  /** Creates the empty trees that the change needs, and returns what fills them. */
+  Optional<BuildTarget> create() {
     TableDef def = TableDefinitions.withoutCounter(change.definition());
     TableDefinitions.require(def);
     if (copies()) {
       kernel.awaitRoom();
-      result = ddl.createStorage(def);
-      new TableCopy(tables.of(old).data(), tables.of(result).data(), change.conversion()).run();
-      return;
+      StoredTable empty = ddl.createStorage(def).withBuiltLsn(_ -> true, 0);
+      // Version 0 makes the registry reopen the table with the definition that commits.
+      result = empty.withDef(TableDefinitions.renamed(empty.def(), def.schema(), def.name(), 0));
+      return Optional.of(BuildTarget.copy(tables.of(old), tables.of(result), change.conversion()));
     }
+    RowLayout layout = layout(def);
     List<IndexDef> indexes = new ArrayList<>();
     List<StoredIndex> roots = new ArrayList<>();
     for (IndexDef index : def.indexes()) {
-      StoredIndex root = index.id() == 0 ? buildIndex(def, index) : existingIndex(index);
+      StoredIndex root = index.id() == 0 ? createIndex() : existingIndex(index);
       roots.add(root);
       indexes.add(TableDefinitions.withId(index, root.indexId()));
     }
-    result = new StoredTable(TableDefinitions.with(def, old.id(), 0, indexes), roots);
+    result = new StoredTable(TableDefinitions.with(def, old.id(), 0, indexes), roots, layout);
+    return newIndexes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            BuildTarget.indexes(preview(), newIndexes.stream().map(StoredIndex::indexId).toList()));
+  }
+
+  private RowLayout layout(TableDef def) {
+    TableChange.Columns columns = change.columns();
+    return columns == null
+        ? old.layout()
+        : old.layout()
+            .evolve(old.def().columns(), def.columns(), columns.sources(), columns.addedValues());
   }
 
   private StoredIndex existingIndex(IndexDef index) {
@@ -85,18 +110,20 @@ final class PreparedChange {
         .orElseThrow();
   }
 
-  private StoredIndex buildIndex(TableDef def, IndexDef index) {
+  private StoredIndex createIndex() {
     kernel.awaitRoom();
-    StoredIndex root = ddl.createIndexTree(old);
-    builtIndexes.add(tree(root));
-    IndexDef numbered = TableDefinitions.withId(index, root.indexId());
-    new IndexBuild(tables.of(old).data(), def, numbered, builtIndexes.getLast()).run();
-    return root;
+    newIndexes.add(ddl.createIndexTree(old));
+    return newIndexes.getLast();
   }
 
-  /** Releases whatever {@link #build} has created, even if it failed. */
+  /** Records the oldest snapshot that the filled trees can serve. */
+  void built(long lsn) {
+    result = result.withBuiltLsn(index -> copies() || newIndexes.contains(index), lsn);
+  }
+
+  /** Releases whatever {@link #create} has created, even if it failed. */
   void abandon() {
-    builtIndexes.forEach(this::free);
+    newIndexes.forEach(this::free);
     if (copies() && result != null) {
       tables.discard(result.id());
       kernel.dropSpace(result.spaceId());
@@ -115,21 +142,28 @@ final class PreparedChange {
   }
 
   TableContents contents() {
-    return new TableContents(tables.preview(result, copies() ? result : old).data());
+    return new TableContents(preview().data());
+  }
+
+  private EngineTable preview() {
+    return tables.preview(result, copies() ? result : old);
   }
 
   /** The dictionary rows that commit the change. */
   List<StoredTable> rows(long version) {
     TableDef def = result.def();
+    StoredTable changed =
+        result.withDef(TableDefinitions.renamed(def, def.schema(), def.name(), version));
     if (!copies()) {
-      return List.of(
-          result.withDef(TableDefinitions.renamed(def, def.schema(), def.name(), version)));
+      return List.of(changed);
     }
+    // As after TRUNCATE, no snapshot that is already open on any node may read the new table.
+    StoredTable copy = changed.withBuiltLsn(_ -> true, kernel.newestLsn() + 1);
     // Of two tables with one name, the newer one counts. The old one therefore moves with its copy.
     return change.table().equals(ObjectName.of(def))
-        ? List.of(result)
+        ? List.of(copy)
         : List.of(
-            result,
+            copy,
             old.withDef(TableDefinitions.renamed(old.def(), def.schema(), def.name(), version)));
   }
 
@@ -145,7 +179,7 @@ final class PreparedChange {
         statement.afterRelease(() -> {
           // Purge may still be working with the old definition.
           data.awaitBackgroundWork();
-          data.unlessDropped(() -> free(tree(root)));
+          data.unlessDropped(() -> free(root));
         });
       }
     }
@@ -155,13 +189,10 @@ final class PreparedChange {
     return change.definition().options().containsKey(TableDefinitions.AUTO_INCREMENT);
   }
 
-  private BTree tree(StoredIndex root) {
-    return new BTree(
-        kernel, kernel.treeLatches(), old.spaceId(), root.rootPageNo(), root.indexId());
-  }
-
-  private void free(BTree tree) {
-    TreePages.free(kernel, tree);
-    kernel.treeLatches().remove(tree.indexId());
+  private void free(StoredIndex root) {
+    TreePages.free(
+        kernel,
+        new BTree(kernel, kernel.treeLatches(), old.spaceId(), root.rootPageNo(), root.indexId()));
+    kernel.treeLatches().remove(root.indexId());
   }
 }

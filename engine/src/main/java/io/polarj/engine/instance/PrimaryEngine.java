@@ -1,5 +1,6 @@
 package io.polarj.engine.instance;
 
+import io.polarj.engine.alter.SortSpace;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.DdlRequest;
@@ -20,6 +21,7 @@ import io.polarj.engine.btree.BTree;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.check.EngineCheck;
+import io.polarj.engine.codec.RowLayout;
 import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
@@ -49,6 +51,7 @@ import io.polarj.engine.trx.Transactions;
 import io.polarj.engine.trx.UndoLog;
 import io.polarj.engine.trx.UndoSegments;
 import io.polarj.pfs.file.FileSystem;
+import io.polarj.platform.spill.SpillSpace;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
@@ -223,7 +226,15 @@ public final class PrimaryEngine implements Engine {
                 () -> bounds.definitions));
     definition =
         new DataDefinition(
-            kernel, transactions, dictionary, catalog, tables, losers, purge, ddlStatements);
+            kernel,
+            transactions,
+            dictionary,
+            catalog,
+            tables,
+            losers,
+            purge,
+            ddlStatements,
+            SortSpace.of(SpillSpace.inSystemDirectory(), config.bufferPoolBytes()));
     participant.transactions = transactions;
     kernel.start();
     definition.cleanUp(fileSystem);
@@ -423,6 +434,22 @@ public final class PrimaryEngine implements Engine {
   public void blockWriters(List<ObjectName> names, int waitSeconds) {
     ddlStatements.run(
         waitSeconds * 1000L, statement -> statement.lock(names, MetadataMode.SHARED_NO_WRITE));
+  }
+
+  @Override
+  public void blockDdl(List<ObjectName> names, int waitSeconds) {
+    ddlStatements.run(
+        waitSeconds * 1000L, statement -> statement.lock(names, MetadataMode.SHARED_UPGRADABLE));
+  }
+
+  @Override
+  public boolean hasFreeRowVersion(TableDef table) {
+    return catalog.view().byId().get(table.id()).layout().version() < RowLayout.MAX_VERSION;
+  }
+
+  /** Where index builds sort. The default is the JVM's temporary directory. */
+  public void spillSpace(SpillSpace space) {
+    definition.spillSpace(space);
   }
 
   @Override

@@ -19,6 +19,11 @@ public record TableContents(TableData table) implements TableChange.Contents {
   }
 
   @Override
+  public long rowCountEstimate() {
+    return table.counters().rows.sum();
+  }
+
+  @Override
   public void forEachRow(Consumer<Object[]> action) {
     TreeCursor rows = table.clustered().tree().ascending(null, null);
     while (rows.next()) {

@@ -26,6 +26,14 @@ public final class RowLog {
     }
   }
 
+  /** The number of undo records that {@link #forEachChange} would read. */
+  public long size(long olderSnapshot, long newerSnapshot) {
+    return transactions.segments().all().stream()
+        .flatMap(segment -> segment.endedBetween(olderSnapshot, newerSnapshot).stream())
+        .mapToLong(UndoSegment.Group::records)
+        .sum();
+  }
+
   private void forEachRecord(UndoSegment.Group group, Consumer<UndoRecord> action) {
     UndoLog log = transactions.undoLog();
     for (UndoLog.Entry entry = log.forward(group.start(), true);

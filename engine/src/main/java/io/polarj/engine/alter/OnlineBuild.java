@@ -1,0 +1,206 @@
+package io.polarj.engine.alter;
+
+import io.polarj.engine.api.EncodedKey;
+import io.polarj.engine.api.KeyRange;
+import io.polarj.engine.api.ReadMode;
+import io.polarj.engine.api.Row;
+import io.polarj.engine.api.RowCursor;
+import io.polarj.engine.table.BuildTarget;
+import io.polarj.engine.table.EngineTable;
+import io.polarj.engine.trx.EngineTransaction;
+import io.polarj.engine.trx.RowLog;
+import io.polarj.platform.spill.ExternalSorter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Fills new trees from a table that other transactions keep changing.
+ *
+ * <p>Between calls the trees hold exactly the rows of one snapshot. {@link #load} fills them from
+ * the first snapshot, and each {@link #catchUp} moves them to a newer one. Uncommitted changes
+ * never reach them, so a rollback needs no handling and every duplicate key was really committed.
+ * Not thread-safe.
+ */
+public final class OnlineBuild implements AutoCloseable {
+  private static final byte[] NO_VALUE = {};
+
+  private record TreeRecord(int tree, byte[] key, byte[] value) implements Comparable<TreeRecord> {
+    @Override
+    public int compareTo(TreeRecord other) {
+      int order = Integer.compare(tree, other.tree);
+      order = order != 0 ? order : Arrays.compareUnsigned(key, other.key);
+      return order != 0 ? order : Arrays.compareUnsigned(value, other.value);
+    }
+  }
+
+  private final BuildTarget target;
+  private final EngineTable source;
+  private final List<TreeLoader> loaders;
+  private final RowLog rowLog;
+  private final Supplier<EngineTransaction> snapshots;
+  private final SortSpace space;
+  private final BuildProgress progress;
+
+  /** Holds the snapshot of the trees, and with it the undo of all later commits. */
+  private EngineTransaction reader;
+
+  private long builtLsn;
+
+  /** {@code snapshots} opens a reader that sees every transaction that has ended. */
+  public OnlineBuild(
+      BuildTarget target,
+      RowLog rowLog,
+      Supplier<EngineTransaction> snapshots,
+      SortSpace space,
+      BuildProgress progress) {
+    this.target = target;
+    this.source = target.source();
+    this.loaders = target.trees().stream().map(TreeLoader::new).toList();
+    this.rowLog = rowLog;
+    this.snapshots = snapshots;
+    this.space = space;
+    this.progress = progress;
+    reader = snapshots.get();
+    builtLsn = reader.snapshot();
+  }
+
+  /** Fills the empty trees. Throws {@code DuplicateKey}. */
+  public void load() {
+    try (SortedRecords unordered = new SortedRecords(loaders.size(), space, progress)) {
+      scan(unordered);
+      progress.begin("building indexes", unordered.count());
+      for (int tree = 0; tree < loaders.size(); tree++) {
+        unordered.drain(tree, this::appendOrInsert);
+        loaders.get(tree).flush();
+      }
+    }
+  }
+
+  private void scan(SortedRecords unordered) {
+    boolean appendsRows = target.followsSourceOrder(0);
+    BuildTarget.Sink sink =
+        (tree, key, value) -> {
+          if (!(tree == 0 && appendsRows && loaders.getFirst().append(key, value))) {
+            unordered.add(tree, key, value);
+          }
+        };
+    progress.begin("reading rows", source.rowCountEstimate());
+    long count = 0;
+    try (RowCursor rows =
+        source.scan(
+            reader, source.def().primary(), KeyRange.ALL, false, false, ReadMode.SNAPSHOT)) {
+      for (Row row = rows.next(); row != null; row = rows.next()) {
+        target.records(row, sink);
+        count++;
+        progress.step();
+      }
+    }
+    target.countRows(count);
+  }
+
+  private void appendOrInsert(int tree, byte[] key, byte[] value) {
+    if (!loaders.get(tree).append(key, value)) {
+      insert(tree, key, value);
+    }
+  }
+
+  private void insert(int tree, byte[] key, byte[] value) {
+    if (!loaders.get(tree).insert(key, value)) {
+      throw target.duplicate(reader, target.trees().get(tree), key, value);
+    }
+  }
+
+  /** The number of undo records, of all tables, that the next {@link #catchUp} would read. */
+  public long backlog() {
+    return rowLog.size(reader.snapshot(), Long.MAX_VALUE);
+  }
+
+  /** Applies the changes committed since the last call. Throws {@code DuplicateKey}. */
+  public void catchUp() {
+    EngineTransaction older = reader;
+    reader = snapshots.get();
+    SortSpace half = new SortSpace(space.files(), space.memoryBytes() / 2);
+    try (ExternalSorter keys = half.newSorter(1, progress);
+        SortedRecords added = new SortedRecords(loaders.size(), half, progress)) {
+      collectChangedKeys(older.snapshot(), keys);
+      if (keys.count() == 0) {
+        return;
+      }
+      // All removals come first, because a unique key may have moved from one row to another.
+      progress.begin("comparing changed rows", keys.count());
+      byte[] previous = null;
+      for (Iterator<ExternalSorter.Entry> sorted = keys.sorted(); sorted.hasNext(); ) {
+        byte[] key = sorted.next().key();
+        if (!Arrays.equals(key, previous)) {
+          compare(new EncodedKey(key), older, added);
+        }
+        previous = key;
+        progress.step();
+      }
+      progress.begin("applying changes", added.count());
+      for (int tree = 0; tree < loaders.size(); tree++) {
+        added.drain(tree, this::insert);
+      }
+      builtLsn = reader.snapshot();
+    } finally {
+      older.commit();
+    }
+  }
+
+  private void collectChangedKeys(long olderSnapshot, ExternalSorter keys) {
+    progress.begin("reading the row log", rowLog.size(olderSnapshot, reader.snapshot()));
+    rowLog.forEachChange(
+        olderSnapshot,
+        reader.snapshot(),
+        change -> {
+          if (change.tableId() == source.def().id()) {
+            keys.add(change.key(), NO_VALUE);
+          }
+          progress.step();
+        });
+  }
+
+  /** Removes the records that a row has lost, and collects those that it has gained. */
+  private void compare(EncodedKey key, EngineTransaction older, SortedRecords added) {
+    Row oldRow = source.get(older, key, ReadMode.SNAPSHOT);
+    Row newRow = source.get(reader, key, ReadMode.SNAPSHOT);
+    target.countRows((newRow == null ? 0 : 1) - (oldRow == null ? 0 : 1));
+    List<TreeRecord> before = records(oldRow);
+    List<TreeRecord> after = records(newRow);
+    for (TreeRecord record : before) {
+      if (Collections.binarySearch(after, record) < 0) {
+        loaders.get(record.tree).remove(record.key);
+      }
+    }
+    for (TreeRecord record : after) {
+      if (Collections.binarySearch(before, record) < 0) {
+        added.add(record.tree, record.key, record.value);
+      }
+    }
+  }
+
+  private List<TreeRecord> records(Row row) {
+    List<TreeRecord> records = new ArrayList<>();
+    if (row != null) {
+      target.records(row, (tree, key, value) -> records.add(new TreeRecord(tree, key, value)));
+    }
+    return records;
+  }
+
+  /** The trees are right for the snapshots from this LSN up to the last {@link #catchUp}. */
+  public long builtLsn() {
+    return builtLsn;
+  }
+
+  /** Releases the snapshot. */
+  @Override
+  public void close() {
+    if (reader.active()) {
+      reader.commit();
+    }
+  }
+}

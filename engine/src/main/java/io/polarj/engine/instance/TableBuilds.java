@@ -1,0 +1,119 @@
+package io.polarj.engine.instance;
+
+import io.polarj.engine.alter.BuildProgress;
+import io.polarj.engine.alter.OnlineBuild;
+import io.polarj.engine.alter.SortSpace;
+import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.lock.MetadataMode;
+import io.polarj.engine.table.BuildTarget;
+import io.polarj.engine.trx.EngineTransaction;
+import io.polarj.engine.trx.RowLog;
+import io.polarj.engine.trx.Transactions;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Runs the index builds and table copies of one DDL statement, and decides when writers must wait.
+ * Used once, by the statement's thread.
+ */
+final class TableBuilds implements AutoCloseable {
+  /** A backlog of this many undo records is small enough to wait for the writers. */
+  private static final long SMALL_BACKLOG = 1000;
+
+  /** The backlog that may build up during that wait without the lock being released again. */
+  private static final long MAX_LOCKED_BACKLOG = 10 * SMALL_BACKLOG;
+
+  /** After this many rounds that gain little on the writers, the writers wait for the rest. */
+  private static final int MAX_SLOW_ROUNDS = 3;
+
+  private final Kernel kernel;
+  private final Transactions transactions;
+  private final DdlStatement statement;
+  private final SortSpace space;
+  private final BuildProgress progress;
+
+  /** The builds that must still catch up with the writers. */
+  private final Map<PreparedChange, OnlineBuild> online = new LinkedHashMap<>();
+
+  TableBuilds(Kernel kernel, Transactions transactions, DdlStatement statement, SortSpace space) {
+    this.kernel = kernel;
+    this.transactions = transactions;
+    this.statement = statement;
+    this.space = space;
+    progress = new BuildProgress(statement.owner()::waitState, this::checkMayContinue);
+  }
+
+  private void checkMayContinue() {
+    statement.checkInterrupted();
+    kernel.awaitRoom();
+  }
+
+  /** Fills the trees of a change from the rows committed so far. */
+  void load(PreparedChange change, BuildTarget target) {
+    if (!target.repeatable()) {
+      statement.lock(List.of(change.oldName()), MetadataMode.SHARED_NO_WRITE);
+    }
+    OnlineBuild build =
+        new OnlineBuild(target, new RowLog(transactions), this::openSnapshot, space, progress);
+    online.put(change, build);
+    build.load();
+    if (statement.blocksWriters(change.oldName())) {
+      complete(change);
+    }
+  }
+
+  private EngineTransaction openSnapshot() {
+    // A commit releases its locks before it is durable, and snapshots see only durable commits.
+    kernel.waitDurable(transactions.table().newestEnd());
+    EngineTransaction reader = transactions.begin(IsolationLevel.REPEATABLE_READ, true);
+    reader.client(statement.client());
+    reader.openSnapshot();
+    return reader;
+  }
+
+  /** Brings all builds up to date. On return the statement blocks the writers of the tables. */
+  void finish(List<ObjectName> tables) {
+    int slowRounds = 0;
+    long previous = Long.MAX_VALUE;
+    while (slowRounds < MAX_SLOW_ROUNDS && !blockWritersIfClose(tables)) {
+      long backlog = backlog();
+      if (backlog > previous - previous / 4) {
+        slowRounds++;
+      }
+      previous = backlog;
+      online.values().forEach(OnlineBuild::catchUp);
+    }
+    statement.lock(tables, MetadataMode.SHARED_NO_WRITE);
+    for (PreparedChange change : List.copyOf(online.keySet())) {
+      online.get(change).catchUp();
+      complete(change);
+    }
+    statement.owner().waitState(null);
+  }
+
+  /** The wait for the lock can end with the commit of a large transaction. */
+  private boolean blockWritersIfClose(List<ObjectName> tables) {
+    return backlog() <= SMALL_BACKLOG
+        && statement.lockIf(
+            tables, MetadataMode.SHARED_NO_WRITE, () -> backlog() <= MAX_LOCKED_BACKLOG);
+  }
+
+  private long backlog() {
+    return online.values().stream().mapToLong(OnlineBuild::backlog).sum();
+  }
+
+  private void complete(PreparedChange change) {
+    try (OnlineBuild build = online.remove(change)) {
+      change.built(build.builtLsn());
+    }
+  }
+
+  @Override
+  public void close() {
+    online.values().forEach(OnlineBuild::close);
+    statement.owner().waitState(null);
+  }
+}

@@ -1,0 +1,138 @@
+package io.polarj.engine.table;
+
+import io.polarj.engine.api.EncodedKey;
+import io.polarj.engine.api.ReadMode;
+import io.polarj.engine.api.Row;
+import io.polarj.engine.api.Transaction;
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.schema.IndexColumn;
+import io.polarj.engine.schema.TableDef;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
+
+/**
+ * The trees that DDL fills, and the records that each row of the source table has in them. The
+ * records carry transaction id 0, which every snapshot sees. Not thread-safe.
+ */
+public final class BuildTarget {
+  private static final byte[] ENTRY = Version.entry(0, 0);
+
+  /** Receives the records of a row. {@code tree} is a position in {@link #trees}. */
+  @FunctionalInterface
+  public interface Sink {
+    void accept(int tree, byte[] key, byte[] value);
+  }
+
+  private final EngineTable source;
+  private final EngineTable target;
+  private final List<IndexTree> trees;
+  private final UnaryOperator<Object[]> conversion;
+
+  private BuildTarget(
+      EngineTable source,
+      EngineTable target,
+      List<IndexTree> trees,
+      UnaryOperator<Object[]> conversion) {
+    this.source = source;
+    this.target = target;
+    this.trees = trees;
+    this.conversion = conversion;
+  }
+
+  /** New indexes of a table, which is read through its new definition. */
+  public static BuildTarget indexes(EngineTable table, List<Long> indexIds) {
+    return new BuildTarget(table, table, indexIds.stream().map(table.data()::index).toList(), null);
+  }
+
+  /** All trees of an empty table, the clustered one first. */
+  public static BuildTarget copy(
+      EngineTable from, EngineTable to, UnaryOperator<Object[]> conversion) {
+    List<IndexTree> trees = new ArrayList<>(to.data().secondaries());
+    trees.addFirst(to.data().clustered());
+    return new BuildTarget(from, to, trees, conversion);
+  }
+
+  public EngineTable source() {
+    return source;
+  }
+
+  public List<IndexTree> trees() {
+    return trees;
+  }
+
+  /** Whether a row always maps to the same records. A newly generated row id does not. */
+  public boolean repeatable() {
+    return source.data().hiddenKey() || !target.data().hiddenKey();
+  }
+
+  /** Whether a scan of the source is likely to produce the keys of this tree in order. */
+  public boolean followsSourceOrder(int tree) {
+    return trees.get(tree).def().primary()
+        && (target.data().hiddenKey() || keyNames(source.def()).equals(keyNames(target.def())));
+  }
+
+  private static List<String> keyNames(TableDef table) {
+    List<String> names = new ArrayList<>();
+    for (IndexColumn part : table.primary().columns()) {
+      names.add(table.columns().get(part.column()).name() + (part.descending() ? " DESC" : ""));
+    }
+    return names;
+  }
+
+  /** Produces the records of a source row, ordered by tree and key. */
+  public void records(Row row, Sink sink) {
+    long rowId = rowId(row);
+    if (conversion == null) {
+      entries(0, row::get, rowId, sink);
+      return;
+    }
+    Object[] values = conversion.apply(row.toArray());
+    TableData table = target.data();
+    sink.accept(
+        0,
+        table.clustered().codec().encode(values, rowId),
+        table.rows().encode(values, Version.HEADER));
+    entries(1, column -> values[column], rowId, sink);
+  }
+
+  private long rowId(Row row) {
+    TableData table = target.data();
+    if (!table.hiddenKey()) {
+      return 0;
+    }
+    if (!source.data().hiddenKey()) {
+      return table.nextRowId();
+    }
+    long rowId = (Long) row.get(row.columns());
+    if (conversion != null) {
+      table.counters().nextRowId.accumulateAndGet(rowId + 1, Math::max);
+    }
+    return rowId;
+  }
+
+  private void entries(int firstTree, IntFunction<Object> row, long rowId, Sink sink) {
+    for (int tree = firstTree; tree < trees.size(); tree++) {
+      for (byte[] key : trees.get(tree).codec().entries(row, rowId)) {
+        sink.accept(tree, key, ENTRY);
+      }
+    }
+  }
+
+  /** Records that the trees gained or lost rows. */
+  public void countRows(long change) {
+    if (conversion != null) {
+      target.data().counters().rows.add(change);
+    }
+  }
+
+  /** The error for a record that repeats a unique key in the snapshot of the reader. */
+  public EngineException duplicate(Transaction reader, IndexTree tree, byte[] key, byte[] value) {
+    Row row =
+        tree.def().primary()
+            ? target.data().rows().row(value, Version.HEADER)
+            : target.get(reader, new EncodedKey(tree.codec().clusteredKey(key)), ReadMode.SNAPSHOT);
+    return tree.codec().duplicate(row.toArray());
+  }
+}
