@@ -79,10 +79,12 @@ public final class BackupWriter {
       List<String> redo = new ArrayList<>();
       LogSummary end = copyRedo(checkpoint, lock, redo);
       String contents = store(new Contents(extents, redo).encode());
+      // The primary may run on a host whose clock is ahead of this one's.
+      long takenMillis = Math.max(millis, end.commitMillis());
       Manifest manifest =
           new Manifest(
-              Manifest.idAt(millis),
-              millis,
+              Manifest.idAt(takenMillis),
+              takenMillis,
               Manifest.Start.of(checkpoint),
               end.endLsn(),
               end.timelines(),

@@ -15,6 +15,7 @@ public final class Inventory {
   private final Repository repository;
   private final List<String> damage = new ArrayList<>();
   private final List<Manifest> backups;
+  private final List<String> timelineKeys;
   private final List<TimelineHead> archives;
   private final List<Segment> segments;
   private final Map<Long, TimelineHead> heads = new LinkedHashMap<>();
@@ -23,12 +24,25 @@ public final class Inventory {
   public record Window(String timeline, long fromMillis, long fromLsn, long toMillis, long toLsn) {}
 
   public Inventory(Repository repository) throws IOException {
+    this(repository, true);
+  }
+
+  /**
+   * Takes each timeline's range from its head, and so does not notice a lost segment. Servers use
+   * it, because a busy database adds a segment every second and the listing can exhaust a heap.
+   */
+  public static Inventory withoutSegments(Repository repository) throws IOException {
+    return new Inventory(repository, false);
+  }
+
+  private Inventory(Repository repository, boolean listSegments) throws IOException {
     repository.requireExists();
     this.repository = repository;
     backups = readAll(Manifest.keys(repository), Manifest.class);
-    archives = readAll(TimelineHead.keys(repository), TimelineHead.class);
+    timelineKeys = TimelineHead.keys(repository);
+    archives = readAll(timelineKeys, TimelineHead.class);
     // Listed after the heads, because a running archiver writes them in the opposite order.
-    segments = Segment.list(repository);
+    segments = listSegments ? Segment.list(repository) : ranges(archives);
     Set<Long> known = new HashSet<>();
     Stream.concat(archives.stream(), backups.stream().map(TimelineHead::of))
         .forEach(head -> {
@@ -47,6 +61,13 @@ public final class Inventory {
                 .getMessage());
       }
     }
+  }
+
+  private static List<Segment> ranges(List<TimelineHead> archives) {
+    return archives.stream()
+        .map(head -> new Segment(head.id(), head.startLsn(), head.endLsn()))
+        .sorted(Comparator.comparingLong(Segment::startLsn))
+        .toList();
   }
 
   private <T> List<T> readAll(List<String> keys, Class<T> type) throws IOException {
@@ -73,6 +94,11 @@ public final class Inventory {
   /** One message for each manifest or timeline that cannot be read. */
   public List<String> damage() {
     return List.copyOf(damage);
+  }
+
+  /** The keys of all heads, including damaged ones. */
+  List<String> timelineKeys() {
+    return timelineKeys;
   }
 
   /** The heads as the archivers wrote them. */

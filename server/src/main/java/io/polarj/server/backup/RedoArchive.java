@@ -59,31 +59,48 @@ final class RedoArchive {
     if (head == null || !readable(archivedLsn)) {
       locate();
     }
-    while (archivedLsn < durableLsn) {
-      long timeline = kernel.timelines().idAt(archivedLsn + 1);
-      long limit =
-          kernel.timelines().entries().stream()
-              .mapToLong(Timelines.Timeline::forkLsn)
-              .filter(fork -> fork > archivedLsn)
-              .reduce(durableLsn, Math::min);
-      ByteArrayOutputStream groups = new ByteArrayOutputStream();
-      long end = read(archivedLsn, limit, SEGMENT_BYTES, groups);
-      if (end == archivedLsn) {
-        break; // The durable LSN lies inside a group.
-      }
-      repository.write(new Segment(timeline, archivedLsn, end).key(), groups.toByteArray());
-      archivedLsn = end;
+    long end = appendSegment(durableLsn);
+    while (end > archivedLsn && end < durableLsn) {
+      advanceHead(end, 0);
+      end = appendSegment(durableLsn);
     }
-    repository.writeJson(head.key(), head.advance(archivedLsn, millis));
+    advanceHead(end, millis);
     if (gapEndLsn != 0 && newestBackupLsn() >= gapEndLsn) {
       gapEndLsn = 0;
     }
   }
 
+  /** Returns the segment's end. Writes nothing if no whole group lies before the durable LSN. */
+  private long appendSegment(long durableLsn) throws IOException {
+    if (archivedLsn >= durableLsn) {
+      return archivedLsn;
+    }
+    long limit =
+        kernel.timelines().entries().stream()
+            .mapToLong(Timelines.Timeline::forkLsn)
+            .filter(fork -> fork > archivedLsn)
+            .reduce(durableLsn, Math::min);
+    ByteArrayOutputStream groups = new ByteArrayOutputStream();
+    long end = read(archivedLsn, limit, SEGMENT_BYTES, groups);
+    if (end > archivedLsn) {
+      long timeline = kernel.timelines().idAt(archivedLsn + 1);
+      repository.write(new Segment(timeline, archivedLsn, end).key(), groups.toByteArray());
+    }
+    return end;
+  }
+
+  /** Releases redo only after the head is stored, because a successor resumes from the head. */
+  private void advanceHead(long lsn, long millis) throws IOException {
+    TimelineHead next = head.advance(lsn, millis);
+    repository.writeJson(next.key(), next);
+    head = next;
+    archivedLsn = lsn;
+  }
+
   /** Starts at the archive's end, or else at the earliest later point whose redo still exists. */
   private void locate() throws IOException {
     repository.claim(kernel.checkpoint());
-    Inventory inventory = new Inventory(repository);
+    Inventory inventory = Inventory.withoutSegments(repository);
     long archiveEnd = ownEnds(inventory.archives().stream()).max().orElse(0);
     TreeSet<Long> starts =
         new TreeSet<>(List.of(archiveEnd, kernel.recoveredLsn(), kernel.checkpointLsn()));

@@ -51,7 +51,15 @@ final class RepositoryLock implements AutoCloseable {
   }
 
   private void removeIfExpired(String other) throws IOException {
-    Holder holder = repository.readJson(other, Holder.class);
+    Holder holder;
+    try {
+      holder = repository.readJson(other, Holder.class);
+    } catch (DamagedObjectException e) {
+      if (repository.store().get(other).isEmpty()) {
+        return; // It was released after the listing.
+      }
+      throw new IOException(e.getMessage() + "; delete it if no backup or prune is running", e);
+    }
     boolean ended =
         holder.host().equals(host())
             && (holder.pid() == ProcessHandle.current().pid()

@@ -14,6 +14,7 @@ import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.config.ByteSize;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Directories;
+import io.polarj.server.config.SecurityDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
@@ -38,7 +39,14 @@ public final class RestoredDatabase {
   private static final String READY = "restore.ready";
   private static final String IMPORTED = "restore.imported";
   private static final Set<String> ALLOWED_ENTRIES =
-      Set.of(Settings.FILE, DataDirectory.PID_FILE, "lock", "log", "lost+found", PARTIAL);
+      Set.of(
+          Settings.FILE,
+          SecurityDirectory.DEFAULT_NAME,
+          DataDirectory.PID_FILE,
+          "lock",
+          "log",
+          "lost+found",
+          PARTIAL);
   private static final int COPY_BYTES = 1 << 20;
 
   private final Path data;
@@ -55,7 +63,8 @@ public final class RestoredDatabase {
     try (Stream<Path> entries = Files.list(data)) {
       if (!entries.allMatch(entry -> ALLOWED_ENTRIES.contains(entry.getFileName().toString()))) {
         throw new IOException(
-            data + " is not empty; restore into a new directory, which may hold a polarj.conf");
+            data
+                + " is not empty; restore into a new directory, which may hold a polarj.conf and certificates");
       }
     }
   }

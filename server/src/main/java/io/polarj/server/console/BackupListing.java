@@ -27,7 +27,7 @@ record BackupListing(
       if (!repository.exists()) {
         return empty;
       }
-      Inventory inventory = new Inventory(repository);
+      Inventory inventory = Inventory.withoutSegments(repository);
       return new BackupListing(
           target,
           inventory.backups().stream()

@@ -11,12 +11,14 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Blocking snapshot and clone operations on the database's volume, through the admin API. */
 public final class VolumeAdmin implements AutoCloseable {
   private static final String VOLUMES = "/v1/volumes";
   private static final String SNAPSHOTS = VOLUMES + "/" + ClusterIdentity.VOLUME + "/snapshots";
   private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final Pattern TRANSIENT = Pattern.compile("try again|is still growing");
   private static final long POLL_NANOS = 50_000_000L;
 
   private final CtlClient ctrl;
@@ -49,16 +51,18 @@ public final class VolumeAdmin implements AutoCloseable {
     }
   }
 
-  /** PolarCtrl runs one snapshot operation per volume at a time, and refuses a second one. */
+  /** PolarCtrl refuses a snapshot operation during another one, and while the volume grows. */
   private JsonNode change(String path, Map<String, String> body) {
+    long deadline = System.nanoTime() + LIMIT.toNanos();
     while (true) {
       await("an earlier snapshot operation", this::idle);
       try {
         return ctrl.post(path, body);
       } catch (StartException e) {
-        if (!e.getMessage().contains("try again")) {
+        if (!TRANSIENT.matcher(e.getMessage()).find() || System.nanoTime() - deadline > 0) {
           throw e;
         }
+        LockSupport.parkNanos(POLL_NANOS);
       }
     }
   }
@@ -75,6 +79,10 @@ public final class VolumeAdmin implements AutoCloseable {
           JsonNode volume = CtlVolume.OfVolume.find(ctrl, name).path(0);
           return volume.path("sizeBytes").equals(volume.path("targetBytes"));
         });
+  }
+
+  public List<String> volumeNames() {
+    return ctrl.get(VOLUMES).valueStream().map(volume -> volume.path("name").asText()).toList();
   }
 
   public boolean hasVolume(String name) {

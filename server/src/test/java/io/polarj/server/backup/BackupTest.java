@@ -11,8 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,12 +88,13 @@ class BackupTest {
     database.insert(7000, 1);
     assertThat(database.backUp(repository).storedBytes()).isLessThan(100_000);
     Retention newest = new Retention(1, System.currentTimeMillis());
-    assertThat(newest.prune(repository, true).backups()).containsExactly(resumed.id());
-    assertThat(new Retention(1, resumed.millis()).prune(repository, false).backups()).isEmpty();
+    assertThat(newest.prune(repository, true, true).backups()).containsExactly(resumed.id());
+    assertThat(new Retention(1, resumed.millis()).prune(repository, false, true).backups())
+        .isEmpty();
     try (LocalDatabase first = restore(RestorePlan.of(new Inventory(repository), resumed.id()))) {
       assertThat(first.ids()).hasSize(6000);
     }
-    assertThat(newest.prune(repository, false).objects()).isPositive();
+    assertThat(newest.prune(repository, false, true).objects()).isPositive();
     assertThat(findings()).isEmpty();
     assertThat(ids(LATEST)).hasSize(6002);
   }
@@ -104,7 +107,7 @@ class BackupTest {
       database.insert(id, 1);
       archive.catchUp();
     }
-    new Retention(1, 0).prune(repository, false); // Leaves only what the restore reads.
+    new Retention(1, 0).prune(repository, false, true); // Leaves only what the restore reads.
     assertThat(findings()).isEmpty();
     for (String prefix : List.of("backups/", "blocks/", "redo/", "timelines/")) {
       assertThat(repository.store().list(prefix)).isNotEmpty();
@@ -224,13 +227,74 @@ class BackupTest {
   }
 
   @Test
+  void aPruneKeepsTheBackupThatARestoredDatabaseDependsOn() throws IOException {
+    Manifest obsolete = database.backUp(repository);
+    database.backUp(repository);
+    RedoArchive archive = database.archive(repository, AMPLE);
+    long fork = database.insert(1, 1);
+    database.insert(2, 500);
+    archive.catchUp();
+    database.backUp(repository);
+    try (LocalDatabase restored = restore(plan(new RestorePoint.Lsn(fork)))) {
+      restored.insert(1000, 2);
+      restored.archive(repository, AMPLE).catchUp();
+      Retention newest = new Retention(1, System.currentTimeMillis());
+      assertThat(newest.prune(repository, false, true).backups()).containsExactly(obsolete.id());
+      assertThat(ids(LATEST)).containsExactly(1L, 1000L, 1001L);
+
+      restored.backUp(repository);
+      Retention later = new Retention(1, System.currentTimeMillis());
+      assertThat(later.prune(repository, false, true).backups()).hasSize(2);
+    }
+    assertThat(findings()).isEmpty();
+  }
+
+  @Test
+  void aPruneKeepsOlderBackupsIfTheNewestIsDamaged() throws IOException {
+    Manifest older = database.backUp(repository);
+    database.insert(0, 200);
+    Set<String> own = new HashSet<>(database.backUp(repository).blockKeys(repository));
+    own.removeAll(older.blockKeys(repository));
+    own.remove(Repository.blockKey(new Inventory(repository).backups().getLast().contents()));
+    String damaged = own.iterator().next();
+    repository.store().put(damaged, new byte[100]);
+    assertThatThrownBy(
+            () -> new Retention(1, System.currentTimeMillis()).prune(repository, false, true))
+        .hasMessageContainingAll(damaged, "nothing was pruned");
+    assertThat(new Inventory(repository).backups()).hasSize(2);
+  }
+
+  @Test
+  void aCrashInTheMiddleOfABacklogLeavesNoGap() throws IOException {
+    database.backUp(repository);
+    AtomicInteger writesLeft = new AtomicInteger(Integer.MAX_VALUE);
+    RedoArchive archive =
+        database.archive(new Repository(new FailingStore(repository.store(), writesLeft)), AMPLE);
+    archive.catchUp();
+    for (int batch = 0; batch < 6; batch++) {
+      database.insert(batch * 2500L, 2500);
+    }
+    writesLeft.set(2);
+    assertThatThrownBy(archive::catchUp).hasMessage("disk full");
+    database.engine().kernel().flushAndCheckpoint();
+    database.crash();
+    RedoArchive successor = database.archive(repository, AMPLE);
+    successor.catchUp();
+    assertThat(successor.gapEndLsn()).isZero();
+    assertThat(findings()).isEmpty();
+    assertThat(Inventory.withoutSegments(repository).windows())
+        .hasSize(1)
+        .isEqualTo(new Inventory(repository).windows());
+  }
+
+  @Test
   void aTargetServesOneDatabaseAndOneOperationAtATime() throws IOException {
     database.backUp(repository);
     try (LocalDatabase other = new LocalDatabase(root.resolve("other"))) {
       assertThatThrownBy(() -> other.backUp(repository)).hasMessageContaining("another database");
     }
     try (RepositoryLock _ = RepositoryLock.acquire(repository, "backup")) {
-      assertThatThrownBy(() -> new Retention(1, 0).prune(repository, false))
+      assertThatThrownBy(() -> new Retention(1, 0).prune(repository, false, true))
           .hasMessageContaining("in use by a backup");
     }
   }

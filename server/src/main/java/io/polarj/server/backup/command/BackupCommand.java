@@ -135,13 +135,18 @@ public final class BackupCommand {
               description = "Keep every point of the last DAYS days restorable.")
           Optional<Integer> days,
       @Option(names = "--dry-run", description = "Only report what would be removed.")
-          boolean dryRun) {
+          boolean dryRun,
+      @Option(
+              names = "--quick",
+              description = "Remove older backups without reading the newest one first.")
+          boolean quick) {
     if ((keep.isEmpty() && days.isEmpty()) || keep.orElse(1) < 1 || days.orElse(1) < 1) {
       throw new StartException("prune needs --keep N or --keep-days DAYS, each at least 1");
     }
     long since = Math.max(0, System.currentTimeMillis() - TimeUnit.DAYS.toMillis(days.orElse(0)));
     target.run(repository -> {
-      Retention.Pruned pruned = new Retention(keep.orElse(1), since).prune(repository, dryRun);
+      Retention.Pruned pruned =
+          new Retention(keep.orElse(1), since).prune(repository, dryRun, !quick);
       String verb = dryRun ? "would remove" : "removed";
       pruned.backups().forEach(id -> System.out.println(verb + " backup " + id));
       System.out.println(verb + " " + pruned.objects() + " unused objects");

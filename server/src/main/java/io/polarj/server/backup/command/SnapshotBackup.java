@@ -14,6 +14,7 @@ import io.polarj.server.config.StartException;
 import io.polarj.server.ctl.VolumeAdmin;
 import io.polarj.server.role.Networks;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,7 +22,7 @@ import java.util.regex.Pattern;
 /** Backs up a running cluster from a temporary snapshot. */
 final class SnapshotBackup {
   private static final String LABEL = "temporary: backup by process ";
-  private static final Pattern OWNER = Pattern.compile(LABEL + "(\\d{1,18})");
+  private static final Pattern OWNER = Pattern.compile(LABEL + "(\\d{1,18}) on (.*)");
 
   private SnapshotBackup() {}
 
@@ -29,10 +30,12 @@ final class SnapshotBackup {
       throws IOException {
     ClusterIdentity cluster = RemoteCtrl.running(data);
     Settings settings = Settings.read(data);
-    String label = LABEL + ProcessHandle.current().pid();
+    String host = Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+    String label = LABEL + ProcessHandle.current().pid() + " on " + host;
     Thread onInterrupt = new Thread(() -> deleteSnapshot(data, label), "backup-cleanup");
     try (VolumeAdmin admin = new VolumeAdmin(data)) {
-      admin.deleteSnapshots(SnapshotBackup::abandoned);
+      admin.deleteSnapshots(other -> abandoned(other, host));
+      admin.snapshots().forEach(other -> warnIfForeign(other, host));
       Runtime.getRuntime().addShutdownHook(onInterrupt);
       try {
         SnapshotView snapshot = admin.takeSnapshot(label);
@@ -57,9 +60,22 @@ final class SnapshotBackup {
     }
   }
 
-  private static boolean abandoned(String label) {
+  /** Only the host that runs a backup can tell whether its process has ended. */
+  static boolean abandoned(String label, String host) {
     Matcher owner = OWNER.matcher(label);
-    return owner.matches() && ProcessHandle.of(Long.parseLong(owner.group(1))).isEmpty();
+    return owner.matches()
+        && owner.group(2).equals(host)
+        && ProcessHandle.of(Long.parseLong(owner.group(1))).isEmpty();
+  }
+
+  private static void warnIfForeign(SnapshotView snapshot, String host) {
+    Matcher owner = OWNER.matcher(snapshot.name());
+    if (owner.matches() && !owner.group(2).equals(host)) {
+      System.out.printf(
+          "warning: snapshot %1$d belongs to a backup on %2$s. If that backup has ended, run"
+              + " `polarj ctl snapshot delete db %1$d`%n",
+          snapshot.number(), owner.group(2));
+    }
   }
 
   private static void deleteSnapshot(Path data, String label) {
