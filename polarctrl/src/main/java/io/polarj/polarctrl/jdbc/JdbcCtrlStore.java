@@ -20,7 +20,7 @@ import io.polarj.polarctrl.topology.Topology;
 import io.polarj.storage.protocol.ChunkId;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
+
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -54,40 +54,47 @@ public final class JdbcCtrlStore implements CtrlStore {
           "volume_snapshot WHERE volume",
           "leftover_replica WHERE volume");
 
-  private final String url;
+  private final StoreConnector connector;
   private final boolean h2;
   private Connection connection;
   private StoreOwner owner;
 
-  private JdbcCtrlStore(String url, Connection connection) {
-    this.url = url;
-    this.connection = connection;
-    this.h2 = url.startsWith("jdbc:h2:");
+  private JdbcCtrlStore(StoreConnector connector) throws SQLException {
+    this.connector = connector;
+    this.connection = connector.connect();
+    this.h2 = connector.url().startsWith("jdbc:h2:");
   }
 
   /** The H2 database {@code polarctrl.mv.db} in that directory, made when there is none. */
   public static JdbcCtrlStore openDirectory(Path directory, long clusterId) {
-    return open(
-        "jdbc:h2:file:"
+    String url = "jdbc:h2:file:"
             + directory.toAbsolutePath().resolve("polarctrl")
-            + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE",
-        clusterId,
-        StoreOwner::takeAlone); // H2 locks the file, and the lock ends with the process
+            + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE";
+    // H2 locks the file, and the lock ends with the process.
+    return open(new StoreConnector(url, false), clusterId, Takeover::exclusive);
   }
 
   /** Any database; refuses one that belongs to another cluster or that another PolarCtrl uses. */
   public static JdbcCtrlStore open(String url, long clusterId) {
-    return open(url, clusterId, StoreOwner::take);
+    return open(new StoreConnector(url, false), clusterId, Takeover::orRefuse);
   }
 
-  private static JdbcCtrlStore open(String url, long clusterId, Taking taking) {
+  /** Waits, interruptibly, until the candidate can take the database over from its owner. */
+  public static JdbcCtrlStore await(String url, long clusterId, StoreCandidate candidate) {
+    return open(new StoreConnector(url, true), clusterId, takeover -> takeover.await(candidate));
+  }
+
+  /** Refuses a wrong URL, account or cluster. Tolerates a server that is down or starting. */
+  public static void checkAccess(String url, long clusterId) {
+    new StoreConnector(url, true).checkAccess(clusterId);
+  }
+
+  private static JdbcCtrlStore open(StoreConnector connector, long clusterId, Taking taking) {
     try {
-      DriverManager.getDriver(url); // says that there is none without telling the password
-      Connection connection = DriverManager.getConnection(url);
-      JdbcCtrlStore store = new JdbcCtrlStore(url, connection);
+      JdbcCtrlStore store = new JdbcCtrlStore(connector);
       try {
-        CtrlSchema.requireCluster(connection, clusterId);
-        store.owner = taking.take(connection, url);
+        CtrlSchema.requireCluster(store.connection, clusterId);
+        store.owner = taking.take(new Takeover(store.connection, connector));
         store.prepare(clusterId);
         return store;
       } catch (SQLException | RuntimeException e) {
@@ -95,13 +102,8 @@ public final class JdbcCtrlStore implements CtrlStore {
         throw e;
       }
     } catch (SQLException e) {
-      throw new StoreException(
-          "cannot open PolarCtrl's database " + withoutPassword(url) + ": " + e.getMessage(), e);
+      throw connector.cannotOpen(e);
     }
-  }
-
-  private static String withoutPassword(String url) {
-    return url.split("[?;]", 2)[0];
   }
 
   @Override
@@ -229,6 +231,10 @@ public final class JdbcCtrlStore implements CtrlStore {
   public String successor() {
     return owner.successor();
   }
+
+  @Override
+  public boolean current() {
+ return owner.current(); }
 
   @Override
   public void close() {
@@ -674,7 +680,7 @@ public final class JdbcCtrlStore implements CtrlStore {
   private void reconnect() throws SQLException {
     if (!h2 && !connection.isValid(VALID_SECONDS)) {
       connection.close();
-      connection = DriverManager.getConnection(url);
+      connection = connector.connect();
       connection.setAutoCommit(false);
     }
   }
@@ -689,7 +695,7 @@ public final class JdbcCtrlStore implements CtrlStore {
   }
 
   private interface Taking {
-    StoreOwner take(Connection connection, String url) throws SQLException;
+    StoreOwner take(Takeover takeover) throws SQLException;
   }
 
   private interface Work {

@@ -1,5 +1,9 @@
 package io.polarj.polarctrl.server;
 
+import java.util.function.Supplier;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Optional;
+import java.util.Map;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.loop.Timer;
 import io.polarj.platform.net.Address;
@@ -25,41 +29,95 @@ import org.slf4j.LoggerFactory;
 /**
  * The control plane on a loop and a network of its own. The loop waits for the store, so nothing
  * else should live on it. Does not close the loop, the network or the store it was given.
+ *
+ * <p>A server without a store is a standby. It listens, so that its clients' connections are
+ * established before a takeover, but it answers nothing.
  */
 public final class PolarCtrlServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PolarCtrlServer.class);
   private static final long TICK_NANOS = 100_000_000;
+  private static final long HEARD_NANOS = 1_500_000_000L;
+
+  /** The time during which this server owns a store. */
+  private record Term(CtrlStore store, ControlPlane plane, CompletableFuture<Void> ended) {}
+
   private final EventLoop loop;
   private final Network network;
-  private final CtrlStore store;
-  private final ControlPlane plane;
+  private final CtrlSettings settings;
   private final TreeMap<Address, Link> nodes = new TreeMap<>();
+  private final Map<String, Long> hostsHeardNanos = new ConcurrentHashMap<>();
+  private volatile Term term;
+  private volatile String activeHost = "";
   private Timer ticking;
   private boolean closed;
 
-  private PolarCtrlServer(EventLoop loop, Network network, CtrlStore store, CtrlSettings settings) {
+  private PolarCtrlServer(EventLoop loop, Network network, CtrlSettings settings) {
     this.loop = loop;
     this.network = network;
-    this.store = store;
-    this.plane = new ControlPlane(settings, loop.clock(), store, this::send);
+    this.settings = settings;
   }
 
   /** Loads the store on the loop; the future ends when the server listens, or says why not. */
   public static CompletableFuture<PolarCtrlServer> start(
       EventLoop loop, Network network, Address address, CtrlStore store, CtrlSettings settings) {
-    CompletableFuture<PolarCtrlServer> started = new CompletableFuture<>();
-    PolarCtrlServer server = new PolarCtrlServer(loop, network, store, settings);
-    loop.execute(() -> {
-      try {
-        server.plane.start();
-        server.network.listen(address, server::onMessage);
-        server.tick();
-        started.complete(server);
-      } catch (RuntimeException e) {
-        started.completeExceptionally(e);
-      }
+    PolarCtrlServer server = new PolarCtrlServer(loop, network, settings);
+    return server.listen(address, () -> server.begin(store));
+  }
+
+  public static CompletableFuture<PolarCtrlServer> startStandby(
+      EventLoop loop, Network network, Address address, CtrlSettings settings) {
+    return new PolarCtrlServer(loop, network, settings).listen(address, () -> {});
+  }
+
+  private CompletableFuture<PolarCtrlServer> listen(Address address, Runnable first) {
+    return onLoop(() -> {
+      first.run();
+      network.listen(address, this::onMessage);
+      tick();
+      return this;
     });
-    return started;
+  }
+
+  /** Makes a standby active. The future completes once the server has stopped using the store. */
+  CompletableFuture<Void> serve(CtrlStore store) {
+    return onLoop(() -> begin(store)).thenCompose(Term::ended);
+  }
+
+  private Term begin(CtrlStore store) {
+    ControlPlane plane = new ControlPlane(settings, loop.clock(), store, this::send);
+    plane.start();
+    activeHost = "";
+    term = new Term(store, plane, new CompletableFuture<>());
+    return term;
+  }
+
+  private void endTerm() {
+    Term old = term;
+    term = null;
+    if (old != null) {
+      old.ended().complete(null);
+    }
+  }
+
+  /** Whether this server answers requests. Thread-safe. */
+  public boolean active() {
+    Term now = term;
+    return now != null && now.store().current();
+  }
+
+  /** The host of the instance for which this server stands by, if known. Thread-safe. */
+  public Optional<String> activeHost() {
+    return Optional.of(activeHost).filter(host -> !host.isEmpty());
+  }
+
+  void standByFor(String host) {
+    activeHost = host;
+  }
+
+  /** The number of hosts whose ChunkServers have just sent heartbeats. Thread-safe. */
+  long storageHostsHeard() {
+    long now = loop.clock().nanoTime();
+    return hostsHeardNanos.values().stream().filter(heard -> now - heard < HEARD_NANOS).count();
   }
 
   /**
@@ -67,18 +125,27 @@ public final class PolarCtrlServer implements AutoCloseable {
    * RefusedException}, or with whatever else went wrong. Any thread may call.
    */
   public <T> CompletableFuture<T> ask(Function<Operator, T> question) {
-    CompletableFuture<T> answer = new CompletableFuture<>();
+    return onLoop(() -> {
+      if (!active()) {
+        throw new IllegalStateException("this PolarCtrl instance is not active");
+      }
+      return question.apply(term.plane().operator());
+    });
+  }
+
+  private <T> CompletableFuture<T> onLoop(Supplier<T> work) {
+    CompletableFuture<T> result = new CompletableFuture<>();
     loop.execute(() -> {
       try {
         if (closed) {
           throw new IllegalStateException("PolarCtrl is being stopped");
         }
-        answer.complete(question.apply(plane.operator()));
+        result.complete(work.get());
       } catch (RuntimeException e) {
-        answer.completeExceptionally(e);
+        result.completeExceptionally(e);
       }
     });
-    return answer;
+    return result;
   }
 
   /** Stops answering. */
@@ -86,6 +153,7 @@ public final class PolarCtrlServer implements AutoCloseable {
   public void close() {
     loop.execute(() -> {
       closed = true;
+      endTerm();
       if (ticking != null) {
         ticking.cancel();
       }
@@ -93,17 +161,20 @@ public final class PolarCtrlServer implements AutoCloseable {
   }
 
   private void onMessage(Link from, Message message) {
-    if (closed) {
+    if (message instanceof NodeHeartbeat beat) {
+      hostsHeardNanos.put(beat.address().host(), loop.clock().nanoTime());
+    }
+    if (!active()) {
       return;
     }
     try {
-      dispatch(from, message);
+      dispatch(term.plane(), from, message);
     } catch (StoreException e) {
       LOG.error("{} from {} is put off", message.getClass().getSimpleName(), from.remote(), e);
     }
   }
 
-  private void dispatch(Link from, Message message) {
+  private void dispatch(ControlPlane plane, Link from, Message message) {
     switch (message) {
       case CtrlRequest request -> plane.request(request, from::send);
       case TopologyMessage topology -> plane.coordinator().onMessage(from, topology);
@@ -118,20 +189,20 @@ public final class PolarCtrlServer implements AutoCloseable {
   }
 
   private void tick() {
-    if (!closed && store.successor() != null) {
-      LOG.error(
-          "this PolarCtrl answers no more: its database was taken over by {}; stop one of them",
-          store.successor());
-      closed = true;
-    }
-    if (!closed) {
-      try {
-        plane.tick();
-      } catch (StoreException e) {
-        LOG.error("work is put off until the database takes it", e);
-      } finally {
-        ticking = loop.schedule(TICK_NANOS, this::tick);
+    try {
+      if (term != null && term.store().successor() != null) {
+        LOG.warn(
+            "this PolarCtrl no longer answers: its database was taken over by {}",
+            term.store().successor());
+        endTerm();
       }
+      if (active()) {
+        term.plane().tick();
+      }
+    } catch (StoreException e) {
+      LOG.error("work is put off until the database takes it", e);
+    } finally {
+      ticking = loop.schedule(TICK_NANOS, this::tick);
     }
   }
 }

@@ -46,6 +46,11 @@ public interface CtrlStore extends AutoCloseable {
     return null;
   }
 
+  /** Whether no successor can be serving yet. PolarCtrl answers only while this holds. */
+  default boolean current() {
+    return successor() == null;
+  }
+
   @Override
   void close();
 }

@@ -1,5 +1,6 @@
 package io.polarj.polarctrl.topology;
 
+import io.polarj.platform.net.Address;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -47,11 +48,19 @@ public record Topology(String volume, Appointment appointment, List<Member> memb
         members);
   }
 
-  /** Client addresses belong to roles, so the new primary swaps addresses with its predecessor. */
+  /** Gives the primary the port that leads to it on every host of a multi-host cluster. */
+  public Topology withPrimaryOn(int port) {
+    return primary()
+        .map(member -> with(member.at(new Address(member.sqlAddress().host(), port))))
+        .orElse(this);
+  }
+
+  /** A host's ports belong to roles, so the new primary swaps with a predecessor on its host. */
   Topology appointing(Member next, long term, long afterEpoch) {
     Topology swapped =
         member(appointment.node())
-            .map(old -> with(old.at(next.sqlAddress())).with(next.at(old.sqlAddress())))
+.filter(old -> old.sqlAddress().host().equals(next.sqlAddress().host()))
+.map(old -> with(old.at(next.sqlAddress())).with(next.at(old.sqlAddress())))
             .orElse(this);
     return new Topology(
         volume,

@@ -69,6 +69,10 @@ public sealed interface TopologyMessage extends Message {
           || (echoNanos == previous.echoNanos && version > previous.version);
     }
 
+    public TopologyView with(Topology other) {
+      return new TopologyView(echoNanos, version, other, volumeEpoch, stoppedEpoch, handOver, states);
+    }
+
     /** The appointed member, once it serves clients. */
     public Optional<Member> servingPrimary() {
       return topology.primary().filter(member -> states.get(member.name()) == MemberState.PRIMARY);
