@@ -28,9 +28,9 @@ import org.slf4j.LoggerFactory;
  * checked, identity made if the cluster is new, then the roles.
  */
 public record ClusterStart(
-    Path data, int readers, int port, boolean processes, Optional<StandbySetup> standby) {
+    Path data, int readers, int port, boolean processes, Optional<StandbySetup> standby) implements Launch {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterStart.class);
-  private static final int INTERNAL_PORT_DISTANCE = 100;
+  
   private static final int HIGHEST_READERS = 15;
 
   public ClusterStart {
@@ -43,7 +43,13 @@ public record ClusterStart(
     this(data, readers, port, processes, Optional.empty());
   }
 
-  /** Returns when the cluster serves. */
+  @Override
+  public List<String> options() {
+    List<String> options = List.of("--readers", "" + readers, "--port", "" + port);
+    return processes ? Stream.concat(options.stream(), Stream.of("--processes")).toList() : options;
+  }
+
+  @Override
   public Cluster run(Consumer<String> progress) {
     SupportedPlatform.require();
     DataDirectory directory = DataDirectory.open(data);
@@ -73,14 +79,14 @@ public record ClusterStart(
         standby.ifPresent(setup -> setup.checkSource(settings));
         create(directory, identity);
       }
-      directory.writeSqlAddress(new Address(ports.host(), port));
+      directory.writeSqlAddress(new Address(settings.sqlHost(), port));
       Consumer<Networks> prepareVolume =
           networks -> {
             if (restored.pending()) {
-              importRestored(identity, settings, networks, progress);
+              importRestored(data, identity, settings, networks, progress);
             }
             standby.ifPresent(setup ->
-                setup.prepare(identity, settings, networks, new Address(ports.host(), port)));
+                setup.prepare(identity, settings, networks, new Address(settings.sqlHost(), port)));
           };
       Cluster cluster =
           processes
@@ -93,8 +99,7 @@ public record ClusterStart(
     }
   }
 
-  private void importRestored(
-      ClusterIdentity identity, Settings settings, Networks networks, Consumer<String> progress) {
+  static void importRestored(Path data, ClusterIdentity identity, Settings settings, Networks networks, Consumer<String> progress) {
     try (VolumeAccess access =
         VolumeAccess.readWrite(
             "restore",
@@ -118,7 +123,7 @@ public record ClusterStart(
     return new ClusterIdentity(
         new SecureRandom().nextLong() | 1,
         settings.get(Keys.INTERNAL_HOST),
-        port + INTERNAL_PORT_DISTANCE,
+        port + ClusterIdentity.INTERNAL_PORT_DISTANCE,
         settings.chunkServers());
   }
 
@@ -157,7 +162,7 @@ public record ClusterStart(
   }
 
   /** A cluster that holds its directory until it is closed. */
-  private record Locked(Cluster cluster, List<String> branches, DataDirectory directory)
+  record Locked(Cluster cluster, List<String> branches, DataDirectory directory)
       implements Cluster {
     @Override
     public List<String> endpoints() {

@@ -8,8 +8,8 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+
+
 import java.util.concurrent.TimeUnit;
 
 /** Starts a cluster in a process of its own, which outlives this one, and waits until it serves. */
@@ -20,14 +20,14 @@ public final class Detached {
   private Detached() {}
 
   /** Returns the exit code: 0 when the cluster serves. What it printed so far is printed here. */
-  public static int start(ClusterStart start) {
+  public static int start(Launch start) {
     DataDirectory.requireFree(start.data());
     try {
       Path logs = PrivateFiles.createDirectories(start.data().resolve("log"));
       Path output = logs.resolve("up.out");
       long before = Files.exists(output) ? Files.size(output) : 0;
       Process process =
-          new ProcessBuilder(command(start))
+          new ProcessBuilder(JavaCommand.of(JavaCommand.inheritedOptions(), start.arguments()))
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))
               .redirectInput(ProcessBuilder.Redirect.from(new java.io.File("/dev/null")))
@@ -39,32 +39,6 @@ public final class Detached {
       Thread.currentThread().interrupt();
       throw new StartException("interrupted while the cluster was starting", e);
     }
-  }
-
-  private static List<String> command(ClusterStart start) {
-
-    List<String> arguments =
-        new ArrayList<>(
-            List.of(
-                "up",
-                "--data",
-                start.data().toString(),
-                "--readers",
-                String.valueOf(start.readers()),
-                "--port",
-                String.valueOf(start.port())));
-    if (start.processes()) {
-      arguments.add("--processes");
-    }
-    start
-        .standby()
-        .ifPresent(standby -> {
-          arguments.addAll(List.of("--standby-of", standby.source().toString()));
-          if (standby.reseed()) {
-            arguments.add("--reseed");
-          }
-        });
-    return JavaCommand.of(JavaCommand.inheritedOptions(), arguments);
   }
 
   private static int await(Process process, Path output, long before)

@@ -89,7 +89,7 @@ final class NodeSupervisor implements AutoCloseable {
       return; // PolarCtrl has lost its database and is relearning the topology.
     }
     router.route(
-        new TopologyRoutes(view, ports.primary(), ports.readOnlyPrimary()),
+        new TopologyRoutes(view, _ -> true, ports.primary(), ports.readOnlyPrimary()),
         !next.equals(appointment));
     appointment = next;
     changes.execute(this::applyMembershipChanges);

@@ -1,5 +1,6 @@
 package io.polarj.server.cluster;
 
+import java.util.Optional;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Network;
@@ -36,7 +37,7 @@ public final class TopologyConnection implements AutoCloseable {
             cluster.polarCtrl(),
             cluster.volume(),
             new SecureRandom().nextLong(),
-            this::received);
+            next -> received(cluster.multiHost() ? next.with(next.topology().withPrimaryOn(cluster.primaryPort())) : next));
   }
 
   private synchronized void received(TopologyView next) {
@@ -48,6 +49,11 @@ public final class TopologyConnection implements AutoCloseable {
   /** The observer gets every later view and must not block. */
   synchronized void observe(Consumer<TopologyView> next) {
     observer = next;
+  }
+
+  /** The most recent view, unless PolarCtrl has yet to answer. */
+  synchronized Optional<TopologyView> latest() {
+    return Optional.ofNullable(view);
   }
 
   /** The most recent view. */

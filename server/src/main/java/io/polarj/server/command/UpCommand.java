@@ -1,5 +1,11 @@
 package io.polarj.server.command;
 
+import io.polarj.server.cluster.HostStart;
+import io.polarj.server.cluster.Launch;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+import java.util.List;
+import java.nio.file.Path;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.Detached;
@@ -38,6 +44,14 @@ public final class UpCommand implements Callable<Integer> {
           "The primary's port; replicas follow, then the primary's read-only port (default: 3406).")
   private int port;
 
+  @Option(names = "--topology", paramLabel = "FILE", description = "Run this host's roles of the multi-host cluster that the file describes.")
+  private Path topology;
+
+  @Option(names = "--host", paramLabel = "NAME", description = "This host in the topology (default: the one with an address of this machine).")
+  private String host;
+
+  @Spec private CommandSpec spec;
+
   @Option(names = "--processes", description = "Give every role a process of its own.")
   private boolean processes;
 
@@ -68,7 +82,7 @@ public final class UpCommand implements Callable<Integer> {
                     SiteClient.parseAddress(source),
                     reseed,
                     line -> System.out.println("  " + line)));
-    ClusterStart start = new ClusterStart(data.path(), readers, port, processes, standby);
+    Launch start = launch(standby);
     if (detach) {
       return Detached.start(start);
     }
@@ -92,6 +106,21 @@ public final class UpCommand implements Callable<Integer> {
     System.out.flush();
     stopped.await();
     return 0;
+  }
+
+  private Launch launch(Optional<StandbySetup> standby) {
+    if (topology == null && ClusterIdentity.hostName(data.path()).isEmpty()) {
+      if (host != null) {
+        throw new StartException("--host requires --topology FILE");
+      }
+      return new ClusterStart(data.path(), readers, port, processes, standby);
+    }
+    for (String option : List.of("--readers", "--port")) {
+      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+        throw new StartException(option + " does not apply to a multi-host cluster; change its topology instead");
+      }
+    }
+    return HostStart.of(data.path(), Optional.ofNullable(topology), Optional.ofNullable(host), standby);
   }
 
   /** A start under way is interrupted, and then closes itself what it had started. */

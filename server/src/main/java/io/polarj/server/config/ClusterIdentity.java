@@ -1,5 +1,8 @@
 package io.polarj.server.config;
 
+import java.util.stream.IntStream;
+import java.util.Optional;
+import java.util.List;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.Address;
 import java.io.IOException;
@@ -12,21 +15,37 @@ import java.util.Properties;
 
 /**
  * What stays the same for a cluster's life, in {@code DIR/cluster.properties}: its number, and the
- * ports of its roles, which the ChunkServers remember of each other.
+ * addresses of its roles, which the ChunkServers remember of each other.
+ *
+ * @param host the address under which other roles reach this host
+ * @param chunkServers how many run on this host
+ * @param hosts the topology of a multi-host cluster; every host uses the same ports
  */
 public record ClusterIdentity(
-    long clusterId, String host, int basePort, int chunkServers, String volume) {
+    long clusterId, String host, int basePort, int chunkServers, String volume, Optional<Hosts> hosts) {
   public static final String FILE = "cluster.properties";
   public static final String VOLUME = "db";
-  private static final int FORMAT = 1;
+
+  /** The distance from the primary's port to the first internal one. */
+  public static final int INTERNAL_PORT_DISTANCE = 100;
+
+  private static final int ONE_HOST_FORMAT = 1;
+  private static final int MULTI_HOST_FORMAT = 2;
+  private static final String HOST_NAME = "host.name";
 
   public ClusterIdentity(long clusterId, String host, int basePort, int chunkServers) {
-    this(clusterId, host, basePort, chunkServers, VOLUME);
+    this(clusterId, host, basePort, chunkServers, VOLUME, Optional.empty());
+  }
+
+  static ClusterIdentity ofHost(long clusterId, int port, Hosts hosts) {
+    Host self = hosts.self();
+    return new ClusterIdentity(
+        clusterId, self.address(), port + INTERNAL_PORT_DISTANCE, self.disks().size(), VOLUME, Optional.of(hosts));
   }
 
   /** The cluster as a branch sees it: the same storage, with the database on another volume. */
   public ClusterIdentity onVolume(String name) {
-    return new ClusterIdentity(clusterId, host, basePort, chunkServers, name);
+    return new ClusterIdentity(clusterId, host, basePort, chunkServers, name, hosts);
   }
 
   public boolean isBranch() {
@@ -35,53 +54,154 @@ public record ClusterIdentity(
 
   /** The identity in the directory, or null when no cluster was made there yet. */
   public static ClusterIdentity read(Path dataDirectory) {
-    Path file = dataDirectory.resolve(FILE);
-    if (!Files.exists(file)) {
-      return null;
+    Properties stored = load(dataDirectory);
+    if (stored.containsKey(HOST_NAME)) {
+      ClusterIdentity identity =
+          TopologyFile.read(dataDirectory.resolve(TopologyFile.FILE)).identity(stored.getProperty(HOST_NAME));
+      identity.requireMatches(dataDirectory);
+      return identity;
     }
+    try {
+      return stored.isEmpty()
+          ? null
+          : new ClusterIdentity(
+              Long.parseUnsignedLong(stored.getProperty("cluster.id"), 16),
+              stored.getProperty("internal.host"),
+              Integer.parseInt(stored.getProperty("internal.port")),
+              Integer.parseInt(stored.getProperty("chunkservers")));
+    } catch (IllegalArgumentException e) {
+      throw damaged(dataDirectory, e);
+    }
+  }
+
+  /** The name of the directory's host; empty unless it belongs to a multi-host cluster. */
+  public static Optional<String> hostName(Path dataDirectory) {
+    return Optional.ofNullable(load(dataDirectory).getProperty(HOST_NAME));
+  }
+
+  /** Empty if the file does not exist. */
+  private static Properties load(Path dataDirectory) {
+    Path file = dataDirectory.resolve(FILE);
     Properties properties = new Properties();
+    if (!Files.exists(file)) {
+      return properties;
+    }
     try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
       properties.load(reader);
       int format = Integer.parseInt(properties.getProperty("format"));
-      if (format != FORMAT) {
+      if (format != ONE_HOST_FORMAT && format != MULTI_HOST_FORMAT) {
         throw new StartException(
-            file + " has format " + format + "; this version of PolarJ reads format " + FORMAT);
+            file + " has format " + format + "; this version of PolarJ reads formats 1 and 2");
       }
-      return new ClusterIdentity(
-          Long.parseUnsignedLong(properties.getProperty("cluster.id"), 16),
-          properties.getProperty("internal.host"),
-          Integer.parseInt(properties.getProperty("internal.port")),
-          Integer.parseInt(properties.getProperty("chunkservers")));
-    } catch (IOException | IllegalArgumentException | NullPointerException e) {
-      throw new StartException(
-          file
-              + " is damaged ("
-              + e.getMessage()
-              + "); restore it, or use another data directory with --data",
-          e);
+      return properties;
+    } catch (IOException | IllegalArgumentException e) {
+      throw damaged(dataDirectory, e);
     }
+  }
+
+  private static StartException damaged(Path dataDirectory, Exception cause) {
+    return new StartException(
+        "%s is damaged (%s); restore it, or use another data directory with --data"
+            .formatted(dataDirectory.resolve(FILE), cause.getMessage()),
+        cause);
+  }
+
+  /** Refuses a directory that was created for another cluster, host or port. */
+  public void requireMatches(Path dataDirectory) {
+    Properties stored = load(dataDirectory);
+    if (!stored.isEmpty() && !stored.equals(properties())) {
+      throw new StartException(
+          ("%s belongs to %s, but the topology describes %s; correct the topology, or use another"
+                  + " data directory with --data")
+              .formatted(dataDirectory, describe(stored), describe(properties())));
+    }
+  }
+
+  private static String describe(Properties identity) {
+    return identity.containsKey(HOST_NAME)
+        ? "host %s (id %s) of cluster %s on port %s"
+            .formatted(
+                identity.get(HOST_NAME), identity.get("host.id"), identity.get("cluster.id"), identity.get("port"))
+        : "a one-host cluster";
+  }
+
+  private Properties properties() {
+    Properties properties = new Properties();
+    properties.setProperty("cluster.id", Long.toHexString(clusterId));
+    if (hosts.isPresent()) {
+      properties.setProperty("format", String.valueOf(MULTI_HOST_FORMAT));
+      properties.setProperty(HOST_NAME, hosts.get().self().name());
+      properties.setProperty("host.id", String.valueOf(hosts.get().self().id()));
+      properties.setProperty("port", String.valueOf(primaryPort()));
+    } else {
+      properties.setProperty("format", String.valueOf(ONE_HOST_FORMAT));
+      properties.setProperty("internal.host", host);
+      properties.setProperty("internal.port", String.valueOf(basePort));
+      properties.setProperty("chunkservers", String.valueOf(chunkServers));
+    }
+    return properties;
   }
 
   /** Writes the identity durably; the cluster exists from then on. */
   public void write(Path dataDirectory) throws IOException {
-    Properties properties = new Properties();
-    properties.setProperty("format", String.valueOf(FORMAT));
-    properties.setProperty("cluster.id", Long.toHexString(clusterId));
-    properties.setProperty("internal.host", host);
-    properties.setProperty("internal.port", String.valueOf(basePort));
-    properties.setProperty("chunkservers", String.valueOf(chunkServers));
     StringWriter text = new StringWriter();
-    properties.store(text, "Made by PolarJ; do not edit.");
+    properties().store(text, "Made by PolarJ; do not edit.");
     PrivateFiles.write(dataDirectory.resolve(FILE), text.toString());
   }
 
+  public boolean multiHost() {
+    return hosts.isPresent();
+  }
+
+  /** The primary's port when the cluster was created. Only a one-host cluster can change it. */
+  public int primaryPort() {
+    return basePort - INTERNAL_PORT_DISTANCE;
+  }
+
+  /** The address at which this host's roles listen. */
+  public String bindHost() {
+    return hosts.map(all -> all.self().bind()).orElse(host);
+  }
+
+  /** The address for PolarCtrl's clients. Their networks expand it to all instances. */
   public Address polarCtrl() {
+    return polarCtrlInstances().getFirst();
+  }
+
+  public List<Address> polarCtrlInstances() {
+    return hosts
+        .map(all -> all.running(Host.Role.POLARCTRL).stream().map(Host::address).toList())
+        .orElse(List.of(host))
+        .stream()
+        .map(address -> new Address(address, basePort))
+        .toList();
+  }
+
+  /** The address of this host's PolarCtrl instance. */
+  public Address localPolarCtrl() {
     return new Address(host, basePort);
   }
 
-  /** Nodes are numbered from 1. */
+  /** The numbers of this host's ChunkServers. */
+  public List<Integer> localChunkServers() {
+    return hosts
+        .map(all -> List.copyOf(all.self().disks().keySet()))
+        .orElseGet(() -> IntStream.rangeClosed(1, chunkServers).boxed().toList());
+  }
+
+  /** The address of one of this host's ChunkServers. Nodes are numbered from 1. */
   public Address chunkServer(int node) {
-    return new Address(host, basePort + node);
+    return new Address(host, basePort + (multiHost() ? node % Host.NODES_PER_HOST : node));
+  }
+
+  /** The directory that holds the subdirectory of one of this host's ChunkServers. */
+  public Path diskDirectory(Path dataDirectory, int node) {
+    return hosts.map(all -> all.self().disks().get(node)).map(dataDirectory::resolve).orElse(dataDirectory);
+  }
+
+  /** Where a node of a multi-host cluster accepts the clients that other hosts relay. */
+  public int relayPort() {
+    return adminPort() + 1;
   }
 
   /** The port of PolarCtrl's admin API. */
@@ -96,6 +216,6 @@ public record ClusterIdentity(
 
   /** The replication address of a database node. Nodes are numbered from 0. */
   public Address databaseNode(int number) {
-    return number == 0 ? announcer() : new Address(host, adminPort() + number);
+    return number == 0 || multiHost() ? announcer() : new Address(host, adminPort() + number);
   }
 }

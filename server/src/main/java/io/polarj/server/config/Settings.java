@@ -37,6 +37,9 @@ public final class Settings {
     values.require(
         volumeBytes() % chunkBytes() == 0, Keys.VOLUME_SIZE, "a multiple of", Keys.CHUNK_SIZE);
     values.require(
+        get(Keys.VOLUME_SIZE_MAX) == 0 || get(Keys.VOLUME_SIZE_MAX) >= volumeBytes(),
+        Keys.VOLUME_SIZE_MAX, "0 or at least", Keys.VOLUME_SIZE);
+    values.require(
         walBytes() <= diskBytes() / 2, Keys.DISK_WAL_SIZE, "at most half of", Keys.DISK_SIZE);
     values.require(
         get(Keys.TLS_KEY).isEmpty() == get(Keys.TLS_CERTIFICATE).isEmpty(),
@@ -51,17 +54,36 @@ public final class Settings {
 
   /**
    * Reads the file in the data directory, and the secrets in its {@link SecurityDirectory}. Without
-   * them, every setting has its default.
+   * them, every setting has its default. On a host of a multi-host cluster, the topology overrides
+   * that file.
    */
   public static Settings read(Path dataDirectory) {
+    return ClusterIdentity.hostName(dataDirectory)
+        .map(host -> read(dataDirectory, TopologyFile.read(dataDirectory.resolve(TopologyFile.FILE)), host))
+        .orElseGet(() -> read(dataDirectory, (local, _) -> local));
+  }
+
+  /** The settings of a host under a topology that its directory need not hold yet. */
+  public static Settings read(Path dataDirectory, TopologyFile topology, String host) {
+    return read(dataDirectory, (local, warnings) -> topology.settings(host, local, warnings));
+  }
+
+  /** Turns the assignments of the settings file into the effective ones. */
+  private interface Overlay {
+    List<Assignment> apply(List<Assignment> local, List<String> warnings) throws IOException;
+  }
+
+  private static Settings read(Path dataDirectory, Overlay overlay) {
     Path file = dataDirectory.resolve(FILE);
     try {
-      List<Assignment> configured = Files.notExists(file) ? List.of() : SettingsFile.read(file);
-      SettingValues values = new SettingValues(configured);
-      List<String> warnings = new ArrayList<>(values.warnings());
-      if (values.holdPasswords()) {
+      List<Assignment> local = Files.notExists(file) ? List.of() : SettingsFile.read(file);
+      SettingValues localValues = new SettingValues(local);
+      List<String> warnings = new ArrayList<>(localValues.warnings());
+      if (localValues.holdPasswords()) {
         warnIfReadableByOthers(file, warnings);
       }
+      List<Assignment> configured = overlay.apply(local, warnings);
+      SettingValues values = new SettingValues(configured);
       Optional<Path> security = SecurityDirectory.locate(dataDirectory, values);
       if (security.isPresent()) {
         warnIfReadableByOthers(security.get().resolve(SecurityDirectory.SECRETS_FILE), warnings);
@@ -73,7 +95,7 @@ public final class Settings {
     }
   }
 
-  private static void warnIfReadableByOthers(Path file, List<String> warnings) throws IOException {
+  static void warnIfReadableByOthers(Path file, List<String> warnings) throws IOException {
     if (Files.exists(file) && isReadableByOthers(file)) {
       warnings.add(
           file + " holds passwords and is readable by other users; run: chmod 600 " + file);
@@ -113,6 +135,12 @@ public final class Settings {
   /** The failure domain that a ChunkServer reports to PolarCtrl. */
   public String failureDomain(int node) {
     return get(Keys.CHUNKSERVER_DOMAIN).replace("{node}", String.valueOf(node));
+  }
+
+  /** The host under which clients reach the SQL ports. */
+  public String sqlHost() {
+    String advertised = get(Keys.MYSQL_ADVERTISED_HOST);
+    return advertised.isEmpty() ? get(Keys.MYSQL_HOST) : advertised;
   }
 
   /** Whether PolarCtrl has an admin API. */

@@ -1,5 +1,6 @@
 package io.polarj.server.config;
 
+import java.util.regex.Matcher;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
@@ -26,27 +27,47 @@ final class SettingsFile {
   private static final Pattern NO_ASSIGNMENT =
       Pattern.compile("(?s)[\\h\f]*(\\[[^\\]]*\\]\\h*)?([#!;].*)?");
 
+  private static final Pattern HEADER = Pattern.compile("(?s)[\\h\f]*\\[([^\\]]*)\\].*");
+
+  /** The assignments below a {@code [header]}. The first section of a file has no header. */
+  record Section(String origin, String header, List<Assignment> assignments) {}
+
   private SettingsFile() {}
 
+  /** All assignments, whatever their section. */
   static List<Assignment> read(Path file) throws IOException {
+    return sections(file, text(file)).stream().flatMap(section -> section.assignments().stream()).toList();
+  }
+
+  static String text(Path file) throws IOException {
     if (Files.size(file) > MAX_BYTES) {
       throw new StartException(file + " exceeds the limit of " + ByteSize.format(MAX_BYTES));
     }
-    List<String> lines = decode(Files.readAllBytes(file)).lines().toList();
-    List<Assignment> assignments = new ArrayList<>();
+    return decode(Files.readAllBytes(file));
+}
+
+ static List<Section> sections(Path file, String text) throws IOException {
+ List<String> lines = text.lines().toList();
+    List<Section> sections = new ArrayList<>();
+ sections.add(new Section(file.toString(), "", new ArrayList<>()));
     int next = 0;
     while (next < lines.size()) {
       int first = next++;
+      String origin = file + ", line " + (first + 1);
       if (NO_ASSIGNMENT.matcher(lines.get(first)).matches()) {
+        Matcher header = HEADER.matcher(lines.get(first));
+        if (header.matches()) {
+          sections.add(new Section(origin, header.group(1).strip(), new ArrayList<>()));
+        }
         continue;
       }
       while (next < lines.size() && isContinued(lines.get(next - 1))) {
         next++;
       }
       String source = String.join("\n", lines.subList(first, next));
-      assignments.addAll(parse(file + ", line " + (first + 1), source));
-    }
-    return assignments;
+      sections.getLast().assignments().addAll(parse(origin, source));
+}
+return sections;
   }
 
   private static String decode(byte[] bytes) throws CharacterCodingException {

@@ -53,6 +53,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   private final SqlFront front;
   private final LocalReplica replica;
   private final NodeAgent agent;
+ private final VolumeGrowth growth;
   private final Reporter reporter;
   private final ScheduledExecutorService worker;
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
@@ -80,7 +81,8 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
                 settings.volumeBytes(),
                 settings.chunkBytes())
             .id();
-    front = new SqlFront(node);
+    growth = new VolumeGrowth(polarCtrl, cluster.volume(), settings.get(Keys.VOLUME_SIZE_MAX), node.loop().clock());
+ front = new SqlFront(node);
     replica = new LocalReplica(node, front);
     port = new ReplicationPort(network);
     if (!cluster.isBranch()) {
@@ -139,8 +141,10 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
 
   @Override
   public boolean accepts(Endpoint endpoint) {
+    WriterTerm now = term;
+    // Without its lease a primary may have a successor, which the client should reach instead.
     return server(endpoint) != null
-        && (endpoint != Endpoint.REPLICA || server(Endpoint.PRIMARY) == null);
+        && (endpoint == Endpoint.REPLICA ? server(Endpoint.PRIMARY) == null : now != null && now.lease().held());
   }
 
   @Override
@@ -193,9 +197,10 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
         resign(term.lease(), false, "it can no longer write to the volume");
       } else if (term != null && term.server() != null) {
         replica.stopIfUnused();
+ growth.check(term.access());
       }
     } catch (RuntimeException e) {
-      LOG.warn("{} cannot start or stop its replica and will retry: {}", name, e.toString());
+      LOG.warn("{} cannot maintain its replica or volume and will retry: {}", name, e.toString());
     }
   }
 

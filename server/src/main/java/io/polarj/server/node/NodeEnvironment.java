@@ -4,7 +4,7 @@ import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.replication.ReplicationSettings;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Keys;
+
 import io.polarj.server.config.Settings;
 import io.polarj.server.role.Networks;
 import java.nio.file.Path;
@@ -23,11 +23,11 @@ public record NodeEnvironment(
     ThreadLoop loop,
     NodeSpec spec) {
   Address sqlAddress() {
-    return new Address(settings.get(Keys.MYSQL_HOST), spec.port());
+    return new Address(settings.sqlHost(), spec.port());
   }
 
   public Address primarySqlAddress() {
-    return new Address(settings.get(Keys.MYSQL_HOST), spec.primaryPort());
+    return new Address(settings.sqlHost(), spec.primaryPort());
   }
 
   public Address replicationAddress() {

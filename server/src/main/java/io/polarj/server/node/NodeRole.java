@@ -1,5 +1,8 @@
 package io.polarj.server.node;
 
+import io.polarj.server.security.ClusterSecurity;
+import io.polarj.server.route.RelayListener;
+import io.polarj.server.config.Keys;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.server.config.ClusterIdentity;
@@ -71,11 +74,14 @@ public final class NodeRole implements Role {
       LOG.warn("the warm-up failed, so this node's first statements will be slow", e);
     }
     // The receiver closes last, because ending sessions still use it.
-    return start(_ ->
-        cleanup.addLast(
-            new DescriptorReceiver(
-                    environment.cluster().polarCtrl(), environment.spec().name(), node)
-                ::close));
+    return start(_ -> {
+      ClusterIdentity cluster = environment.cluster();
+      cleanup.addLast(new DescriptorReceiver(cluster.polarCtrl(), environment.spec().name(), node)::close);
+      if (cluster.multiHost()) {
+        Address address = new Address(cluster.bindHost(), cluster.relayPort());
+        cleanup.push(new RelayListener(address, ClusterSecurity.tls(environment.settings()).orElseThrow(), node)::close);
+      }
+    });
   }
 
   /** Starts a node without a supervisor, on ports of its own. */
@@ -86,7 +92,7 @@ public final class NodeRole implements Role {
   private void listen() {
     NodeSpec spec = environment.spec();
     ClientRouter router =
-        new ClientRouter(environment.sqlAddress().host(), Handoff.inProcess(_ -> node));
+        new ClientRouter(environment.settings().get(Keys.MYSQL_HOST), Handoff.inProcess(_ -> node));
     cleanup.push(router::close);
     Endpoint own = spec.number() == 0 ? Endpoint.PRIMARY : Endpoint.REPLICA;
     router.route(

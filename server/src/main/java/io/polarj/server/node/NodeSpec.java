@@ -1,18 +1,25 @@
 package io.polarj.server.node;
 
+import io.polarj.server.config.Host;
+
 /**
  * The fixed identity of a database node. Node 0 is named {@code primary} and node N {@code
- * replica-N}, after the roles they start in. A node keeps its name when its role changes.
+ * replica-N}, after the roles they start in, except that a multi-host cluster numbers its nodes after their hosts. A node keeps its name when its role changes.
  *
  * @param port the client port that leads to the node at first
  * @param primaryPort the client port that always leads to the primary
  * @param promotable whether clients could reach this node if it became the primary
  */
-public record NodeSpec(int number, int port, int primaryPort, boolean promotable) {
+public record NodeSpec(String name, int number, int port, int primaryPort, boolean promotable) {
   private static final String REPLICA = "replica-";
 
-  public String name() {
-    return name(number);
+  public NodeSpec(int number, int port, int primaryPort, boolean promotable) {
+    this(name(number), number, port, primaryPort, promotable);
+  }
+
+  /** The node of a host in a multi-host cluster. */
+  public static NodeSpec ofHost(Host host, int primaryPort) {
+    return new NodeSpec(host.node(), host.id(), primaryPort + 1, primaryPort, true);
   }
 
   public static String name(int number) {
@@ -20,6 +27,7 @@ public record NodeSpec(int number, int port, int primaryPort, boolean promotable
   }
 
   public static int numberOf(String name) {
-    return name.startsWith(REPLICA) ? Integer.parseInt(name.substring(REPLICA.length())) : 0;
+    int dash = name.indexOf('-');
+    return dash < 0 ? 0 : Integer.parseInt(name.substring(dash + 1));
   }
 }

@@ -69,7 +69,11 @@ final class WriterTerm {
     return service;
   }
 
-  PrimaryLease lease() {
+  VolumeAccess access() {
+ return context.access();
+ }
+
+ PrimaryLease lease() {
     return context.lease();
   }
 

@@ -145,7 +145,7 @@ public final class ChunkServerRole implements Role {
               draft.copyBytesPerSecond = settings.copyRate();
             });
     ChunkServerRole role = new ChunkServerRole(loop, shared == null, network, config);
-    Path file = diskFile(dataDirectory, node);
+    Path file = diskFile(cluster.diskDirectory(dataDirectory, node), node);
     try {
       role.serve(openDisks(file, wal, cluster, node, settings, loop));
     } catch (DiskRefused e) {

@@ -1,5 +1,6 @@
 package io.polarj.server.role;
 
+import io.polarj.polarctrl.client.CtrlGroupNetwork;
 import io.polarj.pfs.polarswitch.RouteSource;
 import io.polarj.pfs.polarswitch.SwitchSettings;
 import io.polarj.pfs.polarswitch.VolumeOpener;
@@ -79,6 +80,10 @@ public final class Networks {
 
   /** For a process with all roles. */
   public static Networks together(ClusterIdentity cluster, Settings settings) {
+    if (cluster.multiHost()) {
+      throw new StartException(
+          "this directory holds only one host of a cluster; start the hosts and repeat the command");
+    }
     Networks networks = new Networks(cluster, settings, new InProcessHub(), null);
     networks.members.add(cluster.polarCtrl());
     for (int node = 0; node <= Topology.MAX_MEMBERS; node++) {
@@ -96,6 +101,9 @@ public final class Networks {
           case TCP -> new TcpNetwork(loop, codecs(), tcpSettings(), tls);
           case RDMA -> rdma(loop);
         };
+    if (cluster.multiHost()) {
+      return new CtrlGroupNetwork(new BoundNetwork(outside, cluster.bindHost()), cluster.polarCtrlInstances());
+    }
     return hub == null ? outside : new NodeNetwork(hub, loop, outside, members);
   }
 

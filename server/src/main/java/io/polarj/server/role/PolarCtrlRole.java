@@ -1,5 +1,9 @@
 package io.polarj.server.role;
 
+import io.polarj.polarctrl.server.CtrlInstance;
+import io.polarj.server.config.Host;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Network;
@@ -64,7 +68,11 @@ public final class PolarCtrlRole implements Role {
       boolean withApi) {
     PolarCtrlRole role = new PolarCtrlRole(cluster);
     try {
-      role.run(dataDirectory, settings, networks);
+      if (cluster.polarCtrlInstances().size() > 1) {
+        role.compete(settings, networks);
+      } else {
+        role.run(dataDirectory, settings, networks);
+      }
       if (withApi) {
         role.listen(settings, console);
       }
@@ -94,21 +102,38 @@ public final class PolarCtrlRole implements Role {
     } catch (StoreException | IllegalStateException e) {
       throw new StartException("polarctrl: " + e.getMessage(), e);
     }
+    startServer(
+        networks,
+        (loop, network) -> PolarCtrlServer.start(loop, network, cluster.localPolarCtrl(), store, ctrlSettings(settings)));
+    running.push(server);
+  }
+
+  /** Starts one of several instances, as a standby until it owns the database. */
+  private void compete(Settings settings, Networks networks) {
+    String url = settings.get(Keys.CTRL_DATABASE);
+    try {
+      JdbcCtrlStore.checkAccess(url, cluster.clusterId());
+    } catch (StoreException | IllegalStateException e) {
+      throw new StartException("polarctrl: " + e.getMessage(), e);
+    }
+    startServer(
+        networks,
+        (loop, network) -> PolarCtrlServer.startStandby(loop, network, cluster.localPolarCtrl(), ctrlSettings(settings)));
+    int storageHosts = cluster.hosts().orElseThrow().running(Host.Role.STORAGE).size();
+    running.push(CtrlInstance.start(server, cluster.host(), storageHosts, url, cluster.clusterId()));
+  }
+
+  private void startServer(
+      Networks networks, BiFunction<ThreadLoop, Network, CompletableFuture<PolarCtrlServer>> start) {
     ThreadLoop loop = ThreadLoop.start("polarctrl");
     running.push(loop);
     Network network = networks.forNode(loop);
     running.push(network::close);
-    server =
-        Await.done(
-            "polarctrl at " + cluster.polarCtrl(),
-            PolarCtrlServer.start(
-                loop,
-                network,
-                cluster.polarCtrl(),
-                store,
-                CtrlSettings.forCluster(cluster.clusterId()).withMoves(settings.moves())),
-            PATIENCE);
-    running.push(server);
+    server = Await.done("polarctrl at " + cluster.localPolarCtrl(), start.apply(loop, network), PATIENCE);
+  }
+
+  private CtrlSettings ctrlSettings(Settings settings) {
+    return CtrlSettings.forCluster(cluster.clusterId()).withMoves(settings.moves());
   }
 
   private void listen(Settings settings, AdminExtension console) {
@@ -146,7 +171,7 @@ public final class PolarCtrlRole implements Role {
 
   @Override
   public String describe() {
-    return "polarctrl            " + cluster.polarCtrl() + api;
+    return "polarctrl            " + cluster.localPolarCtrl() + api;
   }
 
   @Override

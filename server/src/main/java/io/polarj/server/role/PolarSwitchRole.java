@@ -55,14 +55,16 @@ public final class PolarSwitchRole implements Role {
             loop,
             client,
             cluster.clusterId(),
-            () -> List.of(info(daemon, new Address(cluster.host(), 0), incarnation)));
+            () -> List.of(info(daemon, cluster, incarnation)));
     return new PolarSwitchRole(loop, network, daemon, reporter, socket);
   }
 
-  private static ServiceInfo info(SwitchDaemon daemon, Address host, long incarnation) {
+  private static ServiceInfo info(SwitchDaemon daemon, ClusterIdentity cluster, long incarnation) {
+ String name = "polarswitch" + cluster.hosts().map(hosts -> "-" + hosts.self().id()).orElse("");
+ Address host = new Address(cluster.host(), 0);
     String state = daemon.describe().join();
     return new ServiceInfo(
-        "polarswitch", ServiceKind.POLARSWITCH, incarnation, host, 0, 0, 0, 0, 0, state);
+        name, ServiceKind.POLARSWITCH, incarnation, host, 0, 0, 0, 0, 0, state);
   }
 
   @Override

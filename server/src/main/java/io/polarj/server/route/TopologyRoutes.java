@@ -1,5 +1,7 @@
 package io.polarj.server.route;
 
+
+import java.util.function.Predicate;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.MemberState;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
@@ -11,8 +13,10 @@ import java.util.function.IntFunction;
  * Maps client ports to nodes. The primary's two ports lead only to the primary. A replica's port
  * leads to the node that holds it, then to the other replicas, then to the primary in read-only
  * mode.
+ *
+ * @param local whether a node runs on this host
  */
-public record TopologyRoutes(TopologyView view, int primaryPort, int readOnlyPort)
+public record TopologyRoutes(TopologyView view, Predicate<Member> local, int primaryPort, int readOnlyPort)
     implements IntFunction<List<Destination>> {
   @Override
   public List<Destination> apply(int port) {
@@ -20,7 +24,7 @@ public record TopologyRoutes(TopologyView view, int primaryPort, int readOnlyPor
     if (port != primaryPort && port != readOnlyPort) {
       for (Member member : view.topology().members()) {
         Destination replica = new Destination(member.name(), Endpoint.REPLICA);
-        if (member.sqlAddress().port() == port && !isDown(member)) {
+        if (local.test(member) && member.sqlAddress().port() == port && !isDown(member)) {
           destinations.addFirst(replica);
         } else if (view.states().get(member.name()) == MemberState.REPLICA) {
           destinations.add(replica);

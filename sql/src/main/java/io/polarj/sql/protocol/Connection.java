@@ -142,7 +142,8 @@ final class Connection implements Runnable {
   }
 
   private InetAddress clientAddress() {
-    return ((InetSocketAddress) accepted.remoteAddress()).getAddress();
+    InetAddress relayed = accepted.attr(MySqlServer.RELAYED_CLIENT).get();
+    return relayed != null ? relayed : ((InetSocketAddress) accepted.remoteAddress()).getAddress();
   }
 
   /** See {@link StandbyChannel#REDO}. Thread-safe. */

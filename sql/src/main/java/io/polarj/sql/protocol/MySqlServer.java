@@ -1,5 +1,7 @@
 package io.polarj.sql.protocol;
 
+import java.net.InetAddress;
+import io.netty.util.AttributeKey;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -33,6 +35,9 @@ import org.slf4j.LoggerFactory;
  * the node's starter; the rest runs on the accept thread and the connections' own.
  */
 public final class MySqlServer implements AutoCloseable {
+  /** On a channel from a trusted relay: the client's address, which selects its account. */
+  public static final AttributeKey<InetAddress> RELAYED_CLIENT = AttributeKey.valueOf("relayed-client");
+
   private static final Logger LOG = LoggerFactory.getLogger(MySqlServer.class);
   private static final int BACKLOG = 512;
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(10);

@@ -64,8 +64,9 @@ final class PacketChannel {
     this.channel = channel;
     this.loop = new ManualIoEventLoop(Thread.currentThread(), ioHandlers);
     this.framer = new PacketFramer(packetLimitBytes);
-    this.channel.pipeline().addLast(framer, new Inbox());
+    // In this order, because a relayed channel still refers to its previous loop.
     this.loop.register(channel);
+    this.channel.pipeline().addLast(framer, new Inbox());
     this.writer = new PacketWriter(channel, this::awaitWritable, statistics);
   }
 

@@ -1,0 +1,57 @@
+package io.polarj.server.config;
+
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Set;
+import java.util.SortedMap;
+
+/**
+ * A host in the {@link TopologyFile}.
+ *
+ * @param id numbers the host's database node and ChunkServers
+ * @param address where other hosts and clients reach it
+ * @param bind where its roles listen
+ * @param rack empty if the host is a failure domain of its own
+ * @param disks the directory of each ChunkServer, by node number; relative to the data directory
+ */
+public record Host(
+    String name,
+    int id,
+    String address,
+    String bind,
+    String rack,
+    Set<Role> roles,
+    SortedMap<Integer, Path> disks) {
+  /** Disk D of host H belongs to ChunkServer {@code H * NODES_PER_HOST + D}. */
+  static final int NODES_PER_HOST = 100;
+
+  /** What a host can run. */
+  public enum Role {
+    POLARCTRL,
+    STORAGE,
+    DATABASE,
+    PROXY;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public boolean runs(Role role) {
+    return roles.contains(role);
+  }
+
+  /** The name of the host's database node. */
+  public String node() {
+    return "node-" + id;
+  }
+
+  public String failureDomain() {
+    return rack.isEmpty() ? name : rack + "/" + name;
+  }
+
+  public boolean ownsChunkServer(int node) {
+    return node / NODES_PER_HOST == id;
+  }
+}
