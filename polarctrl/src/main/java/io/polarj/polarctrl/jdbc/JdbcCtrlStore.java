@@ -20,7 +20,6 @@ import io.polarj.polarctrl.topology.Topology;
 import io.polarj.storage.protocol.ChunkId;
 import java.nio.file.Path;
 import java.sql.Connection;
-
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -67,7 +66,8 @@ public final class JdbcCtrlStore implements CtrlStore {
 
   /** The H2 database {@code polarctrl.mv.db} in that directory, made when there is none. */
   public static JdbcCtrlStore openDirectory(Path directory, long clusterId) {
-    String url = "jdbc:h2:file:"
+    String url =
+        "jdbc:h2:file:"
             + directory.toAbsolutePath().resolve("polarctrl")
             + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE";
     // H2 locks the file, and the lock ends with the process.
@@ -234,7 +234,8 @@ public final class JdbcCtrlStore implements CtrlStore {
 
   @Override
   public boolean current() {
- return owner.current(); }
+    return owner.current();
+  }
 
   @Override
   public void close() {

@@ -33,7 +33,10 @@ public final class CtrlInstance implements StoreCandidate, AutoCloseable {
       PolarCtrlServer server, String host, int storageHosts, String url, long clusterId) {
     CtrlInstance instance = new CtrlInstance(server, host, storageHosts);
     instance.thread =
-        Thread.ofPlatform().daemon().name("ctrl-instance").start(() -> instance.run(url, clusterId));
+        Thread.ofPlatform()
+            .daemon()
+            .name("ctrl-instance")
+            .start(() -> instance.run(url, clusterId));
     return instance;
   }
 
@@ -45,7 +48,8 @@ public final class CtrlInstance implements StoreCandidate, AutoCloseable {
         server.serve(store).join();
       } catch (RuntimeException e) {
         if (!failing && !closed) {
-          LOG.warn("PolarCtrl on {} cannot use its database and will retry: {}", host, e.toString());
+          LOG.warn(
+              "PolarCtrl on {} cannot use its database and will retry: {}", host, e.toString());
         }
         failing = true;
         server.standByFor("");

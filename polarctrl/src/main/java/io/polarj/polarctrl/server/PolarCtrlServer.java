@@ -1,9 +1,5 @@
 package io.polarj.polarctrl.server;
 
-import java.util.function.Supplier;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Optional;
-import java.util.Map;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.loop.Timer;
 import io.polarj.platform.net.Address;
@@ -20,9 +16,13 @@ import io.polarj.polarctrl.topology.TopologyMessage;
 import io.polarj.storage.protocol.ControlReply;
 import io.polarj.storage.protocol.NodeHeartbeat;
 import io.polarj.storage.protocol.StorageMessage;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

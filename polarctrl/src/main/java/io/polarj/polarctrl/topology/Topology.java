@@ -59,8 +59,8 @@ public record Topology(String volume, Appointment appointment, List<Member> memb
   Topology appointing(Member next, long term, long afterEpoch) {
     Topology swapped =
         member(appointment.node())
-.filter(old -> old.sqlAddress().host().equals(next.sqlAddress().host()))
-.map(old -> with(old.at(next.sqlAddress())).with(next.at(old.sqlAddress())))
+            .filter(old -> old.sqlAddress().host().equals(next.sqlAddress().host()))
+            .map(old -> with(old.at(next.sqlAddress())).with(next.at(old.sqlAddress())))
             .orElse(this);
     return new Topology(
         volume,

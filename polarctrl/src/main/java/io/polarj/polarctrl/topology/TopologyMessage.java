@@ -70,7 +70,8 @@ public sealed interface TopologyMessage extends Message {
     }
 
     public TopologyView with(Topology other) {
-      return new TopologyView(echoNanos, version, other, volumeEpoch, stoppedEpoch, handOver, states);
+      return new TopologyView(
+          echoNanos, version, other, volumeEpoch, stoppedEpoch, handOver, states);
     }
 
     /** The appointed member, once it serves clients. */

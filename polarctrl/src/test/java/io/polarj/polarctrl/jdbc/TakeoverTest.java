@@ -3,12 +3,12 @@ package io.polarj.polarctrl.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.io.IOException;
 import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.state.StoreException;
 import io.polarj.polarctrl.state.StoredNode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

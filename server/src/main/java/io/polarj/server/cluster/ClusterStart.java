@@ -28,9 +28,10 @@ import org.slf4j.LoggerFactory;
  * checked, identity made if the cluster is new, then the roles.
  */
 public record ClusterStart(
-    Path data, int readers, int port, boolean processes, Optional<StandbySetup> standby) implements Launch {
+    Path data, int readers, int port, boolean processes, Optional<StandbySetup> standby)
+    implements Launch {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterStart.class);
-  
+
   private static final int HIGHEST_READERS = 15;
 
   public ClusterStart {
@@ -99,7 +100,12 @@ public record ClusterStart(
     }
   }
 
-  static void importRestored(Path data, ClusterIdentity identity, Settings settings, Networks networks, Consumer<String> progress) {
+  static void importRestored(
+      Path data,
+      ClusterIdentity identity,
+      Settings settings,
+      Networks networks,
+      Consumer<String> progress) {
     try (VolumeAccess access =
         VolumeAccess.readWrite(
             "restore",

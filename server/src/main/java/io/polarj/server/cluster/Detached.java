@@ -8,8 +8,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-
-
 import java.util.concurrent.TimeUnit;
 
 /** Starts a cluster in a process of its own, which outlives this one, and waits until it serves. */

@@ -46,7 +46,11 @@ final class Founding {
   private final Consumer<String> progress;
 
   Founding(
-      Path data, ClusterIdentity cluster, Settings settings, TopologyConnection topology, Consumer<String> progress) {
+      Path data,
+      ClusterIdentity cluster,
+      Settings settings,
+      TopologyConnection topology,
+      Consumer<String> progress) {
     this.data = data;
     this.cluster = cluster;
     this.hosts = cluster.hosts().orElseThrow();
@@ -56,9 +60,10 @@ final class Founding {
   }
 
   void await(Networks networks, Optional<StandbySetup> standby) {
-    waitFor(() -> topology.latest().isPresent()
-        ? ""
-        : "PolarCtrl at " + cluster.polarCtrlInstances() + "; see log/polarctrl.log there");
+    waitFor(() ->
+        topology.latest().isPresent()
+            ? ""
+            : "PolarCtrl at " + cluster.polarCtrlInstances() + "; see log/polarctrl.log there");
     if (founded()) {
       refuseNewDatabase(standby);
     } else if (hosts.self().equals(hosts.founder())) {
@@ -90,10 +95,12 @@ final class Founding {
     try (ThreadLoop loop = ThreadLoop.start("founder", IdleMode.BLOCK);
         Network network = networks.forNode(loop)) {
       PolarCtrlClient client =
-          new PolarCtrlClient(loop, network, cluster.polarCtrl(), new SecureRandom().nextLong() >>> 1);
+          new PolarCtrlClient(
+              loop, network, cluster.polarCtrl(), new SecureRandom().nextLong() >>> 1);
       waitFor(() -> missingStorage(new BlockingPolarCtrl(client)));
       progress.accept("volume");
-      VolumeAccess.findOrCreate(client, cluster, true, settings.volumeBytes(), settings.chunkBytes());
+      VolumeAccess.findOrCreate(
+          client, cluster, true, settings.volumeBytes(), settings.chunkBytes());
     }
     if (new RestoredDatabase(data).pending()) {
       ClusterStart.importRestored(data, cluster, settings, networks, progress);
@@ -120,7 +127,8 @@ final class Founding {
             .filter(host -> !ready.containsAll(host.disks().keySet()))
             .map(Host::name)
             .toList();
-    boolean created = status.volumes().stream().anyMatch(volume -> volume.name().equals(cluster.volume()));
+    boolean created =
+        status.volumes().stream().anyMatch(volume -> volume.name().equals(cluster.volume()));
     return created || missing.isEmpty() ? "" : "the disks of " + String.join(", ", missing);
   }
 

@@ -1,6 +1,5 @@
 package io.polarj.server.cluster;
 
-
 import io.polarj.platform.net.Address;
 import io.polarj.server.backup.RedoArchiver;
 import io.polarj.server.backup.RestoredDatabase;
@@ -29,14 +28,16 @@ import org.slf4j.LoggerFactory;
  * The start of one host of a multi-host cluster. Everything that can be checked locally is checked
  * before the directory's copy of the topology is replaced.
  */
-public record HostStart(Path data, TopologyFile topology, String host, Optional<StandbySetup> standby)
+public record HostStart(
+    Path data, TopologyFile topology, String host, Optional<StandbySetup> standby)
     implements Launch {
   private static final Logger LOG = LoggerFactory.getLogger(HostStart.class);
 
   /** The file and the host's name default to those of the directory's previous start. */
   public static HostStart of(
       Path data, Optional<Path> file, Optional<String> host, Optional<StandbySetup> standby) {
-    TopologyFile topology = TopologyFile.read(file.orElse(data.resolve(TopologyFile.FILE)).toAbsolutePath());
+    TopologyFile topology =
+        TopologyFile.read(file.orElse(data.resolve(TopologyFile.FILE)).toAbsolutePath());
     String name = host.or(() -> ClusterIdentity.hostName(data)).orElseGet(topology::localHostName);
     return new HostStart(data, topology, name, standby);
   }
@@ -59,7 +60,8 @@ public record HostStart(Path data, TopologyFile topology, String host, Optional<
       checkRoles(cluster, settings);
       Ports ports = new Ports(settings.get(Keys.MYSQL_HOST), cluster.primaryPort(), 1);
       checkPorts(cluster, settings, ports);
-      RedoArchiver.target(settings).ifPresent(store -> progress.accept("redo archive " + store.location()));
+      RedoArchiver.target(settings)
+          .ifPresent(store -> progress.accept("redo archive " + store.location()));
       List<Branch> branches = Branch.list(data);
       record(directory, cluster);
       directory.writeSqlAddress(new Address(settings.sqlHost(), ports.primary()));
@@ -75,7 +77,8 @@ public record HostStart(Path data, TopologyFile topology, String host, Optional<
     Hosts hosts = cluster.hosts().orElseThrow();
     if (cluster.polarCtrlInstances().size() == 1) {
       LOG.warn("only one host has the role polarctrl: no failover is possible while it is down");
-    } else if (hosts.self().runs(Host.Role.POLARCTRL) && isLocal(settings.get(Keys.CTRL_DATABASE))) {
+    } else if (hosts.self().runs(Host.Role.POLARCTRL)
+        && isLocal(settings.get(Keys.CTRL_DATABASE))) {
       throw new StartException(
           "several hosts with the role polarctrl need one PostgreSQL or MariaDB database: set"
               + " ctrl.database, or give the role to one host only");
@@ -84,14 +87,16 @@ public record HostStart(Path data, TopologyFile topology, String host, Optional<
     if (restored.pending()) {
       if (!hosts.self().equals(hosts.founder())) {
         throw new StartException(
-            "a backup must be restored on the first database host of the topology, " + hosts.founder().name());
+            "a backup must be restored on the first database host of the topology, "
+                + hosts.founder().name());
       }
       restored.requireFits(settings.volumeBytes());
     }
     for (int node : cluster.localChunkServers()) {
       Path disk = cluster.diskDirectory(data, node);
       if (!Files.isDirectory(disk)) {
-        throw new StartException("the disk directory " + disk + " does not exist; mount or create it");
+        throw new StartException(
+            "the disk directory " + disk + " does not exist; mount or create it");
       }
     }
   }

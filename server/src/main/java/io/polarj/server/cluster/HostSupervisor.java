@@ -43,13 +43,18 @@ final class HostSupervisor implements AutoCloseable {
   private final Host host;
   private final ClientRouter router;
   private final ExecutorService changes =
-      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("host-supervisor").factory());
+      Executors.newSingleThreadExecutor(
+          Thread.ofPlatform().daemon().name("host-supervisor").factory());
   private volatile TopologyView view;
   private volatile RoleProcess node;
   private volatile boolean started;
 
   HostSupervisor(
-      ClusterIdentity cluster, Settings settings, Ports ports, TopologyConnection topology, RoleLauncher roles) {
+      ClusterIdentity cluster,
+      Settings settings,
+      Ports ports,
+      TopologyConnection topology,
+      RoleLauncher roles) {
     this.cluster = cluster;
     this.settings = settings;
     this.ports = ports;
@@ -69,7 +74,7 @@ final class HostSupervisor implements AutoCloseable {
   /** Opens the ports first, because other hosts can serve their clients. */
   List<String> start(Consumer<String> progress) {
     follow(view);
- topology.observe(this::follow);
+    topology.observe(this::follow);
     IntStream.rangeClosed(ports.primary(), ports.readOnlyPrimary()).forEach(router::listen);
     if (host.runs(Host.Role.DATABASE)) {
       progress.accept(host.node());
@@ -88,7 +93,9 @@ final class HostSupervisor implements AutoCloseable {
   private void launch() {
     node =
         roles.node(
-            NodeSpec.ofHost(host, ports.primary()), ports, pid -> topology.reportExit(host.node(), pid));
+            NodeSpec.ofHost(host, ports.primary()),
+            ports,
+            pid -> topology.reportExit(host.node(), pid));
   }
 
   private boolean isLocal(Member member) {

@@ -23,12 +23,13 @@ public sealed interface Launch permits ClusterStart, HostStart {
   default List<String> arguments() {
     List<String> arguments = new ArrayList<>(List.of("up", "--data", data().toString()));
     arguments.addAll(options());
-    standby().ifPresent(standby -> {
-      arguments.addAll(List.of("--standby-of", standby.source().toString()));
-      if (standby.reseed()) {
-        arguments.add("--reseed");
-      }
-    });
+    standby()
+        .ifPresent(standby -> {
+          arguments.addAll(List.of("--standby-of", standby.source().toString()));
+          if (standby.reseed()) {
+            arguments.add("--reseed");
+          }
+        });
     return arguments;
   }
 }

@@ -1,6 +1,5 @@
 package io.polarj.server.cluster;
 
-import java.util.Optional;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Network;
@@ -14,6 +13,7 @@ import io.polarj.server.role.Await;
 import io.polarj.server.role.Networks;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -37,7 +37,11 @@ public final class TopologyConnection implements AutoCloseable {
             cluster.polarCtrl(),
             cluster.volume(),
             new SecureRandom().nextLong(),
-            next -> received(cluster.multiHost() ? next.with(next.topology().withPrimaryOn(cluster.primaryPort())) : next));
+            next ->
+                received(
+                    cluster.multiHost()
+                        ? next.with(next.topology().withPrimaryOn(cluster.primaryPort()))
+                        : next));
   }
 
   private synchronized void received(TopologyView next) {

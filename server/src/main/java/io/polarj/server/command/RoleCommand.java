@@ -139,8 +139,13 @@ public final class RoleCommand implements Callable<Integer> {
           case polarswitch -> PolarSwitchRole.start(data.path(), cluster, settings, networks);
           case primary -> startNode(cluster, settings, volumes, new NodeSpec(0, port, port, true));
           case replica ->
-              startNode(cluster, settings, volumes,
-                  cluster.hosts().map(hosts -> NodeSpec.ofHost(hosts.self(), port))
+              startNode(
+                  cluster,
+                  settings,
+                  volumes,
+                  cluster
+                      .hosts()
+                      .map(hosts -> NodeSpec.ofHost(hosts.self(), port))
                       .orElse(new NodeSpec(node, ownPort, port, supervised)));
         };
     Runtime.getRuntime().addShutdownHook(new Thread(role::close, "stop"));

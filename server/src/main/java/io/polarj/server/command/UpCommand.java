@@ -1,27 +1,27 @@
 package io.polarj.server.command;
 
-import io.polarj.server.cluster.HostStart;
-import io.polarj.server.cluster.Launch;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
-import java.util.List;
-import java.nio.file.Path;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.Detached;
+import io.polarj.server.cluster.HostStart;
+import io.polarj.server.cluster.Launch;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.console.WebConsole;
 import io.polarj.server.standby.SiteClient;
 import io.polarj.server.standby.StandbySetup;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code polarj up}: starts a cluster and stays until it is told to stop. */
 @Command(
@@ -44,10 +44,16 @@ public final class UpCommand implements Callable<Integer> {
           "The primary's port; replicas follow, then the primary's read-only port (default: 3406).")
   private int port;
 
-  @Option(names = "--topology", paramLabel = "FILE", description = "Run this host's roles of the multi-host cluster that the file describes.")
+  @Option(
+      names = "--topology",
+      paramLabel = "FILE",
+      description = "Run this host's roles of the multi-host cluster that the file describes.")
   private Path topology;
 
-  @Option(names = "--host", paramLabel = "NAME", description = "This host in the topology (default: the one with an address of this machine).")
+  @Option(
+      names = "--host",
+      paramLabel = "NAME",
+      description = "This host in the topology (default: the one with an address of this machine).")
   private String host;
 
   @Spec private CommandSpec spec;
@@ -117,10 +123,12 @@ public final class UpCommand implements Callable<Integer> {
     }
     for (String option : List.of("--readers", "--port")) {
       if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
-        throw new StartException(option + " does not apply to a multi-host cluster; change its topology instead");
+        throw new StartException(
+            option + " does not apply to a multi-host cluster; change its topology instead");
       }
     }
-    return HostStart.of(data.path(), Optional.ofNullable(topology), Optional.ofNullable(host), standby);
+    return HostStart.of(
+        data.path(), Optional.ofNullable(topology), Optional.ofNullable(host), standby);
   }
 
   /** A start under way is interrupted, and then closes itself what it had started. */

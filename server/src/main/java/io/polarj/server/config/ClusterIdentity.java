@@ -1,8 +1,5 @@
 package io.polarj.server.config;
 
-import java.util.stream.IntStream;
-import java.util.Optional;
-import java.util.List;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.Address;
 import java.io.IOException;
@@ -11,7 +8,10 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.IntStream;
 
 /**
  * What stays the same for a cluster's life, in {@code DIR/cluster.properties}: its number, and the
@@ -22,7 +22,12 @@ import java.util.Properties;
  * @param hosts the topology of a multi-host cluster; every host uses the same ports
  */
 public record ClusterIdentity(
-    long clusterId, String host, int basePort, int chunkServers, String volume, Optional<Hosts> hosts) {
+    long clusterId,
+    String host,
+    int basePort,
+    int chunkServers,
+    String volume,
+    Optional<Hosts> hosts) {
   public static final String FILE = "cluster.properties";
   public static final String VOLUME = "db";
 
@@ -40,7 +45,12 @@ public record ClusterIdentity(
   static ClusterIdentity ofHost(long clusterId, int port, Hosts hosts) {
     Host self = hosts.self();
     return new ClusterIdentity(
-        clusterId, self.address(), port + INTERNAL_PORT_DISTANCE, self.disks().size(), VOLUME, Optional.of(hosts));
+        clusterId,
+        self.address(),
+        port + INTERNAL_PORT_DISTANCE,
+        self.disks().size(),
+        VOLUME,
+        Optional.of(hosts));
   }
 
   /** The cluster as a branch sees it: the same storage, with the database on another volume. */
@@ -57,7 +67,8 @@ public record ClusterIdentity(
     Properties stored = load(dataDirectory);
     if (stored.containsKey(HOST_NAME)) {
       ClusterIdentity identity =
-          TopologyFile.read(dataDirectory.resolve(TopologyFile.FILE)).identity(stored.getProperty(HOST_NAME));
+          TopologyFile.read(dataDirectory.resolve(TopologyFile.FILE))
+              .identity(stored.getProperty(HOST_NAME));
       identity.requireMatches(dataDirectory);
       return identity;
     }
@@ -121,7 +132,10 @@ public record ClusterIdentity(
     return identity.containsKey(HOST_NAME)
         ? "host %s (id %s) of cluster %s on port %s"
             .formatted(
-                identity.get(HOST_NAME), identity.get("host.id"), identity.get("cluster.id"), identity.get("port"))
+                identity.get(HOST_NAME),
+                identity.get("host.id"),
+                identity.get("cluster.id"),
+                identity.get("port"))
         : "a one-host cluster";
   }
 
@@ -196,7 +210,10 @@ public record ClusterIdentity(
 
   /** The directory that holds the subdirectory of one of this host's ChunkServers. */
   public Path diskDirectory(Path dataDirectory, int node) {
-    return hosts.map(all -> all.self().disks().get(node)).map(dataDirectory::resolve).orElse(dataDirectory);
+    return hosts
+        .map(all -> all.self().disks().get(node))
+        .map(dataDirectory::resolve)
+        .orElse(dataDirectory);
   }
 
   /** Where a node of a multi-host cluster accepts the clients that other hosts relay. */

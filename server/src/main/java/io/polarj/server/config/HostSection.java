@@ -47,14 +47,17 @@ final class HostSection {
       throw new StartException(found.getLast().message("given twice; remove one"));
     }
     remaining.removeAll(found);
-    return found.stream().findFirst().map(assignment -> {
-      String text = assignment.textFor(type, _ -> {});
-      try {
-        return type.parser().apply(text);
-      } catch (IllegalArgumentException e) {
-        throw new StartException(assignment.message("'" + text + "' must be " + type.allowed()), e);
-      }
-    });
+    return found.stream()
+        .findFirst()
+        .map(assignment -> {
+          String text = assignment.textFor(type, _ -> {});
+          try {
+            return type.parser().apply(text);
+          } catch (IllegalArgumentException e) {
+            throw new StartException(
+                assignment.message("'" + text + "' must be " + type.allowed()), e);
+          }
+        });
   }
 
   List<Assignment> settings() {
@@ -107,7 +110,8 @@ final class HostSection {
   }
 
   private <T> T require(String key, ValueType<T> type) {
-    return take(key, type).orElseThrow(() -> error(key + " is missing; it must be " + type.allowed()));
+    return take(key, type)
+        .orElseThrow(() -> error(key + " is missing; it must be " + type.allowed()));
   }
 
   private StartException error(String problem) {

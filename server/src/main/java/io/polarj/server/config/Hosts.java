@@ -21,8 +21,9 @@ public record Hosts(List<Host> all, Host self) {
     return all.stream()
         .filter(host -> host.name().equals(name))
         .findFirst()
-        .orElseThrow(() -> new StartException(
-            "the topology has no host '%s'; its hosts are %s"
-                .formatted(name, String.join(", ", all.stream().map(Host::name).toList()))));
+        .orElseThrow(() ->
+            new StartException(
+                "the topology has no host '%s'; its hosts are %s"
+                    .formatted(name, String.join(", ", all.stream().map(Host::name).toList()))));
   }
 }

@@ -38,7 +38,11 @@ public final class Keys {
   public static final Setting<String> MYSQL_HOST =
       declare("mysql.host", host(), "127.0.0.1", "Address that the SQL listeners bind to.");
   public static final Setting<String> MYSQL_ADVERTISED_HOST =
-      declare("mysql.advertised.host", host(), "", "Address under which clients reach the SQL listeners. If empty, it is mysql.host.");
+      declare(
+          "mysql.advertised.host",
+          host(),
+          "",
+          "Address under which clients reach the SQL listeners. If empty, it is mysql.host.");
   public static final Setting<Integer> MAX_CONNECTIONS =
       declare(
           "max.connections",
@@ -267,7 +271,11 @@ public final class Keys {
           "16G",
           "Initial size of the database's volume, a multiple of chunk.size.");
   public static final Setting<Long> VOLUME_SIZE_MAX =
-      declare("volume.size.max", size(), "0", "Size up to which the volume grows by itself when it is three quarters full. 0 disables growth.");
+      declare(
+          "volume.size.max",
+          size(),
+          "0",
+          "Size up to which the volume grows by itself when it is three quarters full. 0 disables growth.");
   public static final Setting<Long> CHUNK_SIZE =
       declare(
           "chunk.size",

@@ -38,7 +38,9 @@ public final class Settings {
         volumeBytes() % chunkBytes() == 0, Keys.VOLUME_SIZE, "a multiple of", Keys.CHUNK_SIZE);
     values.require(
         get(Keys.VOLUME_SIZE_MAX) == 0 || get(Keys.VOLUME_SIZE_MAX) >= volumeBytes(),
-        Keys.VOLUME_SIZE_MAX, "0 or at least", Keys.VOLUME_SIZE);
+        Keys.VOLUME_SIZE_MAX,
+        "0 or at least",
+        Keys.VOLUME_SIZE);
     values.require(
         walBytes() <= diskBytes() / 2, Keys.DISK_WAL_SIZE, "at most half of", Keys.DISK_SIZE);
     values.require(
@@ -59,7 +61,8 @@ public final class Settings {
    */
   public static Settings read(Path dataDirectory) {
     return ClusterIdentity.hostName(dataDirectory)
-        .map(host -> read(dataDirectory, TopologyFile.read(dataDirectory.resolve(TopologyFile.FILE)), host))
+        .map(host ->
+            read(dataDirectory, TopologyFile.read(dataDirectory.resolve(TopologyFile.FILE)), host))
         .orElseGet(() -> read(dataDirectory, (local, _) -> local));
   }
 

@@ -1,6 +1,5 @@
 package io.polarj.server.config;
 
-import java.util.regex.Matcher;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -36,7 +36,9 @@ final class SettingsFile {
 
   /** All assignments, whatever their section. */
   static List<Assignment> read(Path file) throws IOException {
-    return sections(file, text(file)).stream().flatMap(section -> section.assignments().stream()).toList();
+    return sections(file, text(file)).stream()
+        .flatMap(section -> section.assignments().stream())
+        .toList();
   }
 
   static String text(Path file) throws IOException {
@@ -44,12 +46,12 @@ final class SettingsFile {
       throw new StartException(file + " exceeds the limit of " + ByteSize.format(MAX_BYTES));
     }
     return decode(Files.readAllBytes(file));
-}
+  }
 
- static List<Section> sections(Path file, String text) throws IOException {
- List<String> lines = text.lines().toList();
+  static List<Section> sections(Path file, String text) throws IOException {
+    List<String> lines = text.lines().toList();
     List<Section> sections = new ArrayList<>();
- sections.add(new Section(file.toString(), "", new ArrayList<>()));
+    sections.add(new Section(file.toString(), "", new ArrayList<>()));
     int next = 0;
     while (next < lines.size()) {
       int first = next++;
@@ -66,8 +68,8 @@ final class SettingsFile {
       }
       String source = String.join("\n", lines.subList(first, next));
       sections.getLast().assignments().addAll(parse(origin, source));
-}
-return sections;
+    }
+    return sections;
   }
 
   private static String decode(byte[] bytes) throws CharacterCodingException {

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +28,9 @@ public final class TopologyFile {
   private static final int MAX_DATABASE_HOSTS = 16;
   private static final ValueType<Long> CLUSTER_ID =
       new ValueType<Long>(
-              "up to 16 hexadecimal digits", digits -> Long.parseUnsignedLong(digits, 16), _ -> false)
+              "up to 16 hexadecimal digits",
+              digits -> Long.parseUnsignedLong(digits, 16),
+              _ -> false)
           .where(id -> id != 0, "not 0");
 
   /** Settings of a one-host cluster that the host sections replace. */
@@ -37,22 +38,23 @@ public final class TopologyFile {
       List.of(Keys.CHUNKSERVERS, Keys.CHUNKSERVER_DOMAIN, Keys.INTERNAL_HOST);
 
   private final Path file;
- private final String text;
+  private final String text;
   private final long clusterId;
   private final int port;
   private final List<Assignment> common;
   private final Map<Host, List<Assignment>> hosts = new LinkedHashMap<>();
 
   private TopologyFile(Path file) throws IOException {
- this.file = file;
- text = SettingsFile.text(file);
- List<SettingsFile.Section> sections = SettingsFile.sections(file, text);
+    this.file = file;
+    text = SettingsFile.text(file);
+    List<SettingsFile.Section> sections = SettingsFile.sections(file, text);
     HostSection head = new HostSection(sections.getFirst());
     clusterId =
         head.take("cluster.id", CLUSTER_ID)
-            .orElseThrow(() -> error(
-                "cluster.id is missing; for a new cluster, add this line at the top: cluster.id = %016x"
-                    .formatted(new SecureRandom().nextLong() | 1)));
+            .orElseThrow(() ->
+                error(
+                    "cluster.id is missing; for a new cluster, add this line at the top: cluster.id = %016x"
+                        .formatted(new SecureRandom().nextLong() | 1)));
     port = head.take("port", ValueType.integer(1, 65000)).orElse(DEFAULT_PORT);
     common = head.settings();
     List<Host> all = new ArrayList<>();
@@ -158,7 +160,8 @@ public final class TopologyFile {
   }
 
   /** The host's section overrides the common settings, which override the {@code local} ones. */
-  List<Assignment> settings(String hostName, List<Assignment> local, List<String> warnings) throws IOException {
+  List<Assignment> settings(String hostName, List<Assignment> local, List<String> warnings)
+      throws IOException {
     Host host = Hosts.named(List.copyOf(hosts.keySet()), hostName);
     List<Assignment> defaults =
         List.of(

@@ -53,7 +53,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   private final SqlFront front;
   private final LocalReplica replica;
   private final NodeAgent agent;
- private final VolumeGrowth growth;
+  private final VolumeGrowth growth;
   private final Reporter reporter;
   private final ScheduledExecutorService worker;
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
@@ -81,8 +81,10 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
                 settings.volumeBytes(),
                 settings.chunkBytes())
             .id();
-    growth = new VolumeGrowth(polarCtrl, cluster.volume(), settings.get(Keys.VOLUME_SIZE_MAX), node.loop().clock());
- front = new SqlFront(node);
+    growth =
+        new VolumeGrowth(
+            polarCtrl, cluster.volume(), settings.get(Keys.VOLUME_SIZE_MAX), node.loop().clock());
+    front = new SqlFront(node);
     replica = new LocalReplica(node, front);
     port = new ReplicationPort(network);
     if (!cluster.isBranch()) {
@@ -144,7 +146,9 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     WriterTerm now = term;
     // Without its lease a primary may have a successor, which the client should reach instead.
     return server(endpoint) != null
-        && (endpoint == Endpoint.REPLICA ? server(Endpoint.PRIMARY) == null : now != null && now.lease().held());
+        && (endpoint == Endpoint.REPLICA
+            ? server(Endpoint.PRIMARY) == null
+            : now != null && now.lease().held());
   }
 
   @Override
@@ -197,7 +201,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
         resign(term.lease(), false, "it can no longer write to the volume");
       } else if (term != null && term.server() != null) {
         replica.stopIfUnused();
- growth.check(term.access());
+        growth.check(term.access());
       }
     } catch (RuntimeException e) {
       LOG.warn("{} cannot maintain its replica or volume and will retry: {}", name, e.toString());

@@ -4,7 +4,6 @@ import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.replication.ReplicationSettings;
 import io.polarj.server.config.ClusterIdentity;
-
 import io.polarj.server.config.Settings;
 import io.polarj.server.role.Networks;
 import java.nio.file.Path;

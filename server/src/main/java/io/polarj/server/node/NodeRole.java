@@ -1,11 +1,9 @@
 package io.polarj.server.node;
 
-import io.polarj.server.security.ClusterSecurity;
-import io.polarj.server.route.RelayListener;
-import io.polarj.server.config.Keys;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.Role;
@@ -15,6 +13,8 @@ import io.polarj.server.route.DescriptorReceiver;
 import io.polarj.server.route.Destination;
 import io.polarj.server.route.Endpoint;
 import io.polarj.server.route.Handoff;
+import io.polarj.server.route.RelayListener;
+import io.polarj.server.security.ClusterSecurity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -76,10 +76,14 @@ public final class NodeRole implements Role {
     // The receiver closes last, because ending sessions still use it.
     return start(_ -> {
       ClusterIdentity cluster = environment.cluster();
-      cleanup.addLast(new DescriptorReceiver(cluster.polarCtrl(), environment.spec().name(), node)::close);
+      cleanup.addLast(
+          new DescriptorReceiver(cluster.polarCtrl(), environment.spec().name(), node)::close);
       if (cluster.multiHost()) {
         Address address = new Address(cluster.bindHost(), cluster.relayPort());
-        cleanup.push(new RelayListener(address, ClusterSecurity.tls(environment.settings()).orElseThrow(), node)::close);
+        cleanup.push(
+            new RelayListener(
+                    address, ClusterSecurity.tls(environment.settings()).orElseThrow(), node)
+                ::close);
       }
     });
   }

@@ -4,7 +4,8 @@ import io.polarj.server.config.Host;
 
 /**
  * The fixed identity of a database node. Node 0 is named {@code primary} and node N {@code
- * replica-N}, after the roles they start in, except that a multi-host cluster numbers its nodes after their hosts. A node keeps its name when its role changes.
+ * replica-N}, after the roles they start in, except that a multi-host cluster numbers its nodes
+ * after their hosts. A node keeps its name when its role changes.
  *
  * @param port the client port that leads to the node at first
  * @param primaryPort the client port that always leads to the primary

@@ -81,7 +81,7 @@ final class SqlFront {
   /** Records the current primary and this node's current port. On the node's loop. */
   void follow(Member next, int port) {
     boolean own = next.name().equals(node.spec().name());
- globals.define("port", (long) (own ? node.spec().primaryPort() : port));
+    globals.define("port", (long) (own ? node.spec().primaryPort() : port));
     // A cluster starts with node 0 as its primary.
     if (primary == null ? NodeSpec.numberOf(next.name()) != 0 : !next.equals(primary)) {
       primaryChangedMillis = SystemClock.INSTANCE.wallMillis();

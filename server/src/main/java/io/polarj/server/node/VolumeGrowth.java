@@ -38,7 +38,8 @@ final class VolumeGrowth {
     if (space.freeBytes() > space.totalBytes() / 4) {
       return sizeBytes;
     }
-    long chunks = Math.min(Math.ceilDiv(sizeBytes + sizeBytes / 2, chunkBytes), maxBytes / chunkBytes);
+    long chunks =
+        Math.min(Math.ceilDiv(sizeBytes + sizeBytes / 2, chunkBytes), maxBytes / chunkBytes);
     return Math.max(sizeBytes, chunks * chunkBytes);
   }
 
@@ -48,8 +49,10 @@ final class VolumeGrowth {
       return;
     }
     try {
-      long target = targetBytes(size, access.fileSystem().space(), access.volume().chunkBytes(), maxBytes);
-      if (target > size && (target != requestedBytes || clock.nanoTime() - requestedNanos > RETRY_NANOS)) {
+      long target =
+          targetBytes(size, access.fileSystem().space(), access.volume().chunkBytes(), maxBytes);
+      if (target > size
+          && (target != requestedBytes || clock.nanoTime() - requestedNanos > RETRY_NANOS)) {
         request(target);
       }
     } catch (IOException e) {
@@ -61,16 +64,19 @@ final class VolumeGrowth {
     requestedBytes = bytes;
     requestedNanos = clock.nanoTime();
     String size = ByteSize.format(bytes);
-    var _ = polarCtrl.growVolume(volume, bytes).whenComplete((reply, error) -> {
-      if (error != null) {
-        LOG.warn("cannot grow volume {} to {}: {}", volume, size, error.getMessage());
-      } else if (!reply.warning().isEmpty()) {
-        LOG.warn("volume {} has grown to {}: {}", volume, size, reply.warning());
-      } else if (bytes + reply.volume().chunkBytes() > maxBytes) {
-        LOG.warn("volume {} has grown to {}, the limit of volume.size.max", volume, size);
-      } else {
-        LOG.info("volume {} has grown to {}", volume, size);
-      }
-    });
+    var _ =
+        polarCtrl
+            .growVolume(volume, bytes)
+            .whenComplete((reply, error) -> {
+              if (error != null) {
+                LOG.warn("cannot grow volume {} to {}: {}", volume, size, error.getMessage());
+              } else if (!reply.warning().isEmpty()) {
+                LOG.warn("volume {} has grown to {}: {}", volume, size, reply.warning());
+              } else if (bytes + reply.volume().chunkBytes() > maxBytes) {
+                LOG.warn("volume {} has grown to {}, the limit of volume.size.max", volume, size);
+              } else {
+                LOG.info("volume {} has grown to {}", volume, size);
+              }
+            });
   }
 }

@@ -70,10 +70,10 @@ final class WriterTerm {
   }
 
   VolumeAccess access() {
- return context.access();
- }
+    return context.access();
+  }
 
- PrimaryLease lease() {
+  PrimaryLease lease() {
     return context.lease();
   }
 

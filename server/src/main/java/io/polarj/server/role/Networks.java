@@ -1,6 +1,5 @@
 package io.polarj.server.role;
 
-import io.polarj.polarctrl.client.CtrlGroupNetwork;
 import io.polarj.pfs.polarswitch.RouteSource;
 import io.polarj.pfs.polarswitch.SwitchSettings;
 import io.polarj.pfs.polarswitch.VolumeOpener;
@@ -18,6 +17,7 @@ import io.polarj.platform.net.rdma.RdmaProbe;
 import io.polarj.platform.net.rdma.RdmaSettings;
 import io.polarj.platform.net.rdma.RdmaUnavailableException;
 import io.polarj.platform.net.tls.MutualTls;
+import io.polarj.polarctrl.client.CtrlGroupNetwork;
 import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.protocol.CtrlCodec;
 import io.polarj.polarctrl.topology.Topology;
@@ -102,7 +102,8 @@ public final class Networks {
           case RDMA -> rdma(loop);
         };
     if (cluster.multiHost()) {
-      return new CtrlGroupNetwork(new BoundNetwork(outside, cluster.bindHost()), cluster.polarCtrlInstances());
+      return new CtrlGroupNetwork(
+          new BoundNetwork(outside, cluster.bindHost()), cluster.polarCtrlInstances());
     }
     return hub == null ? outside : new NodeNetwork(hub, loop, outside, members);
   }

@@ -1,9 +1,5 @@
 package io.polarj.server.role;
 
-import io.polarj.polarctrl.server.CtrlInstance;
-import io.polarj.server.config.Host;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Network;
@@ -11,11 +7,13 @@ import io.polarj.platform.net.tls.MutualTls;
 import io.polarj.polarctrl.admin.AdminExtension;
 import io.polarj.polarctrl.admin.AdminServer;
 import io.polarj.polarctrl.jdbc.JdbcCtrlStore;
+import io.polarj.polarctrl.server.CtrlInstance;
 import io.polarj.polarctrl.server.PolarCtrlServer;
 import io.polarj.polarctrl.state.CtrlSettings;
 import io.polarj.polarctrl.state.Operator;
 import io.polarj.polarctrl.state.StoreException;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Host;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
@@ -26,6 +24,8 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -104,7 +104,9 @@ public final class PolarCtrlRole implements Role {
     }
     startServer(
         networks,
-        (loop, network) -> PolarCtrlServer.start(loop, network, cluster.localPolarCtrl(), store, ctrlSettings(settings)));
+        (loop, network) ->
+            PolarCtrlServer.start(
+                loop, network, cluster.localPolarCtrl(), store, ctrlSettings(settings)));
     running.push(server);
   }
 
@@ -118,18 +120,24 @@ public final class PolarCtrlRole implements Role {
     }
     startServer(
         networks,
-        (loop, network) -> PolarCtrlServer.startStandby(loop, network, cluster.localPolarCtrl(), ctrlSettings(settings)));
+        (loop, network) ->
+            PolarCtrlServer.startStandby(
+                loop, network, cluster.localPolarCtrl(), ctrlSettings(settings)));
     int storageHosts = cluster.hosts().orElseThrow().running(Host.Role.STORAGE).size();
-    running.push(CtrlInstance.start(server, cluster.host(), storageHosts, url, cluster.clusterId()));
+    running.push(
+        CtrlInstance.start(server, cluster.host(), storageHosts, url, cluster.clusterId()));
   }
 
   private void startServer(
-      Networks networks, BiFunction<ThreadLoop, Network, CompletableFuture<PolarCtrlServer>> start) {
+      Networks networks,
+      BiFunction<ThreadLoop, Network, CompletableFuture<PolarCtrlServer>> start) {
     ThreadLoop loop = ThreadLoop.start("polarctrl");
     running.push(loop);
     Network network = networks.forNode(loop);
     running.push(network::close);
-    server = Await.done("polarctrl at " + cluster.localPolarCtrl(), start.apply(loop, network), PATIENCE);
+    server =
+        Await.done(
+            "polarctrl at " + cluster.localPolarCtrl(), start.apply(loop, network), PATIENCE);
   }
 
   private CtrlSettings ctrlSettings(Settings settings) {

@@ -52,19 +52,15 @@ public final class PolarSwitchRole implements Role {
     long incarnation = System.currentTimeMillis();
     Reporter reporter =
         new Reporter(
-            loop,
-            client,
-            cluster.clusterId(),
-            () -> List.of(info(daemon, cluster, incarnation)));
+            loop, client, cluster.clusterId(), () -> List.of(info(daemon, cluster, incarnation)));
     return new PolarSwitchRole(loop, network, daemon, reporter, socket);
   }
 
   private static ServiceInfo info(SwitchDaemon daemon, ClusterIdentity cluster, long incarnation) {
- String name = "polarswitch" + cluster.hosts().map(hosts -> "-" + hosts.self().id()).orElse("");
- Address host = new Address(cluster.host(), 0);
+    String name = "polarswitch" + cluster.hosts().map(hosts -> "-" + hosts.self().id()).orElse("");
+    Address host = new Address(cluster.host(), 0);
     String state = daemon.describe().join();
-    return new ServiceInfo(
-        name, ServiceKind.POLARSWITCH, incarnation, host, 0, 0, 0, 0, 0, state);
+    return new ServiceInfo(name, ServiceKind.POLARSWITCH, incarnation, host, 0, 0, 0, 0, 0, state);
   }
 
   @Override

@@ -10,8 +10,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Closes a relay connection about six seconds after the other host has vanished, which releases the
- * session's locks or its waiting client. Keepalive covers an idle connection, and the retransmission
- * count one with data in flight. TCP_USER_TIMEOUT would also disconnect a slow reader.
+ * session's locks or its waiting client. Keepalive covers an idle connection, and the
+ * retransmission count one with data in flight. TCP_USER_TIMEOUT would also disconnect a slow
+ * reader.
  */
 public final class DeadPeerWatch {
   private static final Logger LOG = LoggerFactory.getLogger(DeadPeerWatch.class);

@@ -39,7 +39,8 @@ public final class RelayHandoff implements Handoff {
   private final Set<Channel> toPrimary = new HashSet<>();
 
   /** {@code remoteNodes} returns the {@link RelayListener} of a node on another host. */
-  public RelayHandoff(Handoff local, Function<String, Optional<Address>> remoteNodes, MutualTls tls) {
+  public RelayHandoff(
+      Handoff local, Function<String, Optional<Address>> remoteNodes, MutualTls tls) {
     this.local = local;
     this.remoteNodes = remoteNodes;
     this.tls = tls;
@@ -66,13 +67,15 @@ public final class RelayHandoff implements Handoff {
       toPrimary.add(node);
     }
     relay.timeout = loop.schedule(() -> abort(node), GREETING_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    var _ = node.closeFuture().addListener(_ -> {
-      relay.timeout.cancel(false);
-      toPrimary.remove(node);
-      if (!relay.greeted) {
-        onDeclined.run();
-      }
-    });
+    var _ =
+        node.closeFuture()
+            .addListener(_ -> {
+              relay.timeout.cancel(false);
+              toPrimary.remove(node);
+              if (!relay.greeted) {
+                onDeclined.run();
+              }
+            });
   }
 
   @Override

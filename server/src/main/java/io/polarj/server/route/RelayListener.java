@@ -34,7 +34,8 @@ public final class RelayListener implements AutoCloseable {
   private static final int HEADER_TIMEOUT_SECONDS = 10;
 
   private final EventLoopGroup loop =
-      new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("client-relay", true), EpollIoHandler.newFactory());
+      new MultiThreadIoEventLoopGroup(
+          1, new DefaultThreadFactory("client-relay", true), EpollIoHandler.newFactory());
   private final ClientAcceptor node;
 
   public RelayListener(Address address, MutualTls tls, ClientAcceptor node) {
@@ -61,13 +62,15 @@ public final class RelayListener implements AutoCloseable {
     if (!bound.isSuccess()) {
       close();
       throw new StartException(
-          "cannot listen on the relay port " + address + ": " + bound.cause().getMessage(), bound.cause());
+          "cannot listen on the relay port " + address + ": " + bound.cause().getMessage(),
+          bound.cause());
     }
   }
 
   private final class Admission extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
-    protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) throws UnknownHostException {
+    protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes)
+        throws UnknownHostException {
       RelayHeader header = RelayHeader.decode(bytes);
       Channel channel = context.channel();
       if (!node.accepts(header.endpoint())) {
@@ -78,13 +81,19 @@ public final class RelayListener implements AutoCloseable {
       channel.pipeline().remove(this).remove(ReadTimeoutHandler.class);
       channel.pipeline().remove(FixedLengthFrameDecoder.class);
       // The listener runs before the loop has finished with the channel, so it queues a task.
-      var _ = channel.deregister().addListener(_ ->
-          loop.execute(() -> node.accept(header.endpoint(), channel, () -> {})));
+      var _ =
+          channel
+              .deregister()
+              .addListener(
+                  _ -> loop.execute(() -> node.accept(header.endpoint(), channel, () -> {})));
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      LOG.info("refused a relay connection from {}: {}", context.channel().remoteAddress(), cause.toString());
+      LOG.info(
+          "refused a relay connection from {}: {}",
+          context.channel().remoteAddress(),
+          cause.toString());
       var _ = context.close();
     }
   }

@@ -1,13 +1,12 @@
 package io.polarj.server.route;
 
-
-import java.util.function.Predicate;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.MemberState;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
 /**
  * Maps client ports to nodes. The primary's two ports lead only to the primary. A replica's port
@@ -16,7 +15,8 @@ import java.util.function.IntFunction;
  *
  * @param local whether a node runs on this host
  */
-public record TopologyRoutes(TopologyView view, Predicate<Member> local, int primaryPort, int readOnlyPort)
+public record TopologyRoutes(
+    TopologyView view, Predicate<Member> local, int primaryPort, int readOnlyPort)
     implements IntFunction<List<Destination>> {
   @Override
   public List<Destination> apply(int port) {

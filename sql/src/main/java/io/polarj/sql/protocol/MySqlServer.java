@@ -1,7 +1,5 @@
 package io.polarj.sql.protocol;
 
-import java.net.InetAddress;
-import io.netty.util.AttributeKey;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -14,8 +12,10 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.AttributeKey;
 import io.polarj.sql.lex.StatementLimits;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +36,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class MySqlServer implements AutoCloseable {
   /** On a channel from a trusted relay: the client's address, which selects its account. */
-  public static final AttributeKey<InetAddress> RELAYED_CLIENT = AttributeKey.valueOf("relayed-client");
+  public static final AttributeKey<InetAddress> RELAYED_CLIENT =
+      AttributeKey.valueOf("relayed-client");
 
   private static final Logger LOG = LoggerFactory.getLogger(MySqlServer.class);
   private static final int BACKLOG = 512;
