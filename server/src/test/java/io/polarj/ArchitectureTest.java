@@ -82,6 +82,7 @@ class ArchitectureTest {
           "trx",
           "dictionary",
           "table",
+          "statistics",
           "alter",
           "check",
           "instance");

@@ -205,6 +205,10 @@ public interface Engine extends TableStore, AutoCloseable {
   /** Figures for SHOW STATUS, {@code polarj status} and metrics. */
   EngineStatus status();
 
+  default Statistics statistics() {
+    return Statistics.NONE;
+  }
+
   default LockMonitor lockMonitor() {
     return LockMonitor.NONE;
   }

@@ -242,6 +242,11 @@ public final class BTree {
     return new TreeEstimate(tree, search).records(low, high);
   }
 
+  /** Reads up to {@code count} evenly spaced leaves. */
+  public List<TreeSample.Leaf> sample(int count) {
+    return new TreeSample(tree, search).leaves(count);
+  }
+
   /**
    * Appends records, which must be in ascending order and above every key of the tree, page by
    * page: for building an index. {@code fillPercent} (50 to 100) is how full leaves get. Returns

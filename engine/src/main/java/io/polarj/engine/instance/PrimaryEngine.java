@@ -12,6 +12,7 @@ import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.MetadataLockInfo;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.PurgeStatus;
+import io.polarj.engine.api.Statistics;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.TableRename;
@@ -36,6 +37,8 @@ import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.statistics.StatisticsRefresher;
+import io.polarj.engine.statistics.StatisticsStore;
 import io.polarj.engine.table.AutoIncrement;
 import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.table.RowHistory;
@@ -90,6 +93,8 @@ public final class PrimaryEngine implements Engine {
   private final Purge purge;
   private final LoserRollback losers;
   private final PreparedTransactions prepared;
+  private final StatisticsStore statistics;
+  private final StatisticsRefresher refresher;
   private final Bounds bounds;
   private volatile boolean closed;
 
@@ -235,6 +240,8 @@ public final class PrimaryEngine implements Engine {
             purge,
             ddlStatements,
             SortSpace.of(SpillSpace.inSystemDirectory(), config.bufferPoolBytes()));
+    statistics = StatisticsStore.ofPrimary(dictionary.tree(), kernel);
+    refresher = new StatisticsRefresher(this, tables, statistics);
     participant.transactions = transactions;
     kernel.start();
     definition.cleanUp(fileSystem);
@@ -369,6 +376,16 @@ public final class PrimaryEngine implements Engine {
   @Override
   public List<MetadataLockInfo> metadataLocks() {
     return transactions.metadataLocks().list();
+  }
+
+  @Override
+  public Statistics statistics() {
+    return statistics;
+  }
+
+  /** The server starts it. Without it, statistics change only through {@link #statistics}. */
+  public StatisticsRefresher statisticsRefresher() {
+    return refresher;
   }
 
   @Override
@@ -642,8 +659,10 @@ public final class PrimaryEngine implements Engine {
     if (closed) {
       return;
     }
+    refresher.stop();
     closed = true;
     kernel.waitForRoomNoMore();
+    refresher.close();
     losers.close();
     purge.close();
     try {
@@ -662,6 +681,7 @@ public final class PrimaryEngine implements Engine {
    * @param idle whether all sessions have ended, so that exact AUTO_INCREMENT values can be saved
    */
   public void halt(boolean idle) {
+    refresher.stop();
     losers.stop();
     purge.stop();
     kernel.waitForRoomNoMore();
@@ -683,7 +703,9 @@ public final class PrimaryEngine implements Engine {
     closed = true;
     losers.stop();
     purge.stop();
+    refresher.stop();
     kernel.abandon();
+    refresher.close();
     losers.close();
     purge.close();
   }

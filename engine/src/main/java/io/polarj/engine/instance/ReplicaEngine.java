@@ -7,6 +7,7 @@ import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.MetadataLockInfo;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.ReadOnlyEngine;
+import io.polarj.engine.api.Statistics;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.btree.BTree;
@@ -19,7 +20,9 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.ReplicaKernel;
 import io.polarj.engine.lock.DdlLock;
 import io.polarj.engine.lock.ReplicaMetadataLocks;
+import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
+import io.polarj.engine.statistics.StatisticsStore;
 import io.polarj.engine.table.AutoIncrement;
 import io.polarj.engine.table.TableRegistry;
 import io.polarj.engine.trx.EngineTransaction;
@@ -30,6 +33,7 @@ import io.polarj.pfs.file.FileSystem;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +61,11 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   private final Dictionary dictionary;
   private final CatalogCache catalog;
   private final TableRegistry tables;
+  private final StatisticsStore statistics;
+
+  /** The tables whose statistics the current step of redo changed. */
+  private final Set<Long> analyzedTables = new HashSet<>();
+
   private final EngineConfig config;
   private final ReplicaMetadataLocks locks;
   private volatile boolean stateKnown;
@@ -103,6 +112,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
                 PrimaryEngine.FIRST_PAGE,
                 Dictionary.INDEX_ID),
             0);
+    statistics = StatisticsStore.ofReplica(dictionary.tree());
     catalog =
         new CatalogCache(new CatalogView(0, Map.of(), Map.of(), Map.of(), CatalogObjects.NONE));
     tables =
@@ -139,6 +149,8 @@ public final class ReplicaEngine implements ReadOnlyEngine {
       catalogLsn = Math.min(catalogLsn, kernel.appliedLsn());
     } else if (type == LogicalType.DDL_LOCKS.code() && !onStandby) {
       changedDdlLocks = DdlLock.decode(payload);
+    } else if (type == LogicalType.STATISTICS.code()) {
+      analyzedTables.add(LogicalPayload.field(payload, 0));
     } else if (type == LogicalType.TIMELINE.code()) {
       changedDdlLocks = List.of();
     }
@@ -174,6 +186,10 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     if (ready && catalogLsn != Long.MAX_VALUE) {
       loadCatalog();
     }
+    if (ready) {
+      analyzedTables.forEach(statistics::reload);
+    }
+    analyzedTables.clear();
     if (changedDdlLocks != null) {
       locks.install(changedDdlLocks);
       changedDdlLocks = null;
@@ -202,6 +218,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     }
     futurePageReadsAtServe = futurePageReads;
     loadCatalog();
+    statistics.reloadAll();
     ready = true;
   }
 
@@ -296,6 +313,11 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   @Override
   public List<MetadataLockInfo> metadataLocks() {
     return locks.list();
+  }
+
+  @Override
+  public Statistics statistics() {
+    return statistics;
   }
 
   @Override

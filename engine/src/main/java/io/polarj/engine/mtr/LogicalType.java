@@ -23,7 +23,9 @@ public enum LogicalType {
   /** u64 timeline id: a primary started, and its timeline forks at this group's start LSN. */
   TIMELINE(9),
   /** All exclusive metadata locks that the primary holds for DDL; see {@code DdlLock}. */
-  DDL_LOCKS(10);
+  DDL_LOCKS(10),
+  /** u64 table id: its stored statistics were replaced or removed. */
+  STATISTICS(11);
 
   private static final LogicalType[] ALL = values();
 

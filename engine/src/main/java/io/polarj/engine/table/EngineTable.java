@@ -37,6 +37,7 @@ public final class EngineTable implements Table {
   private final VersionReader reader;
   private final RowWriter writer;
   private final RowCounts counts;
+  private final LongAdder changedRows = new LongAdder();
   private final boolean writable;
   private final AutoIncrementSequence sequence;
 
@@ -48,6 +49,11 @@ public final class EngineTable implements Table {
     this.counts = counts;
     this.sequence = AutoIncrementSequence.of(table.def());
     this.writable = transactions.writable();
+  }
+
+  /** The rows changed under this definition since it was opened or last analyzed. */
+  public LongAdder changedRows() {
+    return changedRows;
   }
 
   public TableData data() {
@@ -179,18 +185,21 @@ public final class EngineTable implements Table {
   public void insert(Transaction transaction, Object[] row, LockMode onDuplicate) {
     writer.insert(writing(transaction), row, onDuplicate);
     counts.inserted.increment();
+    changedRows.increment();
   }
 
   @Override
   public void update(Transaction transaction, Row current, Object[] row) {
     writer.update(writing(transaction), versioned(current), row);
     counts.updated.increment();
+    changedRows.increment();
   }
 
   @Override
   public void delete(Transaction transaction, Row current) {
     writer.delete(writing(transaction), versioned(current));
     counts.deleted.increment();
+    changedRows.increment();
   }
 
   private EngineTransaction writing(Transaction transaction) {

@@ -7,7 +7,10 @@ import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.MetadataLockInfo;
 import io.polarj.engine.api.ReadOnlyEngine;
+import io.polarj.engine.api.Row;
+import io.polarj.engine.api.Statistics;
 import io.polarj.engine.api.Table;
+import io.polarj.engine.api.TableStatistics;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.ReplicaEngine;
@@ -31,6 +34,7 @@ final class LeasedEngine implements ReadOnlyEngine {
   private final ConsistentReads consistentReads;
   private final Runnable close;
   private final Catalog catalog = new CurrentCatalog();
+  private final Statistics statistics = new CurrentStatistics();
 
   LeasedEngine(
       ServingGate gate, ReplicaApplier applier, ConsistentReads consistentReads, Runnable close) {
@@ -103,6 +107,29 @@ final class LeasedEngine implements ReadOnlyEngine {
     public List<TableDef> tables(String schema) {
       return read(catalog -> catalog.tables(schema));
     }
+  }
+
+  /** Summaries are estimates in memory and need no lease. The sample is read from pages. */
+  private final class CurrentStatistics implements Statistics {
+    @Override
+    public TableStatistics of(TableDef table) {
+      return instance().engine().statistics().of(table);
+    }
+
+    @Override
+    public List<Row> sample(Table table) {
+      return table instanceof LeasedTable leased ? leased.sample() : List.of();
+    }
+
+    @Override
+    public boolean analyze(Table table) {
+      return false;
+    }
+  }
+
+  @Override
+  public Statistics statistics() {
+    return statistics;
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import java.util.List;
 
 /** A table on a replica: every row is given out under the lease. Writes fail in the engine. */
 final class LeasedTable implements Table {
@@ -93,6 +94,10 @@ final class LeasedTable implements Table {
   @Override
   public long peekAutoIncrement() {
     return opener.read(inner::peekAutoIncrement);
+  }
+
+  List<Row> sample() {
+    return opener.read(() -> opener.instance().engine().statistics().sample(inner));
   }
 
   @Override

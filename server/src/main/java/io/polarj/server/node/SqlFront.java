@@ -23,6 +23,7 @@ import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.session.SessionServices;
 import io.polarj.sql.variable.GlobalVariables;
 import io.polarj.sql.variable.ReplicationVariables;
+import io.polarj.sql.variable.Variables;
 import java.io.File;
 import java.util.List;
 import java.util.Optional;
@@ -98,6 +99,7 @@ final class SqlFront {
       Address writesGoTo) {
     if (engine instanceof PrimaryEngine primary) {
       primary.purgeHorizon().waitLimit(() -> ReplicationVariables.purgeWaitLimit(globals.values()));
+      primary.statisticsRefresher().start(() -> Variables.refreshesStatistics(globals.values()));
     }
     ServerInfo info =
         new ServerInfo() {

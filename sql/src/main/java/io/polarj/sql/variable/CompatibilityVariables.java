@@ -69,7 +69,6 @@ final class CompatibilityVariables {
           harmless("sql_log_bin", SESSION, BOOLEAN, true),
           harmless("event_scheduler", GLOBAL, oneOf(List.of("OFF", "ON")), "OFF"),
           harmless("profiling", BOTH, BOOLEAN, false),
-          harmless("innodb_stats_auto_recalc", GLOBAL, BOOLEAN, true),
           harmless("innodb_strict_mode", BOTH, BOOLEAN, true),
           // This repeats the warning count of a single-row INSERT in the OK packet's message.
           harmless("sql_warnings", BOTH, BOOLEAN, false));

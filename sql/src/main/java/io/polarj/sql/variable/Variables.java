@@ -102,6 +102,8 @@ public final class Variables {
       declare(implemented("foreign_key_checks", BOTH, BOOLEAN, true));
   public static final SystemVariable<Boolean> RESTRICT_FK_ON_NON_STANDARD_KEY =
       declare(implemented("restrict_fk_on_non_standard_key", BOTH, BOOLEAN, true));
+  private static final SystemVariable<Boolean> INNODB_STATS_AUTO_RECALC =
+      declare(implemented("innodb_stats_auto_recalc", GLOBAL, BOOLEAN, true));
   public static final SystemVariable<Boolean> READ_ONLY =
       declare(readOnly("read_only", GLOBAL, BOOLEAN, false));
   public static final SystemVariable<Boolean> SUPER_READ_ONLY =
@@ -159,5 +161,10 @@ public final class Variables {
       throw VariableTypes.wrongValue(variable, given);
     }
     return new BigDecimal(number.toString()).setScale(6, RoundingMode.HALF_UP);
+  }
+
+  /** Whether the primary refreshes the statistics of tables without STATS_AUTO_RECALC. */
+  public static boolean refreshesStatistics(VariableValues globals) {
+    return globals.get(INNODB_STATS_AUTO_RECALC);
   }
 }

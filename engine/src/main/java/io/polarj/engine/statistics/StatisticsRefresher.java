@@ -1,0 +1,167 @@
+package io.polarj.engine.statistics;
+
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.TableStatistics;
+import io.polarj.engine.api.Transaction;
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.table.EngineTable;
+import io.polarj.engine.table.TableRegistry;
+import io.polarj.platform.clock.SystemClock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Analyzes the primary's tables whose statistics are missing or outdated, on its own thread. It
+ * holds a table's shared metadata lock while sampling, and skips a table instead of waiting for it.
+ */
+public final class StatisticsRefresher implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(StatisticsRefresher.class);
+  private static final Duration POLL_PERIOD = Duration.ofSeconds(5);
+
+  /** Limits how often the plans of a busy table of constant size are replaced. */
+  private static final Duration MIN_AGE = Duration.ofMinutes(1);
+
+  /** A smaller change of the row count affects no plan enough to be urgent. */
+  private static final long NEGLIGIBLE_ROWS = 100;
+
+  private final Engine engine;
+  private final TableRegistry tables;
+  private final StatisticsStore store;
+  private final Thread thread =
+      Thread.ofPlatform().name("statistics").daemon().unstarted(this::run);
+  private volatile BooleanSupplier enabled;
+  private volatile boolean stopped;
+  private long sweptCatalogVersion = -1;
+
+  public StatisticsRefresher(Engine engine, TableRegistry tables, StatisticsStore store) {
+    this.engine = engine;
+    this.tables = tables;
+    this.store = store;
+  }
+
+  /**
+   * Starts the thread unless it is running.
+   *
+   * @param enabledByDefault whether to refresh tables without the option STATS_AUTO_RECALC
+   */
+  public synchronized void start(BooleanSupplier enabledByDefault) {
+    boolean first = enabled == null;
+    enabled = enabledByDefault;
+    if (first) {
+      thread.start();
+    }
+  }
+
+  private void run() {
+    boolean failing = false;
+    while (!stopped) {
+      LockSupport.parkNanos(POLL_PERIOD.toNanos());
+      try {
+        refresh(enabled.getAsBoolean(), SystemClock.INSTANCE.wallMillis());
+        failing = false;
+      } catch (RuntimeException e) {
+        if (!stopped && !failing) {
+          LOG.warn("Cannot refresh table statistics; retrying in the background", e);
+        }
+        failing = true;
+      }
+    }
+  }
+
+  /** Runs one round. If a table fails, the others are refreshed before its error is thrown. */
+  public void refresh(boolean enabledByDefault, long nowMillis) {
+    RuntimeException failure = null;
+    for (TableDef table : stopped ? List.<TableDef>of() : allTables()) {
+      try {
+        if (!stopped && isEnabled(table, enabledByDefault) && isOutdated(table, nowMillis)) {
+          analyze(table);
+        }
+      } catch (EngineException.NoSpace e) {
+        throw e;
+      } catch (RuntimeException e) {
+        failure = e;
+      }
+    }
+    long version = engine.catalog().version();
+    if (!stopped && version != sweptCatalogVersion) {
+      store.retain(() -> allTables().stream().map(TableDef::id).collect(Collectors.toSet()));
+      sweptCatalogVersion = version;
+    }
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  private List<TableDef> allTables() {
+    return engine.catalog().schemas().stream()
+        .flatMap(schema -> engine.catalog().tables(schema).stream())
+        .toList();
+  }
+
+  private static boolean isEnabled(TableDef table, boolean byDefault) {
+    return switch (table.options().getOrDefault("STATS_AUTO_RECALC", "")) {
+      case "0" -> false;
+      case "1" -> true;
+      default -> byDefault;
+    };
+  }
+
+  private boolean isOutdated(TableDef table, long nowMillis) {
+    TableStatistics stored = store.of(table);
+    if (stored == null || stored.definitionVersion() != table.version()) {
+      return true;
+    }
+    EngineTable open = tables.opened(table.id());
+    if (open == null || open.changedRows().sum() <= stored.rows() / 10) {
+      return false;
+    }
+    return Math.abs(open.rowCountEstimate() - stored.rows()) > stored.rows() / 4 + NEGLIGIBLE_ROWS
+        || Math.abs(nowMillis - stored.sampledMillis()) >= MIN_AGE.toMillis();
+  }
+
+  private void analyze(TableDef table) {
+    Transaction transaction = engine.begin(IsolationLevel.READ_UNCOMMITTED, true);
+    try {
+      transaction.metadataLockWaitTimeout(0);
+      store.analyze(engine.openTable(transaction, table.schema(), table.name()));
+    } catch (EngineException.LockWaitTimeout
+        | EngineException.Deadlock
+        | EngineException.NoSuchTable e) {
+      LOG.debug(
+          "Skipped the statistics of {}.{}: {}", table.schema(), table.name(), e.getMessage());
+    } finally {
+      if (transaction.active()) {
+        transaction.rollback();
+      }
+    }
+  }
+
+  /** Lets the thread end after its current table. */
+  public void stop() {
+    stopped = true;
+    LockSupport.unpark(thread);
+  }
+
+  @Override
+  public void close() {
+    stop();
+    boolean interrupted = false;
+    while (thread.isAlive()) {
+      try {
+        thread.join();
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

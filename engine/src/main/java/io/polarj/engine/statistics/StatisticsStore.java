@@ -1,0 +1,151 @@
+package io.polarj.engine.statistics;
+
+import io.polarj.engine.api.Row;
+import io.polarj.engine.api.Statistics;
+import io.polarj.engine.api.Table;
+import io.polarj.engine.api.TableStatistics;
+import io.polarj.engine.btree.BTree;
+import io.polarj.engine.btree.Modifier;
+import io.polarj.engine.btree.TreeCursor;
+import io.polarj.engine.codec.KeyBounds;
+import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.mtr.LogicalPayload;
+import io.polarj.engine.mtr.LogicalType;
+import io.polarj.engine.mtr.Mtr;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.table.EngineTable;
+import io.polarj.engine.table.RecordSamples;
+import io.polarj.platform.clock.SystemClock;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/**
+ * Keeps each table's statistics in two rows of the dictionary's tree: a summary, which is cached,
+ * and a sample of rows, which the planner reads on demand. Each row is valid without the other.
+ * Writing the summary logs a STATISTICS record, on which replicas reload it. The catalog version
+ * does not change, so plans of other tables stay cached. Thread-safe.
+ */
+public final class StatisticsStore implements Statistics {
+  private static final byte SAMPLE = 'Y';
+  private static final byte SUMMARY = 'Z';
+
+  private final BTree tree;
+  private final Kernel kernel;
+  private final Map<Long, TableStatistics> summaries = new ConcurrentHashMap<>();
+
+  private StatisticsStore(BTree dictionary, Kernel kernel) {
+    this.tree = dictionary;
+    this.kernel = kernel;
+  }
+
+  public static StatisticsStore ofPrimary(BTree dictionary, Kernel kernel) {
+    StatisticsStore store = new StatisticsStore(dictionary, kernel);
+    store.reloadAll();
+    return store;
+  }
+
+  /** The store is empty until the thread that applies redo calls {@link #reloadAll}. */
+  public static StatisticsStore ofReplica(BTree dictionary) {
+    return new StatisticsStore(dictionary, null);
+  }
+
+  private static byte[] key(byte kind, long tableId) {
+    return ByteBuffer.allocate(1 + Long.BYTES).put(kind).putLong(tableId).array();
+  }
+
+  public void reloadAll() {
+    Map<Long, TableStatistics> stored = new HashMap<>();
+    TreeCursor rows = tree.scan(KeyBounds.prefix(new byte[] {SUMMARY}), false);
+    while (rows.next()) {
+      stored.put(
+          ByteBuffer.wrap(rows.key()).getLong(1), StatisticsCodec.decodeSummary(rows.value()));
+    }
+    summaries.keySet().retainAll(stored.keySet());
+    summaries.putAll(stored);
+  }
+
+  /** Reads a table's summary after its STATISTICS record has been applied. */
+  public void reload(long tableId) {
+    byte[] stored = tree.get(key(SUMMARY, tableId));
+    summaries.compute(
+        tableId, (_, _) -> stored == null ? null : StatisticsCodec.decodeSummary(stored));
+  }
+
+  @Override
+  public TableStatistics of(TableDef table) {
+    return table.temporary() ? null : summaries.get(table.id());
+  }
+
+  @Override
+  public List<Row> sample(Table table) {
+    byte[] stored = of(table.def()) == null ? null : tree.get(key(SAMPLE, table.def().id()));
+    if (stored == null || !(table instanceof EngineTable own)) {
+      return List.of();
+    }
+    return StatisticsCodec.decodeSample(stored, table.def().version()).stream()
+        .map(value -> RecordSamples.row(own.data(), value))
+        .toList();
+  }
+
+  @Override
+  public boolean analyze(Table table) {
+    if (kernel == null || !(table instanceof EngineTable own)) {
+      return false;
+    }
+    kernel.awaitRoom();
+    own.changedRows().reset();
+    TableSampler sampler = new TableSampler(own.data());
+    TableStatistics summary = sampler.statistics(SystemClock.INSTANCE.wallMillis());
+    byte[] sample = StatisticsCodec.encodeSample(table.def().version(), sampler.sampleRows());
+    // Statistics can be computed again, so they do not wait for a synchronous standby.
+    kernel.log().waitDurable(store(table.def().id(), summary, sample));
+    return true;
+  }
+
+  private synchronized long store(long tableId, TableStatistics summary, byte[] sample) {
+    // The sample comes first, so that a plan made for the new summary has also seen the new sample.
+    tree.put(key(SAMPLE, tableId), sample);
+    writeSummary(tableId, summary);
+    return kernel.newestLsn();
+  }
+
+  /**
+   * Removes the statistics of dropped tables. The sample goes last, because it is the search key.
+   */
+  synchronized void retain(Supplier<Set<Long>> existingTables) {
+    Set<Long> existing = existingTables.get();
+    byte[] key = tree.ceilingKey(key(SAMPLE, 0));
+    while (key != null && key[0] == SAMPLE) {
+      long tableId = ByteBuffer.wrap(key).getLong(1);
+      if (!existing.contains(tableId)) {
+        kernel.awaitRoom();
+        writeSummary(tableId, null);
+        tree.remove(key);
+      }
+      key = tree.ceilingKey(key(SAMPLE, tableId + 1));
+    }
+  }
+
+  private void writeSummary(long tableId, TableStatistics summary) {
+    byte[] value = summary == null ? null : StatisticsCodec.encodeSummary(summary);
+    tree.modify(
+        key(SUMMARY, tableId),
+        new Modifier() {
+          @Override
+          public byte[] apply(byte[] current) {
+            return value;
+          }
+
+          @Override
+          public void also(Mtr mtr) {
+            mtr.logical(LogicalType.STATISTICS, LogicalPayload.of(tableId));
+          }
+        });
+    summaries.compute(tableId, (_, _) -> summary);
+  }
+}
