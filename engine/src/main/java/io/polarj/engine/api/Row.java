@@ -7,6 +7,16 @@ package io.polarj.engine.api;
  */
 public interface Row {
   /**
+   * Converts the rows of one table to bytes and back, for as long as the table is open. A decoded
+   * row can be updated or deleted like the original. The codecs of one table are equal.
+   */
+  interface ImageCodec {
+    byte[] encode(Row row);
+
+    Row decode(byte[] image);
+  }
+
+  /**
    * Columns of the table (or, for an index-only scan, still the table's ordinals; others must not
    * be asked for).
    */
@@ -22,6 +32,16 @@ public interface Row {
 
   /** The bytes of a character or binary column as stored (UTF-8 for characters); null for NULL. */
   byte[] getBytes(int column);
+
+  /** Null if the row cannot be written to a file, or if its table keeps it in memory anyway. */
+  default ImageCodec imageCodec() {
+    return null;
+  }
+
+  /** An estimate of the memory that a reference to this row retains. */
+  default long heapBytes() {
+    return 0;
+  }
 
   default Object[] toArray() {
     Object[] values = new Object[columns()];

@@ -125,12 +125,7 @@ public final class SpillFile implements AutoCloseable {
     channel = null;
     buffer = null;
     if (open != null) {
-      space.closed(reserved);
-      try {
-        open.close();
-      } catch (IOException e) {
-        throw space.failure("close", e);
-      }
+      space.close(open, reserved);
     }
   }
 }

@@ -23,8 +23,13 @@ public final class SpillReader {
     return bufferStart + at;
   }
 
+  /** Whether the position is in the read buffer or directly follows it. */
+  public boolean isNear(long position) {
+    return position >= bufferStart && position <= bufferStart + filled;
+  }
+
   public void seek(long position) {
-    if (position >= bufferStart && position <= bufferStart + filled) {
+    if (isNear(position)) {
       at = (int) (position - bufferStart);
     } else {
       bufferStart = position;

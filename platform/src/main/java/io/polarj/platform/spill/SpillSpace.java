@@ -39,6 +39,11 @@ public final class SpillSpace {
     return new SpillFile(this);
   }
 
+  /** Returns an array of length 0, which the caller must close. */
+  public MappedLongs newLongs() {
+    return new MappedLongs(this);
+  }
+
   public Path directory() {
     return directory;
   }
@@ -96,6 +101,15 @@ public final class SpillSpace {
   void closed(long reservedBytes) {
     usedBytes.addAndGet(-reservedBytes);
     openFiles.decrementAndGet();
+  }
+
+  void close(FileChannel channel, long reservedBytes) {
+    closed(reservedBytes);
+    try {
+      channel.close();
+    } catch (IOException e) {
+      throw failure("close", e);
+    }
   }
 
   SpillException failure(String action, IOException cause) {

@@ -14,7 +14,6 @@ import io.polarj.sql.exec.ReplicationSource;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.exec.StandbyEndpoint;
-import io.polarj.sql.expr.StatementMemory;
 import io.polarj.sql.protocol.MySqlServer;
 import io.polarj.sql.protocol.ServerContext;
 import io.polarj.sql.protocol.auth.Accounts;
@@ -39,7 +38,6 @@ final class SqlFront {
   private final NodeEnvironment node;
   private final SessionRegistry sessions = new SessionRegistry();
   private final GlobalVariables globals = new GlobalVariables();
-  private final StatementMemory.Budget memory = StatementMemory.Budget.ofHeap();
   private final long startedMillis = SystemClock.INSTANCE.wallMillis();
   private final Accounts accounts;
   private final SslContext tls;
@@ -136,7 +134,7 @@ final class SqlFront {
     return new MySqlServer(
         new ServerContext(
             new SessionServices(engine, globals, sessions, SystemClock.INSTANCE, startedMillis),
-            new SqlEngine(engine, info, memory),
+            new SqlEngine(engine, info),
             accounts,
             node.settings().get(Keys.AUTHENTICATION),
             tls));

@@ -3,10 +3,16 @@ package io.polarj.sql.error;
 import io.polarj.engine.error.EngineException;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
+import io.polarj.platform.spill.SpillException;
 
 /** The engine's errors as MySQL clients know them. */
 public final class EngineErrors {
   private EngineErrors() {}
+
+  public static SqlException translated(SpillException e) {
+    return new SqlException(
+        SqlError.TEMP_FILE_WRITE_FAILURE, "Temporary file write failure: " + e.getMessage(), e);
+  }
 
   /** {@code table}: the table that was written, for a duplicate key; may be empty. */
   public static SqlException translated(EngineException e, String table, String primaryAddress) {

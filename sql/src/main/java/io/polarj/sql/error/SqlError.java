@@ -289,8 +289,9 @@ public enum SqlError {
   OUT_OF_SORTMEMORY(
       1038,
       "HY001",
-      "Out of sort memory: the rows that the statement sorts, joins or groups do not fit beside those"
-          + " of the others; read fewer, or give the server more heap"),
+      "Out of sort memory: the statement needs more memory that cannot spill to disk than the other"
+          + " statements leave; retry, aggregate fewer values, or give the server more heap"),
+  TEMP_FILE_WRITE_FAILURE(1878, "HY000", "Temporary file write failure."),
   TOO_MANY_ROWS(1172, "42000", "Result consisted of more than one row"),
   NO_DATA(1329, "02000", "No data - zero rows fetched, selected, or processed"),
   UNKNOWN_TABLE(1109, "42S02", "Unknown table '%s' in %s"),

@@ -9,7 +9,7 @@ import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
-import java.util.ArrayList;
+import io.polarj.sql.spill.SpillList;
 import java.util.List;
 
 /** DELETE from one table; {@code source} and {@code collect} as in {@link UpdatePlan}. */
@@ -40,19 +40,19 @@ record DeletePlan(
   public void run(Execution execution, ResultSink sink) {
     TableWriter writer = target.open(execution);
     long deleted = 0;
-    try (RowSource rows = source.open(execution)) {
-      List<Row> found = new ArrayList<>();
+    try (RowSource rows = source.open(execution);
+        SpillList<Row> found = new SpillList<>(execution.memory(), Row.class)) {
       for (Object[] row = rows.next(); row != null; row = rows.next()) {
         Row current = (Row) row[row.length - 1];
         if (collect) {
-          execution.keep(row);
           found.add(current);
         } else if (writer.delete(current)) {
           deleted++;
         }
       }
-      for (Row row : found) {
-        deleted += writer.delete(row) ? 1 : 0;
+      for (int i = 0; i < found.size(); i++) {
+        execution.tick();
+        deleted += writer.delete(found.get(i)) ? 1 : 0;
       }
     }
     sink.ok(deleted, 0, "");

@@ -9,7 +9,7 @@ import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
-import java.util.ArrayList;
+import io.polarj.sql.spill.SpillList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -55,11 +55,10 @@ record InsertPlan(
   public void run(Execution execution, ResultSink sink) {
     int warnings = execution.session().warningCount();
     InsertRun run = new InsertRun(target, execution, rows == null ? 0 : rows.size());
-    List<Object[]> collected = new ArrayList<>();
+    SpillList<Object[]> collected = SpillList.ofRows(execution.memory());
     Consumer<Object[]> computed =
         values -> {
           if (collect) {
-            execution.keep(values);
             collected.add(values);
           } else {
             run.insert(targetColumns, values);
@@ -74,7 +73,11 @@ record InsertPlan(
     } else {
       readSource(execution, computed);
     }
-    collected.forEach(values -> run.insert(targetColumns, values));
+    for (int i = 0; i < collected.size(); i++) {
+      execution.tick();
+      run.insert(targetColumns, collected.get(i));
+    }
+    collected.close();
     run.finish();
     boolean told = source != null || rows.size() > 1;
     String info =

@@ -10,12 +10,12 @@ import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import io.polarj.sql.spill.HashKey;
+import io.polarj.sql.spill.KeyTable;
+import io.polarj.sql.spill.SpillList;
+import io.polarj.sql.spill.StatementMemory;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * UPDATE of, or DELETE from, tables of a join. The joined rows are all read first, under exclusive
@@ -32,8 +32,8 @@ record JoinChangePlan(
    */
   record Target(WriteTarget rows, int[] key, RowChange change, RowChecks viewChecks) {}
 
-  /** A row to change: its row key, and a value for each assignment, or null if IGNORE skips it. */
-  private record Found(Object[] key, Object[] values) {}
+  /** The row keys of a target, and for each a value per assignment, or null if IGNORE skips it. */
+  private record Found(KeyTable keys, SpillList<Object[]> values) {}
 
   @Override
   public boolean writes() {
@@ -58,14 +58,20 @@ record JoinChangePlan(
   @Override
   public void run(Execution execution, ResultSink sink) {
     int warnings = execution.session().warningCount();
-    List<Map<List<Object>, Found>> found = found(execution);
+    List<Found> found = found(execution);
     boolean deletes = targets.get(0).change() == null;
-    long matched = found.stream().mapToLong(Map::size).sum();
+    long matched = found.stream().mapToLong(rows -> rows.keys().size()).sum();
     long changed = 0;
     for (int i = 0; i < targets.size(); i++) {
       TableWriter writer = targets.get(i).rows().open(execution);
-      for (Found row : found.get(i).values()) {
-        changed += changed(writer, targets.get(i).change(), row, execution) ? 1 : 0;
+      try (KeyTable keys = found.get(i).keys();
+          SpillList<Object[]> values = found.get(i).values()) {
+        for (int row = 0; row < keys.size(); row++) {
+          execution.tick();
+          Object[] key = ((HashKey) keys.key(row)).content();
+          changed +=
+              changed(writer, targets.get(i).change(), key, values.get(row), execution) ? 1 : 0;
+        }
       }
     }
     if (deletes) {
@@ -83,17 +89,19 @@ record JoinChangePlan(
   }
 
   /** For each target its rows, as first joined; an outer join may have none. */
-  private List<Map<List<Object>, Found>> found(Execution execution) {
-    List<Map<List<Object>, Found>> found = new ArrayList<>();
-    targets.forEach(target -> found.add(new LinkedHashMap<>()));
+  private List<Found> found(Execution execution) {
+    StatementMemory memory = execution.memory();
+    List<Found> found =
+        targets.stream()
+            .map(_ -> new Found(new KeyTable(memory), SpillList.ofRows(memory)))
+            .toList();
     int matched = 0;
     try (RowSource rows = source.open(execution)) {
       for (Object[] row = rows.next(); row != null; row = rows.next()) {
         for (int i = 0; i < targets.size(); i++) {
           Target target = targets.get(i);
-          List<Object> key = key(target, row);
-          if (row[target.key()[0]] != null && !found.get(i).containsKey(key)) {
-            found.get(i).put(key, found(target, row, execution, ++matched));
+          if (row[target.key()[0]] != null && found.get(i).keys().add(key(target, row))) {
+            found.get(i).values().add(values(target, row, execution, ++matched));
           }
         }
       }
@@ -101,36 +109,30 @@ record JoinChangePlan(
     return found;
   }
 
-  private Found found(Target target, Object[] joined, Execution execution, int number) {
-    Object[] key = Arrays.stream(target.key()).mapToObj(field -> joined[field]).toArray();
-    execution.keep(key);
+  private Object[] values(Target target, Object[] joined, Execution execution, int number) {
     if (target.change() == null) {
-      return new Found(key, Execution.NO_ROW);
+      return Execution.NO_ROW;
     }
     Object[] updated = joined.clone();
     Object[] values = target.change().values(updated, execution, number, ignore);
-    execution.keep(values);
-    return new Found(key, target.viewChecks().admit(updated, execution, ignore) ? values : null);
+    return target.viewChecks().admit(updated, execution, ignore) ? values : null;
   }
 
-  private static List<Object> key(Target target, Object[] row) {
-    List<Object> key = new ArrayList<>(target.key().length);
-    for (int field : target.key()) {
-      key.add(row[field] instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : row[field]);
-    }
-    return key;
+  private static HashKey key(Target target, Object[] row) {
+    return new HashKey(Arrays.stream(target.key()).mapToObj(field -> row[field]).toArray());
   }
 
-  private boolean changed(TableWriter writer, RowChange change, Found found, Execution execution) {
-    Row current = writer.find(found.key());
-    if (current == null || found.values() == null) {
+  private boolean changed(
+      TableWriter writer, RowChange change, Object[] key, Object[] values, Execution execution) {
+    Row current = writer.find(key);
+    if (current == null || values == null) {
       return false;
     }
     if (change == null) {
       return writer.delete(current);
     }
     Object[] row = current.toArray();
-    return change.set(found.values(), row)
+    return change.set(values, row)
         && change.write(writer, current, row, execution.session(), ignore);
   }
 }

@@ -10,6 +10,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.temporary.TemporaryUndo;
+import io.polarj.platform.spill.SpillSpace;
 import io.polarj.sql.ast.LoadData;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.bind.Binder;
@@ -23,7 +24,6 @@ import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.ddl.DdlExecutor;
-import io.polarj.sql.expr.StatementMemory;
 import io.polarj.sql.lex.Digest;
 import io.polarj.sql.lex.DigestedStatement;
 import io.polarj.sql.lex.StatementLimits;
@@ -35,6 +35,9 @@ import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.session.StoredPrograms;
+import io.polarj.sql.spill.MemoryPool;
+import io.polarj.sql.spill.RowQueue;
+import io.polarj.sql.spill.StatementMemory;
 import io.polarj.sql.type.ParameterType;
 import io.polarj.sql.variable.Variables;
 import java.util.Arrays;
@@ -61,17 +64,19 @@ public final class SqlEngine {
   private final Binder binder;
   private final StoredViews views;
   private final StatementPlanner planner;
-  private final StatementMemory.Budget memory;
+  private final MemoryPool memory;
+  private final SpillSpace spillSpace;
   private final PlanCache cache = new PlanCache(CACHED_PLANS);
 
   public SqlEngine(Engine engine, ServerInfo server) {
-    this(engine, server, StatementMemory.Budget.ofHeap());
+    this(engine, server, MemoryPool.HEAP, SpillSpace.inSystemDirectory());
   }
 
-  /** {@code memory}: for what all statements keep of rows. */
-  public SqlEngine(Engine engine, ServerInfo server, StatementMemory.Budget memory) {
+  /** Statements keep their rows in {@code memory}, and the excess in {@code spillSpace}. */
+  public SqlEngine(Engine engine, ServerInfo server, MemoryPool memory, SpillSpace spillSpace) {
     this.engine = engine;
     this.memory = memory;
+    this.spillSpace = spillSpace;
     this.server = server;
     InformationSchema informationSchema = new InformationSchema(engine, () -> processes(server));
     this.catalogTables = new CatalogTables(engine.catalog(), informationSchema);
@@ -338,7 +343,8 @@ public final class SqlEngine {
     if (programs != null) {
       programs.enterPlan(plan.basis().tables(), plan::changes);
     }
-    try (StatementMemory kept = newMemory()) {
+    try (StatementMemory kept =
+        StatementMemory.ofStatement(memory, spillSpace, execution.session())) {
       execution.memory(kept);
       execution.strict(plan.stores());
       execution.ignore(!plan.reads() && !plan.stores());
@@ -350,8 +356,9 @@ public final class SqlEngine {
     }
   }
 
-  public StatementMemory newMemory() {
-    return new StatementMemory(memory);
+  /** Returns the storage for a cursor, which the caller must close. */
+  public RowQueue newCursorRows(SessionContext session) {
+    return new RowQueue(StatementMemory.ofCursor(memory, spillSpace, session));
   }
 
   private void requireWritable(SessionContext session, StatementPlan plan) {

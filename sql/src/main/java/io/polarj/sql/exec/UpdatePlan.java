@@ -9,8 +9,7 @@ import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
-import io.polarj.sql.session.SessionContext;
-import java.util.ArrayList;
+import io.polarj.sql.spill.SpillList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -26,9 +25,6 @@ record UpdatePlan(
     int readAhead,
     boolean unkeyed)
     implements StatementPlan {
-  /** A row as it is stored, and its new values. */
-  private record Change(Row current, Object[] values) {}
-
   @Override
   public boolean writes() {
     return true;
@@ -55,21 +51,22 @@ record UpdatePlan(
     int matched = 0;
     long changed = 0;
     int warnings = execution.session().warningCount();
-    try (RowSource rows = source.open(execution)) {
-      List<Change> found = new ArrayList<>();
+    try (RowSource rows = source.open(execution);
+        SpillList<Object[]> pending = SpillList.ofRows(execution.memory())) {
       for (Object[] row = rows.next(); row != null; row = rows.next()) {
         Object[] values = Arrays.copyOf(row, table().columns().size());
         if (!change.apply(row, values, execution, ++matched, target.ignore())) {
           continue;
         }
-        found.add(new Change((Row) row[row.length - 1], values));
+        Row current = (Row) row[row.length - 1];
         if (matched <= readAhead) {
-          execution.keep(values);
+          pending.add(new Object[] {current, values});
         } else {
-          changed += store(found, writer, execution.session());
+          changed += storeAll(pending, writer, execution);
+          changed += store(current, values, writer, execution);
         }
       }
-      changed += store(found, writer, execution.session());
+      changed += storeAll(pending, writer, execution);
     }
     sink.ok(
         execution.session().countsFoundRows() ? matched : changed,
@@ -82,15 +79,20 @@ record UpdatePlan(
             + (execution.session().warningCount() - warnings));
   }
 
-  /** Empties the list and returns the number of rows changed. */
-  private int store(List<Change> changes, TableWriter writer, SessionContext session) {
+  /** Stores pairs of a row and its new values, empties the list and counts the changed rows. */
+  private int storeAll(SpillList<Object[]> pending, TableWriter writer, Execution execution) {
     int changed = 0;
-    for (Change next : changes) {
-      changed +=
-          change.write(writer, next.current(), next.values(), session, target.ignore()) ? 1 : 0;
+    for (int i = 0; i < pending.size(); i++) {
+      execution.tick();
+      Object[] pair = pending.get(i);
+      changed += store((Row) pair[0], (Object[]) pair[1], writer, execution);
     }
-    changes.clear();
+    pending.close();
     return changed;
+  }
+
+  private int store(Row current, Object[] values, TableWriter writer, Execution execution) {
+    return change.write(writer, current, values, execution.session(), target.ignore()) ? 1 : 0;
   }
 
   TableDef table() {

@@ -1,6 +1,7 @@
 package io.polarj.sql.executor;
 
 import io.polarj.engine.error.EngineException;
+import io.polarj.platform.spill.SpillException;
 import io.polarj.sql.account.Passwords;
 import io.polarj.sql.admin.AccountStatements;
 import io.polarj.sql.admin.ProgramStatements;
@@ -33,6 +34,7 @@ import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Warnings;
+import io.polarj.sql.spill.RowQueue;
 import io.polarj.sql.variable.TableVariables;
 import java.io.UncheckedIOException;
 import org.slf4j.Logger;
@@ -192,6 +194,11 @@ public final class StatementExecutor {
     }
   }
 
+  /** Returns the storage for a cursor, which the caller must close. */
+  public RowQueue newCursorRows() {
+    return engine.newCursorRows(session);
+  }
+
   private void around(String sql, boolean keepWarnings, Runnable body) {
     boolean failed = true;
     session.beginStatement(sql, keepWarnings);
@@ -231,6 +238,7 @@ public final class StatementExecutor {
           case SqlException s -> s;
           case EngineException x ->
               EngineErrors.translated(x, "", engine.server().primaryAddress());
+          case SpillException x -> EngineErrors.translated(x);
           case UncheckedIOException x ->
               new SqlException(SqlError.NET_ERROR_ON_WRITE, x.getMessage(), x);
           case StackOverflowError _ ->

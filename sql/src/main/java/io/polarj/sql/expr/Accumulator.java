@@ -2,7 +2,7 @@ package io.polarj.sql.expr;
 
 /** The running state of one aggregate over one group. */
 public interface Accumulator {
-  /** Takes the argument values of a row. */
+  /** Takes the argument values of a row. The caller may reuse the array. */
   void add(Object[] arguments, EvalContext context);
 
   /** The value over what was added, of the class of the aggregate's type. */
@@ -17,4 +17,15 @@ public interface Accumulator {
   default boolean remove(Object[] arguments, EvalContext context) {
     return false;
   }
+
+  /**
+   * Adds the state of an accumulator of the same call, whose rows follow those of this one. Needed
+   * only for a {@linkplain Aggregation#mergeable mergeable} call.
+   */
+  default void merge(Accumulator later, EvalContext context) {
+    throw new UnsupportedOperationException("the aggregate cannot be computed in parts");
+  }
+
+  /** Releases the memory and temporary files that hold the accumulator's rows. */
+  default void release() {}
 }

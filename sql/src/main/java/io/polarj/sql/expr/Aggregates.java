@@ -1,40 +1,66 @@
 package io.polarj.sql.expr;
 
-import io.polarj.engine.codec.CollationOrder;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.json.JsonOrder;
 import io.polarj.sql.type.MySqlTypes;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.AggregateCall;
 
-/** Accumulators for the aggregate calls of bound queries; DISTINCT is handled inside. */
+/** Accumulators for the aggregate calls of bound queries. */
 public final class Aggregates {
+  private static final int ACCUMULATOR_BYTES = 96;
+
+  /** Each group reserves the declared length of a string up to this many characters. */
+  private static final int MAX_RESERVED_LENGTH = 1024;
+
   private Aggregates() {}
 
   /**
    * A maker of accumulators for the call. {@code add} is given the values of the call's {@code
    * argList} in order (none for COUNT(*)), and after them those of its collation's fields.
    */
-  public static Supplier<Accumulator> accumulator(AggregateCall call, RelNode input) {
+  public static Aggregation accumulator(AggregateCall call, RelNode input) {
     List<ColumnType> types = new ArrayList<>();
     for (int field : call.getArgList()) {
       types.add(MySqlTypes.columnType(input.getRowType().getFieldList().get(field).getType()));
     }
-    Supplier<Accumulator> plain = plain(call, types, input);
-    int arguments = types.size();
-    return call.isDistinct() ? () -> new Distinct(plain.get(), types, arguments) : plain;
+    long stateBytes = stateBytes(call);
+    return new Aggregation(
+        plain(call, types, input),
+        call.isDistinct() ? List.copyOf(types) : List.of(),
+        stateBytes,
+        !call.isDistinct() && stateBytes != Aggregation.UNBOUNDED && isAssociative(call));
+  }
+
+  private static long stateBytes(AggregateCall call) {
+    ColumnType result = MySqlTypes.columnType(call.getType());
+    if (call.getAggregation().getName().equals("GROUP_CONCAT")) {
+      return Aggregation.UNBOUNDED;
+    }
+    return switch (result.kind()) {
+      case CHAR, VARCHAR, BINARY, VARBINARY, ENUM, SET ->
+          result.length() <= MAX_RESERVED_LENGTH
+              ? ACCUMULATOR_BYTES + 2L * result.length()
+              : Aggregation.UNBOUNDED;
+      case TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, JSON -> Aggregation.UNBOUNDED;
+      case TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY -> Aggregation.UNBOUNDED;
+      default -> ACCUMULATOR_BYTES;
+    };
+  }
+
+  /** The rounding of floating-point sums depends on the order of the additions. */
+  private static boolean isAssociative(AggregateCall call) {
+    return switch (call.getAggregation().getName()) {
+      case "COUNT", "MIN", "MAX", "ANY_VALUE", "BIT_AND", "BIT_OR", "BIT_XOR" -> true;
+      case "SUM", "$SUM0", "AVG" -> MySqlTypes.columnType(call.getType()).kind() != TypeKind.DOUBLE;
+      default -> false;
+    };
   }
 
   private static Supplier<Accumulator> plain(
@@ -103,6 +129,11 @@ public final class Aggregates {
       count -= values[0] == null ? 0 : 1;
       return true;
     }
+
+    @Override
+    public void merge(Accumulator later, EvalContext context) {
+      count += ((Count) later).count;
+    }
   }
 
   /** SUM and AVG. Integers are added in a long until it overflows. */
@@ -143,6 +174,13 @@ public final class Aggregates {
       } else {
         exact = exact.add(Values.decimal(number));
       }
+    }
+
+    @Override
+    public void merge(Accumulator later, EvalContext context) {
+      Sum other = (Sum) later;
+      count += other.count;
+      exact = exact.add(other.exact).add(BigDecimal.valueOf(other.whole));
     }
 
     @Override
@@ -206,6 +244,11 @@ public final class Aggregates {
     }
 
     @Override
+    public void merge(Accumulator later, EvalContext context) {
+      add(new Object[] {((Extreme) later).best}, context);
+    }
+
+    @Override
     public Object result(EvalContext context) {
       return best;
     }
@@ -239,6 +282,14 @@ public final class Aggregates {
     }
 
     @Override
+    public void merge(Accumulator later, EvalContext context) {
+      First other = (First) later;
+      if (other.seen) {
+        add(new Object[] {other.value}, context);
+      }
+    }
+
+    @Override
     public Object result(EvalContext context) {
       return value;
     }
@@ -260,7 +311,15 @@ public final class Aggregates {
       if (values[0] == null) {
         return;
       }
-      long value = (Long) Coercion.BITS.from(type).convert(operand(values[0], type), context);
+      combine((Long) Coercion.BITS.from(type).convert(operand(values[0], type), context));
+    }
+
+    @Override
+    public void merge(Accumulator later, EvalContext context) {
+      combine(((Bits) later).bits);
+    }
+
+    private void combine(long value) {
       switch (operator) {
         case '&' -> bits &= value;
         case '|' -> bits |= value;
@@ -310,48 +369,5 @@ public final class Aggregates {
       }
       return root ? Math.sqrt(variance) : variance;
     }
-  }
-
-  /** Lets each combination of values through once. */
-  private static final class Distinct implements Accumulator {
-    private final Accumulator target;
-    private final List<ColumnType> types;
-    private final int arguments;
-    private final Set<List<Object>> seen = new HashSet<>();
-
-    Distinct(Accumulator target, List<ColumnType> types, int arguments) {
-      this.target = target;
-      this.types = types;
-      this.arguments = arguments;
-    }
-
-    @Override
-    public void add(Object[] values, EvalContext context) {
-      List<Object> key = new ArrayList<>(arguments);
-      for (int i = 0; i < arguments; i++) {
-        key.add(values[i] == null ? null : key(values[i], types.get(i)));
-      }
-      if (!key.contains(null) && seen.add(key)) {
-        context.keep(values);
-        target.add(values, context);
-      }
-    }
-
-    @Override
-    public Object result(EvalContext context) {
-      return target.result(context);
-    }
-  }
-
-  /** An object that equals those of equal values. */
-  public static Object key(Object value, ColumnType type) {
-    return switch (value) {
-      case String text when type.kind() == TypeKind.JSON -> JsonOrder.key(text);
-      case String text -> ByteBuffer.wrap(CollationOrder.sortKey(type.collation(), text));
-      case byte[] bytes -> ByteBuffer.wrap(Arrays.copyOf(bytes, bytes.length));
-      case BigDecimal number -> number.setScale(type.scale(), RoundingMode.HALF_UP);
-      case Double number -> number == 0 ? (Object) 0.0 : number;
-      default -> value;
-    };
   }
 }

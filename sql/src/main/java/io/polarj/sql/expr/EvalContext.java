@@ -2,6 +2,7 @@ package io.polarj.sql.expr;
 
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.spill.StatementMemory;
 import io.polarj.sql.variable.SqlMode;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
@@ -59,34 +60,20 @@ public class EvalContext {
     session.warn(error, arguments);
   }
 
-  /** What rows are kept in; without one nothing is counted. */
   public void memory(StatementMemory statementMemory) {
     memory = statementMemory;
   }
 
-  /** Counts a row that is kept until the statement ends; it fails when there is no room. */
-  public void keep(Object[] row) {
-    if (memory != null) {
-      memory.keep(StatementMemory.size(row));
+  public StatementMemory memory() {
+    if (memory == null) {
+      memory = StatementMemory.unlimited(session);
     }
+    return memory;
   }
 
-  /** The same for other things. */
+  /** Reserves memory until the statement ends, for state that cannot spill. */
   public void keep(long bytes) {
-    if (memory != null) {
-      memory.keep(bytes);
-    }
-  }
-
-  public long retainedBytes() {
-    return memory == null ? 0 : memory.retainedBytes();
-  }
-
-  /** Stops counting bytes that an operator no longer retains. */
-  public void release(long bytes) {
-    if (memory != null) {
-      memory.release(bytes);
-    }
+    memory().newReservation().grow(bytes);
   }
 
   /** The NULL that a division by zero gives. */

@@ -4,13 +4,15 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.spill.Reservation;
+import io.polarj.sql.spill.RowSorter;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.variable.Variables;
 import java.io.ByteArrayOutputStream;
 import java.time.LocalDateTime;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
@@ -22,7 +24,9 @@ final class GroupConcat implements Accumulator {
   private final List<ColumnType> types;
   private final boolean binary;
   private final TextCodec codec;
-  private final List<Object[]> rows = new ArrayList<>();
+  private final boolean ordered;
+  private RowSorter rows;
+  private long added;
   private Comparator<Object[]> order = (_, _) -> 0;
 
   GroupConcat(AggregateCall call, List<ColumnType> types, RelNode input) {
@@ -30,6 +34,7 @@ final class GroupConcat implements Accumulator {
     this.types = types;
     this.binary = MySqlTypes.isBinary(MySqlTypes.columnType(call.getType()));
     this.codec = TextCodec.of(MySqlTypes.columnType(call.getType()).collation());
+    this.ordered = call.isDistinct() || !call.getCollation().getFieldCollations().isEmpty();
     int position = types.size();
     for (RelFieldCollation key : call.getCollation().getFieldCollations()) {
       Comparator<Object[]> ascending =
@@ -60,28 +65,51 @@ final class GroupConcat implements Accumulator {
 
   @Override
   public void add(Object[] values, EvalContext context) {
-    if (!Arrays.asList(values).subList(0, types.size()).contains(null)) {
-      context.keep(values);
-      rows.add(values.clone());
+    if (Arrays.asList(values).subList(0, types.size()).contains(null) || isPastLimit(context)) {
+      return;
+    }
+    if (rows == null) {
+      rows = new RowSorter(context.memory(), order);
+    }
+    rows.add(values.clone());
+    added++;
+  }
+
+  /** Whether the separators alone exceed the limit, so that no later row can appear. */
+  private boolean isPastLimit(EvalContext context) {
+    return !ordered && !separator.isEmpty() && added - 1 > limit(context);
+  }
+
+  private static long limit(EvalContext context) {
+    return context.session().variable(Variables.GROUP_CONCAT_MAX_LEN);
+  }
+
+  @Override
+  public void release() {
+    if (rows != null) {
+      rows.close();
     }
   }
 
   @Override
   public Object result(EvalContext context) {
-    if (rows.isEmpty()) {
+    if (rows == null) {
       return null;
     }
-    rows.sort(order);
-    long limit = context.session().variable(Variables.GROUP_CONCAT_MAX_LEN);
+    long limit = limit(context);
+    Reservation reservation = context.memory().newReservation();
     ByteArrayOutputStream joined = new ByteArrayOutputStream();
     int count = 0;
-    while (count < rows.size() && joined.size() <= limit) {
-      joined.writeBytes(codec.encode(count == 0 ? "" : separator));
-      Object[] row = rows.get(count++);
+    for (Iterator<Object[]> sorted = rows.sorted(); sorted.hasNext() && joined.size() <= limit; ) {
+      int before = joined.size();
+      joined.writeBytes(codec.encode(count++ == 0 ? "" : separator));
+      Object[] row = sorted.next();
       for (int i = 0; i < types.size(); i++) {
         joined.writeBytes(bytes(row[i], types.get(i), context));
       }
+      reservation.grow(2L * (joined.size() - before));
     }
+    reservation.release();
     byte[] bytes = joined.toByteArray();
     if (bytes.length > limit) {
       context.lost(SqlError.CUT_VALUE_GROUP_CONCAT, count);

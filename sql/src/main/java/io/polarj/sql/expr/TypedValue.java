@@ -6,6 +6,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.spill.CompoundValue;
 import io.polarj.sql.type.MySqlTypes;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -15,7 +16,24 @@ import java.time.LocalDateTime;
  * A value on its way into a column, with the type it came from. The type matters where a value has
  * several forms: an ENUM is stored as its position in a number and as its name in a string.
  */
-record TypedValue(Object value, ColumnType type, boolean hexLiteral) {
+record TypedValue(Object value, ColumnType type, boolean hexLiteral) implements CompoundValue {
+  private record Source(ColumnType type, boolean hexLiteral) implements Shape {
+    @Override
+    public Object withContent(Object content) {
+      return new TypedValue(content, type, hexLiteral);
+    }
+  }
+
+  @Override
+  public Shape shape() {
+    return new Source(type, hexLiteral);
+  }
+
+  @Override
+  public Object content() {
+    return value;
+  }
+
   /** Whether the class of a value is not enough to convert it. */
   static boolean isNeeded(ColumnType type) {
     return switch (type.kind()) {

@@ -2,25 +2,20 @@ package io.polarj.sql.interpreter;
 
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.ResultValues;
-import io.polarj.sql.expr.StatementMemory;
 import io.polarj.sql.program.ProgramVariable;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.SessionContext;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import io.polarj.sql.spill.RowQueue;
 import java.util.List;
 
-/**
- * An open cursor. It holds all of its rows, which count against the memory budget of statements.
- */
+/** An open cursor. It holds all of its rows, in memory or in a temporary file. */
 final class Cursor implements ResultSink, AutoCloseable {
-  private final Deque<Object[]> rows = new ArrayDeque<>();
-  private final StatementMemory memory;
+  private final RowQueue rows;
   private List<ResultColumn> columns = List.of();
 
-  Cursor(StatementMemory memory) {
-    this.memory = memory;
+  Cursor(RowQueue rows) {
+    this.rows = rows;
   }
 
   void fetch(List<ProgramVariable> targets, SessionContext session) {
@@ -43,7 +38,6 @@ final class Cursor implements ResultSink, AutoCloseable {
 
   @Override
   public void row(Object[] values) {
-    memory.keepRow(values);
     rows.add(values.clone());
   }
 
@@ -57,6 +51,6 @@ final class Cursor implements ResultSink, AutoCloseable {
 
   @Override
   public void close() {
-    memory.close();
+    rows.close();
   }
 }

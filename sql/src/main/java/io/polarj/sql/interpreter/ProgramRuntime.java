@@ -265,7 +265,7 @@ public final class ProgramRuntime implements StoredPrograms {
   }
 
   Cursor newCursor() {
-    return new Cursor(engine.newMemory());
+    return new Cursor(engine.newCursorRows(session));
   }
 
   /** A procedure has the restrictions of the function or trigger that called it. */

@@ -1,16 +1,15 @@
 package io.polarj.sql.operator;
 
 import io.polarj.sql.expr.Expr;
-import java.util.ArrayList;
-import java.util.HashMap;
+import io.polarj.sql.spill.HashKey;
+import io.polarj.sql.spill.RowMultimap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Builds a hash table of the right input by its keys and looks up each left row. Both inputs have
  * the join's full width; {@code right} says which places the right side fills. Without keys it is a
- * nested loop over the right rows held in memory. {@code condition} (may be null) is on the joined
- * row. The order of left rows is kept.
+ * nested loop over the buffered right rows. {@code condition} (may be null) is on the joined row.
+ * The order of left rows is kept, also if the table spills.
  */
 public record HashJoinNode(
     PlanNode left,
@@ -58,11 +57,9 @@ public record HashJoinNode(
   private final class Join implements RowSource {
     private final Execution execution;
     private final RowSource probe;
-    private Map<Object, List<Object[]>> table;
-    private List<Object[]> all;
+    private RowMultimap table;
     private Object[] leftRow;
-    private List<Object[]> candidates = List.of();
-    private int candidate;
+    private int candidate = RowMultimap.END;
     private boolean matched = true;
 
     Join(Execution execution) {
@@ -71,38 +68,25 @@ public record HashJoinNode(
     }
 
     private void build() {
-      table = new HashMap<>();
-      all = new ArrayList<>();
+      table = new RowMultimap(execution.memory());
       try (RowSource rows = right.open(execution)) {
         for (Object[] row = rows.next(); row != null; row = rows.next()) {
           execution.tick();
-          execution.keep(row);
-          if (rightKeys.length == 0) {
-            all.add(row);
-            continue;
-          }
           Object key = key(row, rightKeys, orders, execution);
           if (key != null) {
-            table.computeIfAbsent(key, k -> new ArrayList<>(1)).add(row);
+            table.add(key, segments.extract(row));
           }
         }
       }
     }
 
-    private List<Object[]> candidates() {
-      if (leftKeys.length == 0) {
-        return all;
-      }
-      Object key = key(leftRow, leftKeys, orders, execution);
-      return key == null ? List.of() : table.getOrDefault(key, List.of());
-    }
-
     @Override
     public Object[] next() {
       while (true) {
-        while (candidate < candidates.size()) {
+        while (candidate != RowMultimap.END) {
           execution.tick();
-          Object[] joined = segments.join(leftRow, candidates.get(candidate++));
+          Object[] joined = segments.join(leftRow, table.row(candidate));
+          candidate = table.next(candidate);
           if (condition == null || condition.holds(joined, execution)) {
             matched = true;
             return joined;
@@ -114,7 +98,6 @@ public record HashJoinNode(
         }
         leftRow = probe.next();
         if (leftRow == null) {
-          candidates = List.of();
           matched = true;
           return null;
         }
@@ -122,16 +105,17 @@ public record HashJoinNode(
           build();
         }
         matched = false;
-        candidates = candidates();
-        candidate = 0;
+        Object key = key(leftRow, leftKeys, orders, execution);
+        candidate = key == null ? RowMultimap.END : table.first(key);
       }
     }
 
     @Override
     public void close() {
       probe.close();
-      table = null;
-      all = null;
+      if (table != null) {
+        table.close();
+      }
     }
   }
 }

@@ -4,9 +4,11 @@ import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.spill.RowSorter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -15,7 +17,10 @@ import java.util.List;
  * and outer rows of a subquery.
  */
 public final class KeyPlan {
-  /** An operand that is converted for its comparison with a column, or a {@code list} of them. */
+  /**
+   * An operand that is converted for its comparison with a column. With {@code list}, it gives the
+   * rows of a subquery, and all other equalities have one value.
+   */
   public record Value(Expr expr, KeyConversion conversion, boolean list) {
     public static final Value NULL = new Value((row, context) -> null, null, false);
   }
@@ -39,6 +44,7 @@ public final class KeyPlan {
   private final Bound high;
   private final boolean notNull;
   private final boolean single;
+  private final boolean hasList;
 
   /** {@code notNull}: the column after the equalities is not NULL, for want of a low bound. */
   public KeyPlan(List<Equality> equalities, Bound low, Bound high, boolean notNull) {
@@ -46,8 +52,13 @@ public final class KeyPlan {
     this.low = low;
     this.high = high;
     this.notNull = notNull;
+    this.hasList = equalities.stream().anyMatch(KeyPlan::isList);
     this.single =
         equalities.stream().allMatch(e -> e.values().size() == 1 && !e.values().getFirst().list());
+  }
+
+  private static boolean isList(Equality equality) {
+    return equality.values().getFirst().list();
   }
 
   public List<Equality> equalities() {
@@ -76,7 +87,16 @@ public final class KeyPlan {
     return key;
   }
 
-  /** The ranges in index order, without overlaps; empty when nothing can match. */
+  /** The ranges in the order of the scan, without overlaps. */
+  KeyRanges open(Object[] outer, Execution execution, boolean reverse) {
+    if (hasList) {
+      return new SubQueryRanges(outer, execution, reverse);
+    }
+    List<KeyRange> ranges = ranges(outer, execution);
+    return KeyRanges.of(reverse ? ranges.reversed() : ranges);
+  }
+
+  /** The ranges of a plan without a list, in index order; empty when nothing can match. */
   public List<KeyRange> ranges(Object[] outer, Execution execution) {
     if (single) {
       Object[] prefix = new Object[equalities.size()];
@@ -137,15 +157,12 @@ public final class KeyPlan {
       Equality equality, Object[] outer, Execution execution) {
     List<Object> values = new ArrayList<>();
     for (Value source : equality.values()) {
-      Object result = source.expr().eval(outer, execution);
-      for (Object given : source.list() ? (List<?>) result : Collections.singleton(result)) {
-        Object value = converted(equality, source, given, execution);
-        if (value == KeyConversion.ANYTHING) {
-          return null;
-        }
-        if (value != KeyConversion.NOTHING) {
-          values.add(value);
-        }
+      Object value = converted(equality, source, source.expr().eval(outer, execution), execution);
+      if (value == KeyConversion.ANYTHING) {
+        return null;
+      }
+      if (value != KeyConversion.NOTHING) {
+        values.add(value);
       }
     }
     ValueOrder order = ValueOrder.of(equality.column());
@@ -211,5 +228,86 @@ public final class KeyPlan {
 
   private static KeyRange startingWith(Object[] prefix) {
     return prefix.length == 0 ? KeyRange.ALL : new KeyRange(prefix, true, prefix, true);
+  }
+
+  /** One range for each distinct value of a subquery, whose rows may not fit in memory. */
+  private final class SubQueryRanges implements KeyRanges {
+    private final Object[] outer;
+    private final Execution execution;
+    private final List<Object> prefix = new ArrayList<>();
+    private int listColumn = -1;
+    private ValueOrder order;
+    private RowSorter sorter;
+    private Iterator<Object[]> values = Collections.emptyIterator();
+    private Object[] previous;
+
+    SubQueryRanges(Object[] outer, Execution execution, boolean reverse) {
+      this.outer = outer;
+      this.execution = execution;
+      for (Equality equality : equalities) {
+        Object value =
+            isList(equality) ? sort(equality, reverse) : onlyValue(equality, outer, execution);
+        if (value == KeyConversion.NOTHING) {
+          return;
+        }
+        if (value == KeyConversion.ANYTHING) {
+          break;
+        }
+        listColumn = isList(equality) ? prefix.size() : listColumn;
+        prefix.add(value);
+      }
+      // If any value may match the list, a single range covers the columns before it.
+      values = listColumn < 0 ? List.<Object[]>of(Execution.NO_ROW).iterator() : sorter.sorted();
+    }
+
+    /** Returns ANYTHING if any value may match, else a placeholder. */
+    private Object sort(Equality equality, boolean reverse) {
+      order = ValueOrder.of(equality.column());
+      boolean[] descending = {equality.part().descending() != reverse};
+      sorter =
+          new RowSorter(
+              execution.memory(), new RowOrder(new int[1], new ValueOrder[] {order}, descending));
+      Value source = equality.values().getFirst();
+      RowBuffer rows = (RowBuffer) source.expr().eval(outer, execution);
+      for (int i = 0; i < rows.size(); i++) {
+        Object value = converted(equality, source, rows.get(i)[0], execution);
+        if (value == KeyConversion.ANYTHING) {
+          return value;
+        }
+        if (value != KeyConversion.NOTHING) {
+          sorter.add(new Object[] {value});
+        }
+      }
+      return null;
+    }
+
+    @Override
+    public KeyRange next() {
+      while (values.hasNext()) {
+        execution.tick();
+        Object[] value = values.next();
+        if (previous != null && order.compare(previous[0], value[0]) == 0) {
+          continue;
+        }
+        previous = value;
+        Object[] key = prefix.toArray();
+        if (listColumn >= 0) {
+          key[listColumn] = value[0];
+        }
+        KeyRange range =
+            key.length < equalities.size() ? startingWith(key) : bounded(key, outer, execution);
+        if (range != null) {
+          return range;
+        }
+      }
+      return null;
+    }
+
+    @Override
+    public void close() {
+      if (sorter != null) {
+        sorter.close();
+      }
+    }
   }
 }

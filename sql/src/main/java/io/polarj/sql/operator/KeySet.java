@@ -1,46 +1,45 @@
 package io.polarj.sql.operator;
 
-import io.polarj.sql.expr.EvalContext;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import io.polarj.sql.spill.HashKey;
+import io.polarj.sql.spill.KeyTable;
+import io.polarj.sql.spill.RowMultimap;
+import java.util.Arrays;
 
-/** The rows of an IN subquery: whole keys by hash, and those with a NULL part apart. */
-final class KeySet {
-  private final Set<Object> keys = new HashSet<>();
-  private final List<Object[]> withNulls = new ArrayList<>();
-  private final List<Object[]> whole = new ArrayList<>();
-  private boolean empty = true;
+/**
+ * The rows of an IN or EXISTS subquery. Each row has the fields that choose its group, and then the
+ * values that IN compares. A subquery without group fields has one group, unless it is empty.
+ */
+final class KeySet implements SubQueryMemo.Result {
+  private final ValueOrder[] groupOrders;
+  private final ValueOrder[] orders;
+  private final Execution execution;
+  private final KeyTable groups;
+  private final KeyTable members;
 
-  static KeySet of(RowSource rows, ValueOrder[] orders, EvalContext context) {
-    KeySet set = new KeySet();
+  /** By group, the values that contain a NULL. */
+  private final RowMultimap withNulls;
+
+  /** By group, the other values, if they have several fields. */
+  private final RowMultimap withoutNulls;
+
+  KeySet(RowSource rows, ValueOrder[] groupOrders, ValueOrder[] orders, Execution execution) {
+    this.groupOrders = groupOrders;
+    this.orders = orders;
+    this.execution = execution;
+    this.groups = new KeyTable(execution.memory());
+    this.members = new KeyTable(execution.memory());
+    this.withNulls = new RowMultimap(execution.memory());
+    this.withoutNulls = new RowMultimap(execution.memory());
     for (Object[] row = rows.next(); row != null; row = rows.next()) {
-      context.keep(row);
-      set.add(row, 0, orders);
+      execution.tick();
+      add(row);
     }
-    return set;
   }
 
-  static Map<Object, KeySet> groups(
-      RowSource rows, ValueOrder[] keyOrders, ValueOrder[] orders, EvalContext context) {
-    Map<Object, KeySet> groups = new HashMap<>();
-    for (Object[] row = rows.next(); row != null; row = rows.next()) {
-      Object key = key(row, 0, keyOrders);
-      if (key != null) {
-        context.keep(row);
-        groups.computeIfAbsent(key, k -> new KeySet()).add(row, keyOrders.length, orders);
-      }
-    }
-    return groups;
-  }
-
-  /** Null when a part is NULL. */
-  static Object key(Object[] values, int from, ValueOrder[] orders) {
-    if (orders.length == 1) {
-      return orders[0].key(values[from]);
+  /** Null if a part is NULL. */
+  private static Object key(Object[] values, int from, ValueOrder[] orders) {
+    if (orders.length <= 1) {
+      return orders.length == 0 ? (Object) 0L : orders[0].key(values[from]);
     }
     Object[] parts = new Object[orders.length];
     for (int i = 0; i < parts.length; i++) {
@@ -52,43 +51,56 @@ final class KeySet {
     return new HashKey(parts);
   }
 
-  private void add(Object[] row, int from, ValueOrder[] orders) {
-    empty = false;
+  private Object member(Long group, Object key) {
+    return groupOrders.length == 0 ? key : new HashKey(new Object[] {group, key});
+  }
+
+  private void add(Object[] row) {
+    Object groupKey = key(row, 0, groupOrders);
+    if (groupKey == null) {
+      return;
+    }
+    Long group = (long) groups.intern(groupKey);
     if (orders.length == 0) {
       return;
     }
+    int from = groupOrders.length;
     Object key = key(row, from, orders);
-    if (key != null) {
-      keys.add(key);
-    }
-    if (orders.length > 1) {
-      Object[] part = new Object[orders.length];
-      System.arraycopy(row, from, part, 0, part.length);
-      (key == null ? withNulls : whole).add(part);
-    } else if (key == null && withNulls.isEmpty()) {
-      withNulls.add(new Object[1]);
+    if (key == null) {
+      if (orders.length > 1 || withNulls.first(group) == RowMultimap.END) {
+        withNulls.add(group, Arrays.copyOfRange(row, from, from + orders.length));
+      }
+    } else if (members.add(member(group, key)) && orders.length > 1) {
+      withoutNulls.add(group, Arrays.copyOfRange(row, from, from + orders.length));
     }
   }
 
-  /** True, false, or null where a NULL leaves it open. */
-  Object contains(Object[] values, ValueOrder[] orders) {
-    if (empty) {
+  /** The number of the group with these values, or -1 if the subquery has no row for them. */
+  int group(Object[] values) {
+    Object key = key(values, 0, groupOrders);
+    return key == null ? -1 : groups.find(key);
+  }
+
+  /** IN over the rows of a group: true, false, or null where a NULL leaves it open. */
+  Object contains(int number, Object[] values) {
+    if (number < 0) {
       return 0L;
     }
+    Long group = (long) number;
     Object key = key(values, 0, orders);
-    if (key != null && keys.contains(key)) {
+    if (key != null && members.find(member(group, key)) >= 0) {
       return 1L;
     }
-    if (key == null && orders.length == 1) {
-      return null;
-    }
     boolean open =
-        mayEqual(values, withNulls, orders) || (key == null && mayEqual(values, whole, orders));
+        mayEqual(values, withNulls, group)
+            || (key == null && (orders.length == 1 || mayEqual(values, withoutNulls, group)));
     return open ? null : (Object) 0L;
   }
 
-  private static boolean mayEqual(Object[] values, List<Object[]> candidates, ValueOrder[] orders) {
-    for (Object[] candidate : candidates) {
+  private boolean mayEqual(Object[] values, RowMultimap candidates, Long group) {
+    for (int at = candidates.first(group); at != RowMultimap.END; at = candidates.next(at)) {
+      execution.tick();
+      Object[] candidate = candidates.row(at);
       boolean equal = true;
       for (int i = 0; i < orders.length && equal; i++) {
         equal =
@@ -101,5 +113,14 @@ final class KeySet {
       }
     }
     return false;
+  }
+
+  @Override
+  public void close() {
+    try (groups;
+        members;
+        withNulls) {
+      withoutNulls.close();
+    }
   }
 }

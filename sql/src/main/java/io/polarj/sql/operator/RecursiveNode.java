@@ -1,10 +1,9 @@
 package io.polarj.sql.operator;
 
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.spill.KeyTable;
 import io.polarj.sql.variable.Variables;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * A recursive common table expression. An iteration runs only when its rows are requested, so a
@@ -47,7 +46,7 @@ public record RecursiveNode(
 
   private final class Iterations implements RowSource {
     private final Execution execution;
-    private final Set<Object> seen = new HashSet<>();
+    private final KeyTable seen;
     private final RowBuffer produced;
     private final RowBuffer working;
     private int position;
@@ -55,6 +54,7 @@ public record RecursiveNode(
 
     Iterations(Execution execution) {
       this.execution = execution;
+      seen = new KeyTable(execution.memory());
       produced = new RowBuffer(execution);
       working = new RowBuffer(execution);
       produced.fill(seed);
@@ -64,11 +64,9 @@ public record RecursiveNode(
     public Object[] next() {
       while (position < produced.size() || iterate()) {
         Object[] row = produced.get(position++);
-        if (distinct != null) {
-          if (!seen.add(HashKey.of(row, distinct.fields(), distinct.orders()))) {
-            continue;
-          }
-          execution.keep(row);
+        if (distinct != null
+            && !seen.add(ValueOrder.key(row, distinct.fields(), distinct.orders()))) {
+          continue;
         }
         working.add(row);
         return row;
@@ -92,6 +90,7 @@ public record RecursiveNode(
 
     @Override
     public void close() {
+      seen.close();
       produced.clear();
       working.clear();
     }

@@ -1,6 +1,7 @@
 package io.polarj.sql.operator;
 
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -23,11 +24,13 @@ public record RollupNode(
 
   private final class Levels implements RowSource {
     private final Execution execution;
-    private final Grouping grouping = new Grouping(groupFields, calls);
     private final RowSource rows;
 
     /** The groups that are open: at i that of the first i fields. */
     private final Grouping.Group[] open = new Grouping.Group[groupFields.length + 1];
+
+    /** One per level, so that the end of a group releases the values of its DISTINCT calls. */
+    private final Grouping[] groupings = new Grouping[open.length];
 
     private final ArrayDeque<Object[]> finished = new ArrayDeque<>();
     private Object[] last;
@@ -35,6 +38,7 @@ public record RollupNode(
 
     Levels(Execution execution) {
       this.execution = execution;
+      Arrays.setAll(groupings, _ -> new Grouping(groupFields, calls, execution));
       this.rows = input.open(execution);
     }
 
@@ -45,11 +49,9 @@ public record RollupNode(
         if (row == null) {
           ended = true;
           if (last == null) { // the sum of all is there also when there is nothing
-            open[0] = grouping.begin(NO_FIELDS, 0, execution);
-            finished.add(grouping.end(open[0], execution));
-          } else {
-            finish(0);
+            open[0] = groupings[0].begin(NO_FIELDS, 0);
           }
+          finish(0);
           break;
         }
         execution.tick();
@@ -58,10 +60,10 @@ public record RollupNode(
           finish(same + 1);
         }
         for (int level = last == null ? 0 : same + 1; level < open.length; level++) {
-          open[level] = grouping.begin(row, level, execution);
+          open[level] = groupings[level].begin(row, level);
         }
-        for (Grouping.Group group : open) {
-          grouping.add(group, row, execution);
+        for (int level = 0; level < open.length; level++) {
+          groupings[level].add(open[level], row);
         }
         last = row;
       }
@@ -80,13 +82,22 @@ public record RollupNode(
 
     private void finish(int downTo) {
       for (int level = open.length - 1; level >= downTo; level--) {
-        finished.add(grouping.end(open[level], execution));
+        if (open[level] != null) {
+          finished.add(groupings[level].end(open[level]));
+          open[level] = null;
+        }
       }
     }
 
     @Override
     public void close() {
       rows.close();
+      for (int level = 0; level < open.length; level++) {
+        if (open[level] != null) {
+          groupings[level].discard(open[level]);
+          open[level] = null;
+        }
+      }
     }
   }
 

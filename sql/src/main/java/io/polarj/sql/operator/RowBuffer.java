@@ -1,42 +1,37 @@
 package io.polarj.sql.operator;
 
-import java.util.ArrayList;
-import java.util.List;
+import io.polarj.sql.spill.SpillList;
 
 /**
  * Rows that an operator appends and then reads by position: a window partition, an iteration of a
- * recursive query, or the rows of a lateral table. They count against the statement's memory until
- * the buffer is cleared. Used by one thread.
+ * recursive query, or a materialized subquery. They spill if necessary. Used by one thread.
  */
-final class RowBuffer {
+final class RowBuffer implements SubQueryMemo.Result {
   private final Execution execution;
-  private final List<Object[]> rows = new ArrayList<>();
-  private long bytes;
+  private final SpillList<Object[]> rows;
 
   RowBuffer(Execution execution) {
     this.execution = execution;
+    this.rows = SpillList.ofRows(execution.memory());
   }
 
   void add(Object[] row) {
     execution.tick();
-    long before = execution.retainedBytes();
-    execution.keep(row);
-    bytes += execution.retainedBytes() - before;
     rows.add(row);
   }
 
-  /**
-   * Replaces the contents with the rows of a plan, and releases the memory that its operators used.
-   */
+  /** Replaces the contents with the rows of a plan. */
   void fill(PlanNode node) {
     clear();
-    long before = execution.retainedBytes();
     try (RowSource source = node.open(execution)) {
-      for (Object[] row = source.next(); row != null; row = source.next()) {
-        add(row);
-      }
+      addAll(source);
     }
-    execution.release(execution.retainedBytes() - before - bytes);
+  }
+
+  void addAll(RowSource source) {
+    for (Object[] row = source.next(); row != null; row = source.next()) {
+      add(row);
+    }
   }
 
   int size() {
@@ -44,12 +39,16 @@ final class RowBuffer {
   }
 
   Object[] get(int position) {
+    execution.tick();
     return rows.get(position);
   }
 
   void clear() {
-    rows.clear();
-    execution.release(bytes);
-    bytes = 0;
+    rows.close();
+  }
+
+  @Override
+  public void close() {
+    clear();
   }
 }

@@ -2,11 +2,24 @@ package io.polarj.sql.operator;
 
 /** The places in a join's row that a side fills: pairs of offset and length. */
 public record Segments(int[] ranges) {
-  /** A row with the left one's values and, in these places, the right one's. */
-  Object[] join(Object[] left, Object[] right) {
-    Object[] row = left.clone();
+  /** The values in these places, without the gaps between them. */
+  Object[] extract(Object[] row) {
+    int width = 0;
     for (int i = 0; i < ranges.length; i += 2) {
-      System.arraycopy(right, ranges[i], row, ranges[i], ranges[i + 1]);
+      width += ranges[i + 1];
+    }
+    Object[] values = new Object[width];
+    for (int i = 0, at = 0; i < ranges.length; at += ranges[i + 1], i += 2) {
+      System.arraycopy(row, ranges[i], values, at, ranges[i + 1]);
+    }
+    return values;
+  }
+
+  /** A copy of the left row with {@linkplain #extract extracted} values in these places. */
+  Object[] join(Object[] left, Object[] values) {
+    Object[] row = left.clone();
+    for (int i = 0, at = 0; i < ranges.length; at += ranges[i + 1], i += 2) {
+      System.arraycopy(values, at, row, ranges[i], ranges[i + 1]);
     }
     return row;
   }

@@ -1,10 +1,8 @@
 package io.polarj.sql.operator;
 
-import java.util.HashMap;
-import java.util.HashSet;
+import io.polarj.sql.spill.KeyTable;
+import io.polarj.sql.spill.LongArray;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 
 /** UNION, EXCEPT and INTERSECT of inputs with the same fields. */
 public record SetOperationNode(
@@ -19,58 +17,79 @@ public record SetOperationNode(
 
   @Override
   public RowSource open(Execution execution) {
-    if (kind == Kind.UNION) {
-      return new Union(execution);
-    }
-    Map<Object, Integer> counts = counts(inputs.get(1), execution);
-    for (int i = 2; i < inputs.size(); i++) {
-      Map<Object, Integer> more = counts(inputs.get(i), execution);
-      if (kind == Kind.EXCEPT) {
-        more.forEach((key, count) -> counts.merge(key, count, Integer::sum));
-      } else {
-        counts.replaceAll((key, count) -> Math.min(count, more.getOrDefault(key, 0)));
-      }
-    }
-    RowSource rows = inputs.get(0).open(execution);
-    Set<Object> seen = new HashSet<>();
-    return new RowSource() {
-      @Override
-      public Object[] next() {
-        for (Object[] row = rows.next(); row != null; row = rows.next()) {
-          execution.tick();
-          if (kept(HashKey.of(row, fields, orders))) {
-            return row;
-          }
-        }
-        return null;
-      }
-
-      private boolean kept(Object key) {
-        int count = counts.getOrDefault(key, 0);
-        if (all) {
-          counts.computeIfPresent(key, (k, c) -> c - 1);
-          return kind == Kind.EXCEPT ? count <= 0 : count > 0;
-        }
-        return (kind == Kind.EXCEPT ? count == 0 : count > 0) && seen.add(key);
-      }
-
-      @Override
-      public void close() {
-        rows.close();
-      }
-    };
+    return kind == Kind.UNION ? new Union(execution) : new Counted(execution);
   }
 
-  private Map<Object, Integer> counts(PlanNode input, Execution execution) {
-    Map<Object, Integer> counts = new HashMap<>();
-    try (RowSource rows = input.open(execution)) {
-      for (Object[] row = rows.next(); row != null; row = rows.next()) {
-        execution.tick();
-        execution.keep(row);
-        counts.merge(HashKey.of(row, fields, orders), 1, Integer::sum);
+  /** EXCEPT and INTERSECT: filters the first input by how often the others have each row. */
+  private final class Counted implements RowSource {
+    private final Execution execution;
+    private final KeyTable keys;
+    private final LongArray counts;
+    private final RowSource rows;
+
+    Counted(Execution execution) {
+      this.execution = execution;
+      this.keys = new KeyTable(execution.memory());
+      this.counts = new LongArray(execution.memory());
+      for (int i = 1; i < inputs.size(); i++) {
+        if (kind == Kind.EXCEPT || i == 1) {
+          count(inputs.get(i), counts);
+        } else {
+          intersect(inputs.get(i));
+        }
+      }
+      this.rows = inputs.getFirst().open(execution);
+    }
+
+    private void count(PlanNode input, LongArray target) {
+      try (RowSource source = input.open(execution)) {
+        for (Object[] row = source.next(); row != null; row = source.next()) {
+          execution.tick();
+          int number = keys.intern(ValueOrder.key(row, fields, orders));
+          target.set(number, target.get(number) + 1);
+        }
       }
     }
-    return counts;
+
+    private void intersect(PlanNode input) {
+      try (LongArray more = new LongArray(execution.memory())) {
+        count(input, more);
+        for (int number = 0; number < keys.size(); number++) {
+          counts.set(number, Math.min(counts.get(number), more.get(number)));
+        }
+      }
+    }
+
+    @Override
+    public Object[] next() {
+      for (Object[] row = rows.next(); row != null; row = rows.next()) {
+        execution.tick();
+        if (kept(ValueOrder.key(row, fields, orders))) {
+          return row;
+        }
+      }
+      return null;
+    }
+
+    private boolean kept(Object key) {
+      if (kind == Kind.EXCEPT && !all) {
+        return keys.add(key);
+      }
+      int number = keys.find(key);
+      long count = number < 0 ? 0 : counts.get(number);
+      if (count > 0) {
+        counts.set(number, all ? count - 1 : 0);
+      }
+      return (kind == Kind.INTERSECT) == (count > 0);
+    }
+
+    @Override
+    public void close() {
+      try (keys;
+          counts) {
+        rows.close();
+      }
+    }
   }
 
   @Override
@@ -85,12 +104,13 @@ public record SetOperationNode(
 
   private final class Union implements RowSource {
     private final Execution execution;
-    private final Set<Object> seen = all ? null : new HashSet<>();
+    private final KeyTable seen;
     private RowSource rows = RowSource.EMPTY;
     private int input;
 
     Union(Execution execution) {
       this.execution = execution;
+      this.seen = new KeyTable(execution.memory());
     }
 
     @Override
@@ -106,11 +126,7 @@ public record SetOperationNode(
           rows = inputs.get(input++).open(execution);
           continue;
         }
-        if (seen == null) {
-          return row;
-        }
-        if (seen.add(HashKey.of(row, fields, orders))) {
-          execution.keep(row);
+        if (all || seen.add(ValueOrder.key(row, fields, orders))) {
           return row;
         }
         execution.tick();
@@ -119,7 +135,9 @@ public record SetOperationNode(
 
     @Override
     public void close() {
-      rows.close();
+      try (seen) {
+        rows.close();
+      }
     }
   }
 }

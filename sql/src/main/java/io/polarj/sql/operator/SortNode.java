@@ -1,14 +1,14 @@
 package io.polarj.sql.operator;
 
-import java.util.ArrayList;
+import io.polarj.sql.spill.HeapSize;
+import io.polarj.sql.spill.Reservation;
+import io.polarj.sql.spill.RowSorter;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.PriorityQueue;
 
-/**
- * Sorts its input, stably; with a limit that is not too large it keeps only that many rows in a
- * heap.
- */
+/** Sorts its input, stably. With a limit that is not too large, it keeps only that many rows. */
 public record SortNode(PlanNode input, RowOrder order, Limits limits) implements PlanNode {
   private static final int HEAP_LIMIT = 10_000;
 
@@ -22,59 +22,66 @@ public record SortNode(PlanNode input, RowOrder order, Limits limits) implements
       return RowSource.EMPTY;
     }
     long kept = limit > Long.MAX_VALUE - offset ? Long.MAX_VALUE : limit + offset;
-    List<Object[]> rows = kept <= HEAP_LIMIT ? top((int) kept, execution) : all(execution);
-    int end = (int) Math.min(kept, rows.size());
+    RowSorter sorter = new RowSorter(execution.memory(), order);
+    try (RowSource source = input.open(execution)) {
+      if (kept > HEAP_LIMIT || !addTop((int) kept, source, sorter, execution)) {
+        for (Object[] row = source.next(); row != null; row = source.next()) {
+          execution.tick();
+          sorter.add(row);
+        }
+      }
+    }
+    Iterator<Object[]> sorted = sorter.sorted();
     return new RowSource() {
-      private int at = (int) Math.min(offset, end);
+      private long position;
 
       @Override
       public Object[] next() {
-        return at < end ? rows.get(at++) : null;
+        while (position < kept && sorted.hasNext()) {
+          execution.tick();
+          Object[] row = sorted.next();
+          if (position++ >= offset) {
+            return row;
+          }
+        }
+        return null;
       }
 
       @Override
-      public void close() {}
+      public void close() {
+        sorter.close();
+      }
     };
   }
 
-  private List<Object[]> all(Execution execution) {
-    List<Object[]> rows = new ArrayList<>();
-    try (RowSource source = input.open(execution)) {
-      for (Object[] row = source.next(); row != null; row = source.next()) {
-        execution.tick();
-        execution.keep(row);
-        rows.add(row);
-      }
-    }
-    rows.sort(order);
-    return rows;
-  }
-
-  private List<Object[]> top(int kept, Execution execution) {
+  /**
+   * Selects the first {@code kept} rows with a heap, and adds them to the sorter in order. Returns
+   * false if the heap ran out of memory before the end of the source.
+   */
+  private boolean addTop(int kept, RowSource source, RowSorter sorter, Execution execution) {
     Comparator<Numbered> ascending =
         (a, b) -> {
           int c = order.compare(a.row(), b.row());
           return c != 0 ? c : Long.compare(a.number(), b.number());
         };
     PriorityQueue<Numbered> heap = new PriorityQueue<>(ascending.reversed());
+    Reservation reservation = execution.memory().newReservation();
+    boolean fits = true;
     long number = 0;
-    try (RowSource source = input.open(execution)) {
-      for (Object[] row = source.next(); row != null; row = source.next()) {
-        execution.tick();
-        if (heap.size() < kept) {
-          execution.keep(row);
-          heap.add(new Numbered(row, number++));
-        } else if (order.compare(row, heap.peek().row()) < 0) {
-          heap.poll();
-          heap.add(new Numbered(row, number++));
+    for (Object[] row; fits && (row = source.next()) != null; ) {
+      execution.tick();
+      if (heap.size() == kept) {
+        if (order.compare(row, heap.peek().row()) >= 0) {
+          continue;
         }
+        reservation.shrink(HeapSize.of(heap.poll().row()));
       }
+      heap.add(new Numbered(row, number++));
+      fits = reservation.tryGrow(HeapSize.of(row));
     }
-    List<Numbered> sorted = new ArrayList<>(heap);
-    sorted.sort(ascending);
-    List<Object[]> rows = new ArrayList<>(sorted.size());
-    sorted.forEach(n -> rows.add(n.row()));
-    return rows;
+    reservation.release();
+    heap.stream().sorted(ascending).forEach(numbered -> sorter.add(numbered.row()));
+    return fits;
   }
 
   @Override

@@ -3,35 +3,19 @@ package io.polarj.sql.operator;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Expr;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import io.polarj.sql.spill.HashKey;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 
 /**
  * Runs a subquery for a row. What is made of its rows is kept for the run of the statement: once
- * for a subquery without outer fields, else for each combination of their values (of the last
- * {@value #REMEMBERED}). {@code own} are the correlation variables that this row sets, {@code read}
- * the pairs of variable and field that the subquery looks at, those of rows further out among them.
+ * for a subquery without outer fields, else for each combination of their values (see {@link
+ * SubQueryMemo}). {@code own} are the correlation variables that this row sets, {@code read} the
+ * pairs of variable and field that the subquery looks at, those of rows further out among them.
  */
 public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read) {
-  private static final int REMEMBERED = 4096;
-
-  private static final class Memo extends LinkedHashMap<Object, Object> {
-    private static final long serialVersionUID = 1L;
-
-    Memo() {
-      super(16, 0.75f, true);
-    }
-
-    @Override
-    protected boolean removeEldestEntry(Map.Entry<Object, Object> eldest) {
-      return size() > REMEMBERED;
-    }
-  }
-
-  private static final Object NULL = new Object();
+  private static final ValueOrder[] NO_GROUPS = {};
+  private static final HashKey UNCORRELATED = new HashKey(Execution.NO_ROW);
 
   /** What {@code reduce} makes of the subquery's rows for this row; null is remembered too. */
   Object value(Object[] row, EvalContext context, Function<RowSource, Object> reduce) {
@@ -39,37 +23,29 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read) {
     for (int id : own) {
       execution.outerRow(id, row);
     }
-    if (read.length == 0) {
-      Object known = execution.slot(slot);
-      if (known == null) {
-        known = run(execution, reduce);
-        execution.slot(slot, known);
-      }
-      return known == NULL ? null : known;
-    }
-    Memo memo = (Memo) execution.slot(slot);
+    SubQueryMemo memo = (SubQueryMemo) execution.slot(slot);
     if (memo == null) {
-      memo = new Memo();
+      memo = new SubQueryMemo(execution.memory());
       execution.slot(slot, memo);
     }
-    List<Object> key = new ArrayList<>(read.length);
-    for (int[] field : read) {
-      Object value = execution.outerRow(field[0])[field[1]];
-      key.add(value instanceof byte[] bytes ? java.nio.ByteBuffer.wrap(bytes) : value);
-    }
-    Object known = memo.get(key);
-    if (known == null) {
-      known = run(execution, reduce);
-      memo.put(key, known);
-    }
-    return known == NULL ? null : known;
+    return memo.get(
+        outerValues(execution),
+        () -> {
+          try (RowSource rows = node.open(execution)) {
+            return reduce.apply(rows);
+          }
+        });
   }
 
-  private Object run(Execution execution, Function<RowSource, Object> reduce) {
-    try (RowSource rows = node.open(execution)) {
-      Object result = reduce.apply(rows);
-      return result == null ? NULL : result;
+  private HashKey outerValues(Execution execution) {
+    if (read.length == 0) {
+      return UNCORRELATED;
     }
+    Object[] values = new Object[read.length];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = execution.outerRow(read[i][0])[read[i][1]];
+    }
+    return new HashKey(values);
   }
 
   /** The only value of the only row; NULL without a row. */
@@ -91,10 +67,9 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read) {
             });
   }
 
-  /** The values of the only column, as a list. */
+  /** All rows, for a {@link KeyPlan}. */
   public Expr column() {
-    return (row, context) ->
-        value(row, context, rows -> list(rows, context).stream().map(found -> found[0]).toList());
+    return this::buffered;
   }
 
   /** Whether there is a row. */
@@ -105,16 +80,15 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read) {
   /** The values of the rows, to be looked through with a comparison. */
   public Expr quantified(List<Expr> operands, Expr comparison, boolean all) {
     return (row, context) -> {
-      @SuppressWarnings("unchecked")
-      List<Object[]> rows = (List<Object[]>) value(row, context, found -> list(found, context));
+      RowBuffer rows = buffered(row, context);
       int width = operands.size();
       Object[] pair = new Object[width * 2];
       for (int i = 0; i < width; i++) {
         pair[i] = operands.get(i).eval(row, context);
       }
       boolean unknown = false;
-      for (Object[] candidate : rows) {
-        System.arraycopy(candidate, 0, pair, width, width);
+      for (int candidate = 0; candidate < rows.size(); candidate++) {
+        System.arraycopy(rows.get(candidate), 0, pair, width, width);
         Object result = comparison.eval(pair, context);
         if (result == null) {
           unknown = true;
@@ -126,20 +100,25 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read) {
     };
   }
 
-  private static List<Object[]> list(RowSource rows, EvalContext context) {
-    List<Object[]> all = new ArrayList<>();
-    for (Object[] row = rows.next(); row != null; row = rows.next()) {
-      context.keep(row);
-      all.add(row);
-    }
-    return all;
+  private RowBuffer buffered(Object[] row, EvalContext context) {
+    return (RowBuffer)
+        value(
+            row,
+            context,
+            rows -> {
+              RowBuffer buffer = new RowBuffer((Execution) context);
+              buffer.addAll(rows);
+              return buffer;
+            });
   }
 
   /** {@code IN} by a hash table of the rows. */
   public Expr in(List<Expr> operands, ValueOrder[] orders) {
     return (row, context) -> {
-      KeySet keys = (KeySet) value(row, context, rows -> KeySet.of(rows, orders, context));
-      return keys.contains(values(operands, row, context), orders);
+      KeySet set =
+          (KeySet)
+              value(row, context, rows -> new KeySet(rows, NO_GROUPS, orders, (Execution) context));
+      return set.contains(set.group(Execution.NO_ROW), values(operands, row, context));
     };
   }
 
@@ -159,16 +138,14 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read) {
   public Expr grouped(
       List<Expr> keys, ValueOrder[] keyOrders, List<Expr> operands, ValueOrder[] orders) {
     return (row, context) -> {
-      @SuppressWarnings("unchecked")
-      Map<Object, KeySet> groups =
-          (Map<Object, KeySet>)
-              value(row, context, rows -> KeySet.groups(rows, keyOrders, orders, context));
-      Object key = KeySet.key(values(keys, row, context), 0, keyOrders);
-      KeySet group = key == null ? null : groups.get(key);
-      if (operands.isEmpty() || group == null) {
-        return group == null ? 0L : 1L;
+      KeySet set =
+          (KeySet)
+              value(row, context, rows -> new KeySet(rows, keyOrders, orders, (Execution) context));
+      int group = set.group(values(keys, row, context));
+      if (operands.isEmpty() || group < 0) {
+        return group < 0 ? 0L : 1L;
       }
-      return group.contains(values(operands, row, context), orders);
+      return set.contains(group, values(operands, row, context));
     };
   }
 }

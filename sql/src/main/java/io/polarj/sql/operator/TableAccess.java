@@ -11,7 +11,6 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.monitor.StatusCounter;
-import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -44,13 +43,10 @@ public record TableAccess(
     }
     if (keys == null) {
       execution.session().count(StatusCounter.SELECT_SCAN);
-      return new Scan(execution, outer, List.of(KeyRange.ALL));
+      return new Scan(execution, outer, KeyRanges.of(List.of(KeyRange.ALL)));
     }
     execution.session().count(StatusCounter.HANDLER_READ_KEY);
-    List<KeyRange> ranges = keys.ranges(outer, execution);
-    return ranges.isEmpty()
-        ? RowSource.EMPTY
-        : new Scan(execution, outer, reverse ? ranges.reversed() : ranges);
+    return new Scan(execution, outer, keys.open(outer, execution, reverse));
   }
 
   /** The only row of a point access, or null. */
@@ -156,15 +152,15 @@ public record TableAccess(
   private final class Scan implements RowSource {
     private final Execution execution;
     private final Object[] outer;
-    private final Iterator<KeyRange> ranges;
+    private final KeyRanges ranges;
     private final Table source;
     private final Savepoint opened;
     private RowCursor cursor;
 
-    Scan(Execution execution, Object[] outer, List<KeyRange> ranges) {
+    Scan(Execution execution, Object[] outer, KeyRanges ranges) {
       this.execution = execution;
       this.outer = outer;
-      this.ranges = ranges.iterator();
+      this.ranges = ranges;
       this.source = execution.table(table);
       this.opened = updates ? execution.transaction().savepoint() : null;
     }
@@ -179,10 +175,11 @@ public record TableAccess(
     public Object[] next() {
       while (true) {
         if (cursor == null) {
-          if (!ranges.hasNext()) {
+          KeyRange range = ranges.next();
+          if (range == null) {
             return null;
           }
-          cursor = open(ranges.next());
+          cursor = open(range);
           if (updates) {
             cursor.skipRowsWrittenSince(opened);
             cursor.readSemiConsistently(committed -> matching(committed, outer, execution) != null);
@@ -211,6 +208,7 @@ public record TableAccess(
 
     @Override
     public void close() {
+      ranges.close();
       if (cursor != null) {
         cursor.close();
         cursor = null;

@@ -7,6 +7,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.expr.ComparisonType;
 import io.polarj.sql.json.JsonOrder;
+import io.polarj.sql.spill.HashKey;
 import io.polarj.sql.type.MySqlTypes;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -83,14 +84,25 @@ public final class ValueOrder implements Comparator<Object> {
             : BigDecimal.valueOf(number.longValue());
   }
 
-  /** An object that equals another's exactly when the values are the same to the type. */
+  /** The key of a row's fields in a {@link KeyTable}. NULLs are equal. */
+  static Object key(Object[] row, int[] fields, ValueOrder[] orders) {
+    if (fields.length == 1) {
+      return orders[0].key(row[fields[0]]);
+    }
+    Object[] parts = new Object[fields.length];
+    for (int i = 0; i < parts.length; i++) {
+      parts[i] = orders[i].key(row[fields[i]]);
+    }
+    return new HashKey(parts);
+  }
+
+  /** A key for a {@link KeyTable}: two keys are equal exactly when the type equates the values. */
   Object key(Object value) {
     return switch (value) {
       case null -> null;
       case String s when type.kind() == TypeKind.JSON -> JsonOrder.key(s);
       case String s when type.collation() == Collation.BINARY -> s;
-      case String s -> new Bytes(CollationOrder.sortKey(type.collation(), s));
-      case byte[] bytes -> new Bytes(bytes);
+      case String s -> CollationOrder.sortKey(type.collation(), s);
       case JsonNode node -> new JsonOrder.Key(node);
       case BigDecimal d when type.kind() == TypeKind.DECIMAL -> shown(d);
       case BigDecimal d ->
@@ -101,18 +113,5 @@ public final class ValueOrder implements Comparator<Object> {
       case Float f -> f == 0 ? 0.0 : (double) f;
       default -> value;
     };
-  }
-
-  /** Bytes by content. */
-  private record Bytes(byte[] content) {
-    @Override
-    public boolean equals(Object other) {
-      return other instanceof Bytes that && Arrays.equals(content, that.content);
-    }
-
-    @Override
-    public int hashCode() {
-      return Arrays.hashCode(content);
-    }
   }
 }

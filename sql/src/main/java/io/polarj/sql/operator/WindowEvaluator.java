@@ -85,18 +85,22 @@ final class WindowEvaluator {
       first++;
     }
     if (accumulator == null || first != from || next > to) {
+      release();
       accumulator = call.accumulator().get();
       first = from;
       next = from;
     }
-    long before = execution.retainedBytes();
     for (; next < to; next++) {
       execution.tick();
       accumulator.add(new Object[] {argument(next, 0)}, execution);
     }
-    // The partition's buffer already accounts for these values.
-    execution.release(execution.retainedBytes() - before);
     aggregated = accumulator.result(execution);
     return aggregated;
+  }
+
+  void release() {
+    if (accumulator != null) {
+      accumulator.release();
+    }
   }
 }

@@ -62,7 +62,7 @@ public record WindowNode(PlanNode input, RowOrder partition, RowOrder order, Lis
       if (evaluators == null) {
         lookahead = source.next();
       }
-      rows.clear();
+      releasePartition();
       position = 0;
       Object[] first = lookahead;
       while (lookahead != null && partition.compare(first, lookahead) == 0) {
@@ -74,9 +74,16 @@ public record WindowNode(PlanNode input, RowOrder partition, RowOrder order, Lis
       return first != null;
     }
 
+    private void releasePartition() {
+      rows.clear();
+      if (evaluators != null) {
+        evaluators.forEach(WindowEvaluator::release);
+      }
+    }
+
     @Override
     public void close() {
-      rows.clear();
+      releasePartition();
       source.close();
     }
   }

@@ -85,6 +85,14 @@ final class CommandPhase {
 
   /** Runs until the client quits; throws when the connection breaks. */
   void run() throws PacketChannel.Closed {
+    try {
+      answerCommands();
+    } finally {
+      prepared.closeCursors();
+    }
+  }
+
+  private void answerCommands() throws PacketChannel.Closed {
     while (!ended && !session.killed()) {
       PacketFramer.Packet packet =
           channel.read(

@@ -1,18 +1,24 @@
 package io.polarj.sql.protocol;
 
+import io.polarj.platform.spill.SpillException;
+import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
-import java.util.ArrayDeque;
+import io.polarj.sql.spill.RowQueue;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The rows of a statement executed with a server-side cursor, kept until they are fetched. */
-final class CursorRows implements ResultSink {
-  private final ArrayDeque<Object[]> rows = new ArrayDeque<>();
+final class CursorRows implements ResultSink, AutoCloseable {
+  private final RowQueue rows;
   private List<ResultColumn> columns;
   private long affected;
   private long lastInsertId;
   private String info = "";
+
+  CursorRows(RowQueue rows) {
+    this.rows = rows;
+  }
 
   @Override
   public void columns(List<ResultColumn> resultColumns) {
@@ -40,7 +46,11 @@ final class CursorRows implements ResultSink {
   }
 
   Object[] poll() {
-    return rows.poll();
+    try {
+      return rows.poll();
+    } catch (SpillException e) {
+      throw EngineErrors.translated(e);
+    }
   }
 
   boolean isEmpty() {
@@ -57,5 +67,10 @@ final class CursorRows implements ResultSink {
 
   String info() {
     return info;
+  }
+
+  @Override
+  public void close() {
+    rows.close();
   }
 }

@@ -86,14 +86,17 @@ final class PreparedHandle {
     return cursor;
   }
 
+  /** Closes the previous cursor. {@code rows} may be null. */
   void cursor(CursorRows rows) {
-    cursor = rows;
+    try (CursorRows _ = cursor) {
+      cursor = rows;
+    }
   }
 
   /** COM_STMT_RESET. */
   void reset() {
     Arrays.fill(longData, null);
     longDataError = null;
-    cursor = null;
+    cursor(null);
   }
 }

@@ -100,14 +100,20 @@ final class PreparedStatements {
   }
 
   private void executeWithCursor(PreparedHandle handle, Object[] parameters) {
-    CursorRows rows = new CursorRows();
-    measured.execute(handle, parameters, rows);
+    CursorRows rows = new CursorRows(executor.newCursorRows());
+    try {
+      measured.execute(handle, parameters, rows);
+      handle.cursor(rows.columns() == null ? null : rows);
+    } finally {
+      if (handle.cursor() == null) {
+        rows.close();
+      }
+    }
     if (rows.columns() == null) {
       session.rowCount(rows.affected());
       reply.ok(session, rows.affected(), rows.lastInsertId(), 0, rows.info());
       return;
     }
-    handle.cursor(rows);
     reply.out().begin().writeLengthEncoded(rows.columns().size()).end();
     for (ResultColumn column : rows.columns()) {
       reply.column(session, column);
@@ -171,12 +177,18 @@ final class PreparedStatements {
 
   /** No answer. */
   void close(PacketReader in) {
-    if (in.remaining() >= Integer.BYTES) {
-      handles.remove(in.readInt());
+    PreparedHandle handle = in.remaining() < Integer.BYTES ? null : handles.remove(in.readInt());
+    if (handle != null) {
+      handle.cursor(null);
     }
   }
 
+  void closeCursors() {
+    handles.values().forEach(handle -> handle.cursor(null));
+  }
+
   void clear() {
+    closeCursors();
     handles.clear();
     executor.deallocateAll();
   }

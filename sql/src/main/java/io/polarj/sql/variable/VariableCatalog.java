@@ -23,6 +23,7 @@ public final class VariableCatalog {
       Stream.of(
               Variables.ALL,
               CharsetVariables.ALL,
+              QueryVariables.ALL,
               ReplicationVariables.ALL,
               SlowLogVariables.ALL,
               TableVariables.ALL,

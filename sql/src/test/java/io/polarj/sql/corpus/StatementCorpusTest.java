@@ -18,8 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Every file of {@code statements/} runs against a whole server, once as text and once prepared,
- * and each statement must be answered as the file says. See {@link Example} for the format, {@link
- * CompareServers} for how answers get there.
+ * and each statement must be answered as the file says. The prepared run has no work memory, so
+ * every buffer spills. See {@link Example} for the format, {@link CompareServers} for how answers
+ * get there.
  */
 class StatementCorpusTest {
   @TempDir static Path directory;
@@ -53,6 +54,7 @@ class StatementCorpusTest {
   }
 
   private static void run(Path file, boolean prepared) throws Exception {
+    server.define("polarj_work_memory", prepared ? 0L : 1L << 28);
     List<String> wrong = new ArrayList<>();
     String url = "jdbc:mariadb://127.0.0.1:" + server.port() + "/";
     try (Answers answers = new Answers(url, "user=root", CompareServers.database(file), prepared)) {

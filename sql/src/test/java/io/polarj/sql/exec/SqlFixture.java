@@ -1,10 +1,11 @@
 package io.polarj.sql.exec;
 
 import io.polarj.engine.api.Engine;
+import io.polarj.platform.spill.SpillSpace;
 import io.polarj.sql.exec.memory.TestSession;
-import io.polarj.sql.expr.StatementMemory;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.spill.MemoryPool;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -69,12 +70,12 @@ final class SqlFixture {
   final TestSession session;
 
   SqlFixture(Engine engine) {
-    this(engine, StatementMemory.Budget.ofHeap());
+    this(engine, MemoryPool.HEAP);
   }
 
-  SqlFixture(Engine engine, StatementMemory.Budget memory) {
+  SqlFixture(Engine engine, MemoryPool memory) {
     this.engine = engine;
-    this.sql = new SqlEngine(engine, ServerInfo.NONE, memory);
+    this.sql = new SqlEngine(engine, ServerInfo.NONE, memory, SpillSpace.inSystemDirectory());
     if (!engine.catalog().schemaExists("test")) {
       engine.createSchema("test");
     }

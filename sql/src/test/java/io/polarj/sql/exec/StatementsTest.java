@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.memory.MemoryEngine;
-import io.polarj.sql.expr.StatementMemory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class StatementsTest {
   private MemoryEngine engine;
@@ -43,29 +40,6 @@ class StatementsTest {
     assertThat(db.query("SELECT name, n FROM t WHERE id = 1")).isEqualTo("two|11");
     assertThat(db.run("DELETE FROM t WHERE name = 'two' LIMIT 1").affected).isEqualTo(1);
     assertThat(db.query("SELECT COUNT(*) FROM t")).isEqualTo("1");
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "SELECT * FROM t a, t b, t c ORDER BY a.v + b.v + c.v",
-        "SELECT a.v, b.v, c.v, COUNT(*) FROM t a, t b, t c GROUP BY a.v, b.v, c.v",
-        "SELECT DISTINCT a.v, b.v, c.v FROM t a, t b, t c",
-        "SELECT a.v, b.v, c.v FROM t a, t b, t c UNION SELECT 1, 2, 3",
-        "SELECT COUNT(*) FROM (SELECT a.v + b.v + c.v n FROM t a, t b, t c) x"
-            + " JOIN (SELECT a.v * b.v + c.v n FROM t a, t b, t c) y USING (n)",
-        "SELECT 1 FROM t WHERE v IN (SELECT a.v + b.v * 100 + c.v * 10000 FROM t a, t b, t c)"
-      })
-  void statementThatNeedsTooMuchMemoryFailsAlone(String sql) {
-    StatementMemory.Budget memory = new StatementMemory.Budget(3 << 20);
-    db = new SqlFixture(new MemoryEngine(), memory);
-    db.run("CREATE TABLE t (id INT PRIMARY KEY, v INT)");
-    for (int i = 0; i < 60; i++) {
-      db.run("INSERT INTO t VALUES (" + i + ", " + i + ")");
-    }
-    fails(sql, 1038, "Out of sort memory");
-    assertThat(memory.used()).isZero();
-    assertThat(db.query("SELECT v FROM t ORDER BY v DESC LIMIT 1")).isEqualTo("59");
   }
 
   @Test

@@ -78,6 +78,11 @@ public final class ServerFixture implements AutoCloseable {
     }
   }
 
+  /** Sets a global variable as the server's settings do, without the range check of SET. */
+  public void define(String variable, Object value) {
+    services.globals().define(variable, value);
+  }
+
   public int port() {
     return port;
   }

@@ -1,0 +1,155 @@
+package io.polarj.sql.spill;
+
+import io.polarj.platform.spill.SpillSpace;
+import io.polarj.sql.monitor.StatusCounter;
+import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.variable.QueryVariables;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The memory and temporary files of one statement, cursor or parallel worker. Operators release
+ * theirs when they close; closing this object releases whatever an error left behind. One thread at
+ * a time.
+ */
+public final class StatementMemory implements AutoCloseable {
+  /** Memory comes from the pool in steps, so that most rows do not touch shared state. */
+  private static final long STEP_BYTES = 32 << 10;
+
+  /** A buffer may reach this size however busy the pool is. */
+  private static final long GUARANTEED_BYTES = 64 << 10;
+
+  /** A cursor can stay open for long, so it keeps little in memory. */
+  private static final long CURSOR_BYTES = 1 << 20;
+
+  /** A collection that has temporary files. */
+  interface Spilled {
+    void close();
+  }
+
+  private final MemoryPool pool;
+  private final SpillSpace space;
+  private final SessionContext session;
+  private final long bufferLimitBytes;
+  private Set<Spilled> spilled;
+  private long takenBytes;
+  private long usedBytes;
+  private long spills;
+  private boolean closed;
+
+  private StatementMemory(
+      MemoryPool pool, SpillSpace space, SessionContext session, long bufferLimitBytes) {
+    this.pool = pool;
+    this.space = space;
+    this.session = session;
+    this.bufferLimitBytes = bufferLimitBytes;
+  }
+
+  public static StatementMemory ofStatement(
+      MemoryPool pool, SpillSpace space, SessionContext session) {
+    return new StatementMemory(pool, space, session, session.variable(QueryVariables.WORK_MEMORY));
+  }
+
+  public static StatementMemory ofCursor(
+      MemoryPool pool, SpillSpace space, SessionContext session) {
+    return new StatementMemory(
+        pool, space, session, Math.min(CURSOR_BYTES, session.variable(QueryVariables.WORK_MEMORY)));
+  }
+
+  /** For expressions that run outside a statement's plan. It never spills and needs no closing. */
+  public static StatementMemory unlimited(SessionContext session) {
+    return new StatementMemory(new MemoryPool(Long.MAX_VALUE), null, session, Long.MAX_VALUE);
+  }
+
+  /** A separate account with the same limits, for another thread. */
+  public StatementMemory fork(SessionContext workerSession) {
+    return new StatementMemory(pool, space, workerSession, bufferLimitBytes);
+  }
+
+  public Reservation newReservation() {
+    return new Reservation(this);
+  }
+
+  public long usedBytes() {
+    return usedBytes;
+  }
+
+  /** How many times a collection has moved to disk. */
+  public long spills() {
+    return spills;
+  }
+
+  boolean tryUse(long bytes, long bufferBytes) {
+    if (bufferBytes > bufferLimitBytes) {
+      return false;
+    }
+    if (bufferBytes > GUARANTEED_BYTES && usedBytes + bytes > takenBytes) {
+      long more = shortfall(bytes);
+      if (!pool.tryTake(more, bufferBytes)) {
+        return false;
+      }
+      takenBytes += more;
+    }
+    use(bytes);
+    return true;
+  }
+
+  void use(long bytes) {
+    if (closed) {
+      throw new IllegalStateException("the statement has ended");
+    }
+    if (usedBytes + bytes > takenBytes) {
+      long more = shortfall(bytes);
+      pool.take(more);
+      takenBytes += more;
+    }
+    usedBytes += bytes;
+  }
+
+  private long shortfall(long bytes) {
+    return Math.max(STEP_BYTES, usedBytes + bytes - takenBytes);
+  }
+
+  void release(long bytes) {
+    usedBytes -= bytes;
+    if (!closed && takenBytes - usedBytes > 2 * STEP_BYTES) {
+      pool.release(takenBytes - usedBytes - STEP_BYTES);
+      takenBytes = usedBytes + STEP_BYTES;
+    }
+  }
+
+  /** Registers a collection that is about to create files. */
+  SpillSpace beginSpill(Spilled collection) {
+    if (spilled == null) {
+      spilled = new HashSet<>();
+    }
+    spilled.add(collection);
+    spills++;
+    session.count(StatusCounter.POLARJ_SPILLS);
+    return space;
+  }
+
+  void endSpill(Spilled collection) {
+    spilled.remove(collection);
+  }
+
+  void checkInterrupted() {
+    session.checkInterrupted();
+  }
+
+  @Override
+  public void close() {
+    try {
+      if (spilled != null) {
+        List.copyOf(spilled).forEach(Spilled::close);
+      }
+    } finally {
+      if (takenBytes > 0) {
+        pool.release(takenBytes);
+      }
+      takenBytes = 0;
+      closed = true;
+    }
+  }
+}
