@@ -1,7 +1,9 @@
 package io.polarj.engine.api;
 
+import io.polarj.engine.error.EngineException.DuplicateKey;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -61,6 +63,15 @@ public interface Table {
 
   /** Deletes the row that was read under an exclusive lock by this transaction. */
   void delete(Transaction transaction, Row current);
+
+  /**
+   * Begins a statement's changes. A deferred insert can find that another transaction has inserted
+   * its key in the meantime. The row is then discarded and reported to {@code onLateDuplicate},
+   * which may throw to fail the statement.
+   */
+  default RowBatch batch(Transaction transaction, Consumer<DuplicateKey> onLateDuplicate) {
+    return RowBatch.immediate(this, transaction);
+  }
 
   /**
    * Reserves {@code count} successive AUTO_INCREMENT values and returns the first. Never given

@@ -38,10 +38,10 @@ final class LoserRollback implements AutoCloseable {
   private void run() {
     try {
       for (UndoSegments.Loser loser : losers) {
-        if (stopped) {
+        if (stopped || !transactions.rollBackLoser(loser)) {
+          stopped = true;
           throw new IllegalStateException("the engine was closed during rollback");
         }
-        transactions.rollBackLoser(loser);
       }
       LOG.info("rolled back {} transactions that a crash left", losers.size());
       done.complete(null);

@@ -39,7 +39,16 @@ public final class RowLocks implements LeafListener {
   private enum Intent {
     TRY,
     WAIT,
-    WRITE
+    TRY_WRITE,
+    WRITE;
+
+    boolean writes() {
+      return this == TRY_WRITE || this == WRITE;
+    }
+
+    boolean queues() {
+      return this == WAIT || this == WRITE;
+    }
   }
 
   private final Map<Long, PageLocks> pages = new ConcurrentHashMap<>(1024);
@@ -81,6 +90,11 @@ public final class RowLocks implements LeafListener {
     return request(holder, target, mode, Intent.WRITE) != Outcome.BLOCKED;
   }
 
+  /** As {@link #mayWrite}, but a conflict queues nothing. */
+  public boolean mayWriteNow(RowLockHolder holder, LockTarget target, RowLockMode mode) {
+    return request(holder, target, mode, Intent.TRY_WRITE) != Outcome.BLOCKED;
+  }
+
   private Outcome request(
       RowLockHolder holder, LockTarget target, RowLockMode mode, Intent intent) {
     boolean implicit =
@@ -89,7 +103,7 @@ public final class RowLocks implements LeafListener {
     if (own && (mode.bits & LockBits.GAP) == 0) {
       return Outcome.GRANTED;
     }
-    if (intent == Intent.WRITE && !implicit && !pages.containsKey(target.pageId())) {
+    if (intent.writes() && !implicit && !pages.containsKey(target.pageId())) {
       return Outcome.GRANTED;
     }
     while (true) {
@@ -128,13 +142,13 @@ public final class RowLocks implements LeafListener {
     boolean needsRecord = (missing & LockBits.RECORD) != 0;
     if ((needsRecord || mode == RowLockMode.INSERT_INTENTION)
         && page.blocks(holder, target.slot(), mode)) {
-      if (intent != Intent.TRY) {
+      if (intent.queues()) {
         holder.queued = new RowWait(holder, mode, page, target);
         page.enqueue(holder.queued);
       }
       return Outcome.BLOCKED;
     }
-    if (intent == Intent.WRITE) {
+    if (intent.writes()) {
       return Outcome.GRANTED;
     }
     page.grant(holder, target.slot(), missing);

@@ -5,6 +5,7 @@ import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
+import io.polarj.engine.api.RowBatch;
 import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
@@ -12,12 +13,14 @@ import io.polarj.engine.btree.TreeCursor;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.error.EngineException.DuplicateKey;
 import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.Transactions;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -34,6 +37,7 @@ public final class EngineTable implements Table {
   }
 
   private final TableData table;
+  private final Transactions transactions;
   private final VersionReader reader;
   private final RowWriter writer;
   private final RowCounts counts;
@@ -44,6 +48,7 @@ public final class EngineTable implements Table {
   public EngineTable(
       TableData table, Transactions transactions, Definitions definitions, RowCounts counts) {
     this.table = table;
+    this.transactions = transactions;
     this.reader = new VersionReader(table, transactions, definitions);
     this.writer = new RowWriter(table);
     this.counts = counts;
@@ -82,6 +87,7 @@ public final class EngineTable implements Table {
   }
 
   private void beginRead(EngineTransaction transaction, ReadMode mode) {
+    transaction.writeDeferred(table.id());
     if (mode.lock() == LockMode.NONE) {
       return;
     }
@@ -149,6 +155,9 @@ public final class EngineTable implements Table {
     EngineTransaction own = engine(transaction);
     beginRead(own, mode);
     IndexTree tree = table.index(index);
+    if (tree != table.clustered() && (mode.lock() != LockMode.NONE || own.readsUncommitted())) {
+      own.observeEntries(table.id());
+    }
     long snapshot = mode.lock() == LockMode.NONE ? snapshot(own, tree) : 0;
     KeyBounds bounds = tree.codec().bounds(range);
     if (bounds.empty()) {
@@ -184,22 +193,54 @@ public final class EngineTable implements Table {
   @Override
   public void insert(Transaction transaction, Object[] row, LockMode onDuplicate) {
     writer.insert(writing(transaction), row, onDuplicate);
-    counts.inserted.increment();
-    changedRows.increment();
+    count(counts.inserted);
   }
 
   @Override
   public void update(Transaction transaction, Row current, Object[] row) {
     writer.update(writing(transaction), versioned(current), row);
-    counts.updated.increment();
-    changedRows.increment();
+    count(counts.updated);
   }
 
   @Override
   public void delete(Transaction transaction, Row current) {
     writer.delete(writing(transaction), versioned(current));
-    counts.deleted.increment();
+    count(counts.deleted);
+  }
+
+  private void count(LongAdder kind) {
+    kind.increment();
     changedRows.increment();
+  }
+
+  @Override
+  public RowBatch batch(Transaction transaction, Consumer<DuplicateKey> onLateDuplicate) {
+    BulkWriter bulk =
+        new BulkWriter(table, writer, transactions, writing(transaction), onLateDuplicate);
+    return new RowBatch() {
+      @Override
+      public void insert(Object[] row) {
+        bulk.insert(row);
+        count(counts.inserted);
+      }
+
+      @Override
+      public void update(Row current, Object[] row) {
+        bulk.update(versioned(current), row);
+        count(counts.updated);
+      }
+
+      @Override
+      public void delete(Row current) {
+        bulk.delete(versioned(current));
+        count(counts.deleted);
+      }
+
+      @Override
+      public void finish() {
+        bulk.finish();
+      }
+    };
   }
 
   private EngineTransaction writing(Transaction transaction) {

@@ -1,6 +1,8 @@
 package io.polarj.engine.table;
 
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.trx.BytePatch;
+import io.polarj.engine.trx.UndoRecord;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -36,6 +38,27 @@ final class Version {
 
   static boolean deleted(byte[] version) {
     return (version[FLAGS] & DELETED) != 0;
+  }
+
+  /** Whether both exist and are the same version of a row. */
+  static boolean same(byte[] a, byte[] b) {
+    return a != null && b != null && pointer(a) == pointer(b) && trx(a) == trx(b);
+  }
+
+  /** The version that the undo record restores, or null before an insert. */
+  static byte[] before(byte[] version, UndoRecord undo) {
+    long trx = undo.previousTrx();
+    return switch (undo.kind()) {
+      case INSERT -> null;
+      case UPDATE -> of(trx, undo.previousPointer(), undo.previousFlags(), undo.before());
+      case DELETE -> withHeader(version, trx, undo.previousPointer(), undo.previousFlags());
+      case PATCH ->
+          stamp(
+              checked(BytePatch.apply(undo.before(), version)),
+              trx,
+              undo.previousPointer(),
+              undo.previousFlags());
+    };
   }
 
   static byte[] checked(byte[] version) {

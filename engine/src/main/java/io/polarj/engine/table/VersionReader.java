@@ -44,18 +44,7 @@ final class VersionReader {
     if (undo == null || undo.tableId() != table.id() || !Arrays.equals(undo.key(), key)) {
       throw lost(trx, snapshot);
     }
-    return switch (undo.kind()) {
-      case INSERT -> null;
-      case UPDATE ->
-          Version.of(
-              undo.previousTrx(),
-              undo.previousPointer(),
-              undo.previousFlags(),
-              undo.previousColumns());
-      case DELETE ->
-          Version.withHeader(
-              version, undo.previousTrx(), undo.previousPointer(), undo.previousFlags());
-    };
+    return Version.before(version, undo);
   }
 
   private EngineException lost(long trx, long snapshot) {

@@ -11,6 +11,9 @@ import io.polarj.engine.lock.KeyRangeLocks;
 import io.polarj.engine.lock.LockOwner;
 import io.polarj.engine.lock.MetadataMode;
 import io.polarj.engine.lock.RowLockHolder;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -37,6 +40,9 @@ public final class EngineTransaction implements Transaction {
   private boolean readNewest;
   private long commitLsn;
   private int statements;
+  private DeferredWrites deferred;
+  private boolean writingDeferred;
+  private Set<Long> observedTables = Set.of();
 
   EngineTransaction(Transactions shared, IsolationLevel isolation, boolean readOnly) {
     this.shared = shared;
@@ -144,6 +150,7 @@ public final class EngineTransaction implements Transaction {
   @Override
   public Savepoint savepoint() {
     requireActive();
+    writeDeferred();
     return new Point(this, lease == null ? 0 : lease.segment().end(), owner.metadata().count());
   }
 
@@ -152,6 +159,9 @@ public final class EngineTransaction implements Transaction {
     requireActive();
     if (!(savepoint instanceof Point point) || point.of != this) {
       throw new IllegalArgumentException("a savepoint of another transaction");
+    }
+    if (!writingDeferred) {
+      discardDeferred();
     }
     if (lease == null) {
       // mysqldump relies on this to let DDL run on the tables that it has finished.
@@ -178,6 +188,10 @@ public final class EngineTransaction implements Transaction {
   @Override
   public void commit() {
     requireOpen();
+    if (deferred != null) {
+      rollBackWhole();
+      throw new IllegalStateException("a statement did not finish its row changes");
+    }
     long newest = shared.table().newestEnd();
     try {
       if (lease != null) {
@@ -210,6 +224,7 @@ public final class EngineTransaction implements Transaction {
   }
 
   private void rollBackWhole() {
+    discardDeferred();
     try {
       if (lease != null) {
         shared.undoTo(lease, lease.start());
@@ -227,6 +242,7 @@ public final class EngineTransaction implements Transaction {
     open.set(false);
     closeSnapshot();
     shared.rowLocks().releaseAll(lockHolder);
+    observedTables.forEach(shared.entryGates()::removeObserver);
     shared.metadataLocks().releaseAll(owner);
   }
 
@@ -403,5 +419,86 @@ public final class EngineTransaction implements Transaction {
     long position = shared.undoLog().append(lease.segment(), record);
     lease.added(position);
     return position;
+  }
+
+  /** Writes undo records page by page, and returns their roll pointers. */
+  public long[] writeUndo(List<UndoRecord> records) {
+    long[] positions = new long[records.size()];
+    int[] count = {0};
+    shared
+        .undoLog()
+        .appendAll(
+            lease.segment(),
+            records,
+            position -> {
+              lease.added(position);
+              positions[count[0]++] = position;
+            });
+    return positions;
+  }
+
+  /** Registers changes that are not yet written. Those of another table are written first. */
+  public void defer(DeferredWrites writes) {
+    if (!writes.equals(deferred)) {
+      writeDeferred();
+      deferred = writes;
+    }
+  }
+
+  boolean hasDeferredWrites() {
+    return deferred != null && !writingDeferred;
+  }
+
+  /** Writes the deferred changes if they belong to that table. */
+  public void writeDeferred(long tableId) {
+    if (deferred != null && deferred.tableId() == tableId) {
+      writeDeferred();
+    }
+  }
+
+  void writeDeferred() {
+    if (hasDeferredWrites()) {
+      try {
+        whileWritingDeferred(deferred::write);
+      } finally {
+        deferred = null;
+      }
+    }
+  }
+
+  /** Runs work that writes deferred changes. Its own savepoints and lock waits write nothing. */
+  public void whileWritingDeferred(Runnable work) {
+    writingDeferred = true;
+    try {
+      work.run();
+    } finally {
+      writingDeferred = false;
+    }
+  }
+
+  private void discardDeferred() {
+    if (deferred != null) {
+      deferred.discard();
+      deferred = null;
+    }
+  }
+
+  public boolean readsUncommitted() {
+    return readsUncommitted;
+  }
+
+  /** To be called before locking, or reading uncommitted, secondary entries: {@link EntryGates}. */
+  public void observeEntries(long tableId) {
+    if (!observedTables.contains(tableId)) {
+      observedTables = new HashSet<>(observedTables);
+      observedTables.add(tableId);
+      shared.entryGates().addObserver(tableId);
+    }
+    shared.entryGates().applyQueues(tableId);
+  }
+
+  public boolean othersObserveEntries(long tableId) {
+    int observers = shared.entryGates().observers(tableId);
+    return observers > 1 || (observers == 1 && !observedTables.contains(tableId));
   }
 }

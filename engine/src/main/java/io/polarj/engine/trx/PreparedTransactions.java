@@ -177,7 +177,13 @@ public final class PreparedTransactions implements XaBranches {
         entry != null && entry.kind() == UndoLayout.KIND_LOCKS;
         entry = undo.backward(entry.position(), found.start())) {
       PrepareRecord.decodeLocks(entry.body())
-          .forEach(lock -> locks.restore(indexes.apply(lock), lock));
+          .forEach(lock -> {
+            LockedIndex index = indexes.apply(lock);
+            if (!index.def().primary()) {
+              transaction.observeEntries(lock.tableId());
+            }
+            locks.restore(index, lock);
+          });
     }
     reserve(record.xid());
     prepared.put(record.xid(), new Branch(transaction, last.position()));

@@ -2,7 +2,9 @@ package io.polarj.engine.trx;
 
 import io.polarj.engine.api.PurgeStatus;
 import io.polarj.engine.error.EngineException;
+import java.util.OptionalInt;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -14,7 +16,11 @@ import org.slf4j.LoggerFactory;
  * transaction's end LSN is at most the bound: the oldest snapshot here, and what {@code
  * remoteBound} tells of the replicas'. Order across segments does not matter: a version chain never
  * leads a reader into the undo of a transaction it sees. While there is no room for redo only the
- * files of dropped tables go. Own thread; {@link #runOnce} from any.
+ * files of dropped tables go.
+ *
+ * <p>Work proceeds in batches, and the undo of each is freed at once. Purge can therefore stop
+ * within a large transaction, and resumes there after a restart. Own thread; {@link #runOnce} from
+ * any.
  */
 public final class Purge implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Purge.class);
@@ -25,6 +31,10 @@ public final class Purge implements AutoCloseable {
   private final RowChanges changes;
   private final Thread thread;
   private final PurgeHorizon horizon = new PurgeHorizon();
+
+  /** Held for one batch. It is fair, so that {@link #paused} gets its turn. */
+  private final ReentrantLock turn = new ReentrantLock(true);
+
   private volatile LongSupplier remoteBound = () -> Long.MAX_VALUE;
   private volatile Runnable afterRound = () -> {};
   private volatile boolean idle;
@@ -103,33 +113,38 @@ public final class Purge implements AutoCloseable {
   }
 
   /** Does something while nothing is purged. */
-  public synchronized <T> T paused(Supplier<T> action) {
-    return action.get();
+  public <T> T paused(Supplier<T> action) {
+    turn.lock();
+    try {
+      return action.get();
+    } finally {
+      turn.unlock();
+    }
   }
 
   /** Purges what can be; returns how many transactions' undo that was. */
-  public synchronized int runOnce() {
+  public int runOnce() {
+    long limit = paused(this::advanceBound);
+    int purged = 0;
+    for (OptionalInt batch; (batch = paused(() -> purgeBatch(limit))).isPresent(); ) {
+      purged += batch.getAsInt();
+    }
+    turn.lock();
+    try {
+      transactions.table().prune(limit);
+      afterRound.run();
+    } finally {
+      turn.unlock();
+    }
+    return purged;
+  }
+
+  private long advanceBound() {
     // Read first: replication registers its hold with the horizon before it lifts the bound.
     LongSupplier applied = remoteBound;
     long limit = Math.min(advanceHorizon(), applied.getAsLong());
     bound = Math.max(bound, limit);
-    int purged = 0;
-    for (UndoSegment segment : transactions.segments().all()) {
-      for (UndoSegment.Group group = segment.purgeable(limit);
-          group != null && !stopped && !transactions.log().lacksRoom();
-          group = segment.purgeable(limit)) {
-        if (limit > loggedBound) {
-          transactions.logPurge(limit);
-          loggedBound = limit;
-        }
-        purge(segment, group, limit);
-        segment.purged();
-        purged++;
-      }
-    }
-    transactions.table().prune(limit);
-    afterRound.run();
-    return purged;
+    return limit;
   }
 
   private long advanceHorizon() {
@@ -139,20 +154,25 @@ public final class Purge implements AutoCloseable {
     return horizon.advance(local, snapshots.current(), System.nanoTime());
   }
 
-  private void purge(UndoSegment segment, UndoSegment.Group group, long limit) {
-    UndoLog log = transactions.undoLog();
-    long at = group.start();
-    for (UndoLog.Entry entry = log.forward(at, true);
-        entry != null && !entry.isEnd();
-        entry = log.forward(at, true)) {
-      UndoRecord record = entry.record();
-      if (record != null) {
-        changes.purge(record, group.undone(), limit);
-      }
-      log.purged(entry);
-      at = entry.next();
+  /**
+   * Returns the number of transactions finished, or nothing if there is no work or it must wait.
+   */
+  private OptionalInt purgeBatch(long limit) {
+    PurgeBatch batch = new PurgeBatch(transactions.undoLog(), transactions.segments().all(), limit);
+    if (batch.records() == 0 || yields()) {
+      return OptionalInt.empty();
     }
-    log.freeBefore(segment, group.end());
+    if (limit > loggedBound) {
+      transactions.logPurge(limit);
+      loggedBound = limit;
+    }
+    return changes.purge(batch.changes(), limit, this::yields)
+        ? OptionalInt.of(batch.release())
+        : OptionalInt.empty();
+  }
+
+  private boolean yields() {
+    return stopped || transactions.log().closing() || transactions.log().lacksRoom();
   }
 
   /** Lets the thread stop soon. */

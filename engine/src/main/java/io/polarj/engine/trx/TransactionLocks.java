@@ -40,7 +40,8 @@ public final class TransactionLocks {
    * latch and calls {@link #resolveConflict}.
    */
   public boolean lock(LockTarget target, RowLockMode mode, LockWait onConflict) {
-    RowLocks.Outcome outcome = table.lock(holder, target, mode, onConflict == LockWait.WAIT);
+    boolean queue = onConflict == LockWait.WAIT && !transaction.hasDeferredWrites();
+    RowLocks.Outcome outcome = table.lock(holder, target, mode, queue);
     if (outcome == RowLocks.Outcome.ACQUIRED) {
       if (!transaction.isolation().locksGaps()) {
         if (releasable.size() == MAX_RELEASABLE) {
@@ -67,13 +68,22 @@ public final class TransactionLocks {
     return table.mayWrite(holder, target, mode);
   }
 
+  /** See {@link RowLocks#mayWriteNow}. */
+  public boolean mayWriteNow(LockTarget target, RowLockMode mode) {
+    return table.mayWriteNow(holder, target, mode);
+  }
+
   /** Returns true if the caller should repeat its request, false if it should skip the record. */
   public boolean resolveConflict(LockedIndex index, LockWait onConflict) {
     return switch (onConflict) {
       case SKIP_LOCKED -> false;
       case NOWAIT -> throw new EngineException.LockNotAvailable("a row of " + index.table().name());
       case WAIT -> {
-        await();
+        if (transaction.hasDeferredWrites()) {
+          transaction.writeDeferred(); // Nothing was queued. The repeated request will be.
+        } else {
+          await();
+        }
         yield true;
       }
     };

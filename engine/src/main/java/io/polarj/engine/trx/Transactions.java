@@ -15,6 +15,7 @@ import java.nio.ByteOrder;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,7 @@ public final class Transactions {
   private final WaitForGraph waitForGraph = new WaitForGraph();
   private final RowLocks rowLocks;
   private final MetadataLocks metadataLocks = new MetadataLocks(waitForGraph);
+  private final EntryGates entryGates = new EntryGates();
   private final UndoLog undoLog;
   private final UndoSegments segments;
   private final CommitLog log;
@@ -133,6 +135,15 @@ public final class Transactions {
     return metadataLocks;
   }
 
+  public EntryGates entryGates() {
+    return entryGates;
+  }
+
+  /** Returns when more may be written. Throws {@code NoSpace} if that takes too long. */
+  public void awaitSpace() {
+    log.awaitRoom();
+  }
+
   public UndoLog undoLog() {
     return undoLog;
   }
@@ -205,14 +216,23 @@ public final class Transactions {
 
   /** Undoes the newest changes of the lease down to a position. */
   void undoTo(UndoLease lease, long limit) {
+    undoTo(lease, limit, () -> false);
+  }
+
+  /** Returns false if it was stopped. */
+  private boolean undoTo(UndoLease lease, long limit, BooleanSupplier stopped) {
     UndoSegment segment = lease.segment();
     for (UndoLog.Entry entry = undoLog.backward(segment.end(), limit);
         entry != null && !entry.isEnd();
         entry = undoLog.backward(entry.position(), limit)) {
+      if (stopped.getAsBoolean()) {
+        return false;
+      }
       if (entry.isRowChange()) {
         undo(entry);
       }
     }
+    return true;
   }
 
   /**
@@ -236,13 +256,19 @@ public final class Transactions {
     }
   }
 
-  /** Rolls back a transaction that a crash left unfinished, and ends it. */
-  public void rollBackLoser(UndoSegments.Loser loser) {
+  /**
+   * Rolls back a transaction that a crash left unfinished, and ends it. Returns false if the engine
+   * began to close first. The next start then repeats the rollback.
+   */
+  public boolean rollBackLoser(UndoSegments.Loser loser) {
     UndoLease lease = new UndoLease(loser.segment(), loser.start(), loser.records());
-    undoTo(lease, loser.start());
+    if (!undoTo(lease, loser.start(), log::closing)) {
+      return false;
+    }
     end(loser.trxId(), lease, true);
     rowLocks.releaseAll(rowLocks.writer(loser.trxId()));
     signalEnd();
+    return true;
   }
 
   /**

@@ -17,7 +17,7 @@ import io.polarj.engine.page.PageLayout;
  *   64 records
  * record:
  *   u16 length, u8 kind, u8 flags, u64 transaction id, body, u16 length again
- *   kind 1..3: a row change, see UndoRecord; flag 1: the body is elsewhere,
+ *   kind 1..4: a row change, see UndoRecord; flag 1: the body is elsewhere,
  *              here {u32 bytes, u32 first page}; purge frees the pages from the first on, so
  *              a chain that is shorter (0xffffffff: no page) is one that is purged
  *   kind 12:   explicit row locks of a prepared transaction, see PrepareRecord

@@ -14,7 +14,9 @@ import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageType;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.List;
 import java.util.Set;
+import java.util.function.LongConsumer;
 
 /**
  * Reads and writes undo records. See {@link UndoLayout} for the format. Reading: any thread, on a
@@ -78,6 +80,51 @@ public final class UndoLog {
     }
   }
 
+  /** Appends records with one mtr per page, and reports their positions in order. */
+  void appendAll(UndoSegment segment, List<UndoRecord> records, LongConsumer positions) {
+    ByteBuffer run = ByteBuffer.allocate(PageLayout.PAGE_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    for (UndoRecord record : records) {
+      byte[] body = record.encode();
+      int end = segment.used + run.position() + UndoLayout.FRAME + body.length;
+      if (end + UndoLayout.END_BYTES <= PageLayout.PAGE_BYTES) {
+        frame(run, record.kind().code, 0, record.trxId(), body);
+      } else {
+        appendRun(segment, run, positions);
+        positions.accept(append(segment, record.kind().code, record.trxId(), body));
+      }
+    }
+    appendRun(segment, run, positions);
+  }
+
+  /** Writes framed records that fit into the last page, and empties the buffer. */
+  private void appendRun(UndoSegment segment, ByteBuffer run, LongConsumer positions) {
+    int start = segment.used;
+    int length = run.position();
+    if (length == 0) {
+      return;
+    }
+    Mtr mtr = begin();
+    try {
+      PageRef page = fix(mtr, segment.lastPage, PageType.UNDO, Latch.EXCLUSIVE);
+      mtr.putBytes(page, start, run.array(), 0, length);
+      mtr.putShort(page, UndoLayout.USED, start + length);
+      segment.used = start + length;
+      mtr.commit();
+    } finally {
+      mtr.close();
+    }
+    for (int at = 0; at < length; at += run.getShort(at)) {
+      positions.accept(position(segment.lastPage, start + at));
+    }
+    run.clear();
+  }
+
+  private static void frame(ByteBuffer out, int kind, int flags, long trxId, byte[] body) {
+    short length = (short) (UndoLayout.FRAME + body.length);
+    out.putShort(length).put((byte) kind).put((byte) flags).putLong(trxId);
+    out.put(body).putShort(length);
+  }
+
   /** Changes the kind of a record in place, which needs no free space. */
   void changeKind(long position, int kind) {
     Mtr mtr = begin();
@@ -126,8 +173,7 @@ public final class UndoLog {
       page = appendPage(mtr, segment, page);
     }
     ByteBuffer record = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
-    record.putShort((short) length).put((byte) kind).put((byte) flags).putLong(trxId);
-    record.put(body).putShort((short) length);
+    frame(record, kind, flags, trxId, body);
     int at = segment.used;
     mtr.putBytes(page, at, record.array(), 0, length);
     mtr.putShort(page, UndoLayout.USED, at + length);
@@ -257,6 +303,10 @@ public final class UndoLog {
       return kind == UndoLayout.KIND_END;
     }
 
+    boolean hasLongBody() {
+      return (flags & UndoLayout.FLAG_LONG) != 0;
+    }
+
     long endLsn() {
       return ByteBuffer.wrap(body).order(ByteOrder.LITTLE_ENDIAN).getLong(1);
     }
@@ -297,7 +347,7 @@ public final class UndoLog {
   }
 
   private Entry whole(Entry entry) {
-    if ((entry.flags & UndoLayout.FLAG_LONG) == 0) {
+    if (!entry.hasLongBody()) {
       return entry;
     }
     return new Entry(
@@ -333,6 +383,9 @@ public final class UndoLog {
       try {
         PageRef page = fix(mtr, page(at), PageType.UNDO, Latch.SHARED);
         if (offset(at) < (page.getShort(UndoLayout.USED) & 0xffff)) {
+          if (offset(at) == PageLayout.BODY) {
+            prefetch(mtr, page.getInt(PageLayout.NEXT));
+          }
           Entry entry = entry(page, offset(at));
           if (!wholeBody) {
             return entry;
@@ -348,6 +401,13 @@ public final class UndoLog {
       } finally {
         mtr.commit();
       }
+    }
+  }
+
+  /** Only the next page of a stream is known, so read-ahead stays one page ahead. */
+  private void prefetch(Mtr mtr, int pageNo) {
+    if (pageNo != PageLayout.NO_PAGE) {
+      mtr.prefetch(new long[] {PageId.of(spaceId, pageNo)});
     }
   }
 
@@ -374,6 +434,7 @@ public final class UndoLog {
         }
         mtr.release(page);
         PageRef before = fix(mtr, previous, PageType.UNDO, Latch.SHARED);
+        prefetch(mtr, before.getInt(PageLayout.PREVIOUS));
         at = position(previous, before.getShort(UndoLayout.USED) & 0xffff);
       } finally {
         mtr.commit();
@@ -390,7 +451,7 @@ public final class UndoLog {
     }
     long at = segment.firstPosition();
     for (Entry entry = forward(at, false); entry != null; entry = forward(at, false)) {
-      if ((entry.flags & UndoLayout.FLAG_LONG) != 0) {
+      if (entry.hasLongBody()) {
         int body = ByteBuffer.wrap(entry.body).order(ByteOrder.LITTLE_ENDIAN).getInt(4);
         while (body != PageLayout.NO_PAGE && pages.add(body)) {
           body = next(body, PageType.OVERFLOW);
@@ -409,11 +470,8 @@ public final class UndoLog {
     }
   }
 
-  /** Frees what the record holds outside the stream; called once it is purged. */
+  /** Frees the long body of a record that has been purged. */
   void purged(Entry entry) {
-    if ((entry.flags & UndoLayout.FLAG_LONG) == 0) {
-      return;
-    }
     Mtr mtr = reading();
     int first;
     try {

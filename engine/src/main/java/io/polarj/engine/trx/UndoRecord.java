@@ -1,18 +1,19 @@
 package io.polarj.engine.trx;
 
 import io.polarj.engine.error.EngineException;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
- * What undoes one row change, and what leads a reader from a row version to the one before it.
- * Immutable.
+ * Undoes one row change, and leads a reader from a row version to the one before it. Immutable.
  *
  * <pre>
- * u64 table id
- * u16 key length, clustered key
+ * INSERT, UPDATE and DELETE:
+ *   u64 table id, u16 key length, clustered key
  * UPDATE and DELETE:
  *   u64 transaction id, u64 roll pointer, u8 flags of the version before
  * UPDATE:
@@ -20,9 +21,15 @@ import java.util.List;
  *   u16 count of entries that the change added, each {u64 index id, u16 length, key};
  *       a count of 0xffff is followed by the actual count as u32
  *   the columns of the version before
+ * PATCH, with all numbers as {@link Varint}:
+ *   table id, key length, clustered key
+ *   transaction id, roll pointer and flags of the version before
+ *   count of added entries, each {index id, length, key}; the same for delete-marked entries
+ *   the {@link BytePatch} from the new version to the one before
  * </pre>
  *
- * A DELETE only marked the row, so its columns are still those of the version before.
+ * @param before the previous columns of an UPDATE, or the patch of a PATCH. A DELETE has only
+ *     marked the row, so its columns are still those of the version before.
  */
 public record UndoRecord(
     Kind kind,
@@ -34,12 +41,16 @@ public record UndoRecord(
     int previousFlags,
     boolean indexesChanged,
     List<IndexEntry> added,
-    byte[] previousColumns) {
+    List<IndexEntry> removed,
+    byte[] before) {
   /** What was done. Codes are part of the format. */
   public enum Kind {
     INSERT(1),
+    /** An insert over a delete-marked row. In redo format 1, also every update. */
     UPDATE(2),
-    DELETE(3);
+    DELETE(3),
+    /** An update. */
+    PATCH(4);
 
     final int code;
 
@@ -52,6 +63,7 @@ public record UndoRecord(
         case 1 -> INSERT;
         case 2 -> UPDATE;
         case 3 -> DELETE;
+        case 4 -> PATCH;
         default -> throw new EngineException.Corruption("undo record of unknown kind " + code);
       };
     }
@@ -64,7 +76,8 @@ public record UndoRecord(
   private static final int LONG_COUNT = 0xffff;
 
   public static UndoRecord insert(long trxId, long tableId, byte[] key) {
-    return new UndoRecord(Kind.INSERT, trxId, tableId, key, 0, 0, 0, false, List.of(), NOTHING);
+    return new UndoRecord(
+        Kind.INSERT, trxId, tableId, key, 0, 0, 0, false, List.of(), List.of(), NOTHING);
   }
 
   public static UndoRecord delete(
@@ -79,19 +92,28 @@ public record UndoRecord(
         flags,
         true,
         List.of(),
+        List.of(),
         NOTHING);
   }
 
+  /**
+   * Whether the change may have left delete marks. {@code undone}: it may have been rolled back.
+   */
+  boolean needsPurge(boolean undone) {
+    return kind == Kind.INSERT ? undone : indexesChanged;
+  }
+
   byte[] encode() {
+    if (kind == Kind.PATCH) {
+      return encodePatch();
+    }
     int size = 8 + 2 + key.length;
     if (kind != Kind.INSERT) {
       size += 17;
     }
     if (kind == Kind.UPDATE) {
-      size += 3 + (added.size() < LONG_COUNT ? 0 : Integer.BYTES) + previousColumns.length;
-      for (IndexEntry entry : added) {
-        size += 10 + entry.key.length;
-      }
+      size += 3 + (added.size() < LONG_COUNT ? 0 : Integer.BYTES) + before.length;
+      size += entryBytes(added, 10);
     }
     ByteBuffer out = ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
     out.putLong(tableId).putShort((short) key.length).put(key);
@@ -106,56 +128,125 @@ public record UndoRecord(
       for (IndexEntry entry : added) {
         out.putLong(entry.indexId).putShort((short) entry.key.length).put(entry.key);
       }
-      out.put(previousColumns);
+      out.put(before);
     }
     return out.array();
+  }
+
+  private static int entryBytes(List<IndexEntry> entries, int headerBytes) {
+    int bytes = 0;
+    for (int i = 0; i < entries.size(); i++) {
+      bytes += headerBytes + entries.get(i).key.length;
+    }
+    return bytes;
+  }
+
+  private byte[] encodePatch() {
+    int entryHeader = 2 * Varint.MAX_BYTES;
+    int entries = entryBytes(added, entryHeader) + entryBytes(removed, entryHeader);
+    ByteBuffer out =
+        ByteBuffer.allocate(7 * Varint.MAX_BYTES + key.length + entries + before.length);
+    putKey(out, tableId, key);
+    Varint.put(out, previousTrx);
+    Varint.put(out, previousPointer);
+    Varint.put(out, previousFlags);
+    putEntries(out, added);
+    putEntries(out, removed);
+    out.put(before);
+    return Arrays.copyOf(out.array(), out.position());
+  }
+
+  private static void putKey(ByteBuffer out, long owner, byte[] key) {
+    Varint.put(out, owner);
+    Varint.put(out, key.length);
+    out.put(key);
+  }
+
+  private static void putEntries(ByteBuffer out, List<IndexEntry> entries) {
+    Varint.put(out, entries.size());
+    entries.forEach(entry -> putKey(out, entry.indexId, entry.key));
   }
 
   static UndoRecord decode(int code, long trxId, byte[] body) {
     Kind kind = Kind.of(code);
     ByteBuffer in = ByteBuffer.wrap(body).order(ByteOrder.LITTLE_ENDIAN);
     try {
-      long tableId = in.getLong();
-      byte[] key = bytes(in, in.getShort() & 0xffff);
-      if (kind == Kind.INSERT) {
-        return insert(trxId, tableId, key);
-      }
-      long previousTrx = in.getLong();
-      long previousPointer = in.getLong();
-      int flags = in.get() & 0xff;
-      if (kind == Kind.DELETE) {
-        return delete(trxId, tableId, key, previousTrx, previousPointer, flags);
-      }
-      boolean indexesChanged = in.get() != 0;
-      int count = in.getShort() & 0xffff;
-      if (count == LONG_COUNT) {
-        count = in.getInt();
-      }
-      List<IndexEntry> added = new ArrayList<>();
-      for (int i = 0; i < count; i++) {
-        long indexId = in.getLong();
-        added.add(new IndexEntry(indexId, bytes(in, in.getShort() & 0xffff)));
-      }
-      byte[] columns = bytes(in, in.remaining());
-      return new UndoRecord(
-          kind,
-          trxId,
-          tableId,
-          key,
-          previousTrx,
-          previousPointer,
-          flags,
-          indexesChanged,
-          added,
-          columns);
-    } catch (java.nio.BufferUnderflowException e) {
+      return kind == Kind.PATCH ? decodePatch(trxId, in) : decodeFixed(kind, trxId, in);
+    } catch (BufferUnderflowException e) {
       throw new EngineException.Corruption("undo record of transaction " + trxId + " is cut short");
     }
   }
 
+  private static UndoRecord decodeFixed(Kind kind, long trxId, ByteBuffer in) {
+    long tableId = in.getLong();
+    byte[] key = bytes(in, in.getShort() & 0xffff);
+    if (kind == Kind.INSERT) {
+      return insert(trxId, tableId, key);
+    }
+    long previousTrx = in.getLong();
+    long previousPointer = in.getLong();
+    int flags = in.get() & 0xff;
+    if (kind == Kind.DELETE) {
+      return delete(trxId, tableId, key, previousTrx, previousPointer, flags);
+    }
+    boolean indexesChanged = in.get() != 0;
+    int count = in.getShort() & 0xffff;
+    if (count == LONG_COUNT) {
+      count = in.getInt();
+    }
+    List<IndexEntry> added = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      long indexId = in.getLong();
+      added.add(new IndexEntry(indexId, bytes(in, in.getShort() & 0xffff)));
+    }
+    return new UndoRecord(
+        kind,
+        trxId,
+        tableId,
+        key,
+        previousTrx,
+        previousPointer,
+        flags,
+        indexesChanged,
+        added,
+        List.of(),
+        bytes(in, in.remaining()));
+  }
+
+  private static UndoRecord decodePatch(long trxId, ByteBuffer in) {
+    long tableId = Varint.get(in);
+    byte[] key = bytes(in, Varint.get(in, in.remaining()));
+    long previousTrx = Varint.get(in);
+    long previousPointer = Varint.get(in);
+    int flags = Varint.get(in, 0xff);
+    List<IndexEntry> added = entries(in);
+    List<IndexEntry> removed = entries(in);
+    return new UndoRecord(
+        Kind.PATCH,
+        trxId,
+        tableId,
+        key,
+        previousTrx,
+        previousPointer,
+        flags,
+        !added.isEmpty() || !removed.isEmpty(),
+        added,
+        removed,
+        bytes(in, in.remaining()));
+  }
+
+  private static List<IndexEntry> entries(ByteBuffer in) {
+    IndexEntry[] entries = new IndexEntry[Varint.get(in, in.remaining())];
+    for (int i = 0; i < entries.length; i++) {
+      long indexId = Varint.get(in);
+      entries[i] = new IndexEntry(indexId, bytes(in, Varint.get(in, in.remaining())));
+    }
+    return List.of(entries);
+  }
+
   private static byte[] bytes(ByteBuffer in, int length) {
     if (length > in.remaining()) {
-      throw new java.nio.BufferUnderflowException();
+      throw new BufferUnderflowException();
     }
     byte[] bytes = new byte[length];
     in.get(bytes);

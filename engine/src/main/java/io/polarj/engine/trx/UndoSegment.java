@@ -46,10 +46,9 @@ final class UndoSegment {
     groups.addLast(group);
   }
 
-  /** The oldest group if it ended at or below the LSN. */
-  synchronized Group purgeable(long bound) {
-    Group first = groups.peekFirst();
-    return first != null && first.endLsn() <= bound ? first : null;
+  /** The oldest groups, up to that many, that ended at or below the LSN. */
+  synchronized List<Group> purgeable(long bound, int max) {
+    return groups.stream().limit(max).takeWhile(group -> group.endLsn() <= bound).toList();
   }
 
   /** The groups that ended above one LSN and at or below another. */
@@ -60,8 +59,17 @@ final class UndoSegment {
         .toList();
   }
 
-  synchronized void purged() {
-    groups.removeFirst();
+  /** Purge has passed that many groups, and the records of the next up to the position. */
+  synchronized void purged(int count, long position) {
+    long reached = -1;
+    for (int i = 0; i < count; i++) {
+      reached = groups.removeFirst().end();
+    }
+    if (reached != position) {
+      Group part = groups.removeFirst();
+      groups.addFirst(
+          new Group(part.trxId, part.endLsn, part.undone, position, part.end, part.records));
+    }
   }
 
   synchronized int size() {

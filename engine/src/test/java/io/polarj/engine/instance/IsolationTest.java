@@ -31,6 +31,7 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.table.RowHistory;
 import io.polarj.engine.table.TableData;
+import io.polarj.engine.trx.RowChanges;
 import io.polarj.engine.trx.UndoRecord;
 import io.polarj.pfs.local.LocalFileSystem;
 import java.nio.file.Path;
@@ -421,7 +422,8 @@ class IsolationTest {
             },
             engine.transactions().table());
     byte[] key = engine.tables().opened(tableId).data().clustered().codec().prefix(2L);
-    history.purge(UndoRecord.delete(0, tableId, key, 0, 0, 0), false, Long.MAX_VALUE);
+    UndoRecord delete = UndoRecord.delete(0, tableId, key, 0, 0, 0);
+    history.purge(List.of(new RowChanges.Ended(delete, false)), Long.MAX_VALUE, () -> false);
     assertThat(found.getLast().secondaries()).hasSize(1);
     old.rollback();
   }

@@ -22,6 +22,7 @@ import io.polarj.engine.trx.RowChanges;
 import io.polarj.engine.trx.UndoRecord;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -113,7 +114,7 @@ class PreparedTransactionTest {
               }
 
               @Override
-              public void purge(UndoRecord record, boolean undone, long bound) {
+              public boolean purge(List<Ended> changes, long bound, BooleanSupplier yields) {
                 throw new AssertionError("purge has its own instance");
               }
             });

@@ -56,7 +56,17 @@ final class LongUndoTest {
           log.append(
               segment,
               new UndoRecord(
-                  UndoRecord.Kind.UPDATE, 1, 1, new byte[8], 0, 0, 0, false, List.of(), columns));
+                  UndoRecord.Kind.UPDATE,
+                  1,
+                  1,
+                  new byte[8],
+                  0,
+                  0,
+                  0,
+                  false,
+                  List.of(),
+                  List.of(),
+                  columns));
       UndoLog dying = new UndoLog(SPACE, new Dying(kernel, 2));
       assertThatThrownBy(() -> dying.purged(dying.forward(at, true)))
           .isInstanceOf(IllegalStateException.class);

@@ -1,0 +1,44 @@
+package io.polarj.engine.api;
+
+/**
+ * The changes that one statement makes to one table. Each method means what it does in {@link
+ * Table}, but the engine may write several rows together later. That is not visible to the
+ * transaction's own reads, and takes the same locks. After an exception from any method, the caller
+ * rolls back the statement; a {@code DuplicateKey} affects only its own row. Not thread-safe.
+ */
+public interface RowBatch {
+  /** The array must not be changed afterwards. */
+  void insert(Object[] row);
+
+  void update(Row current, Object[] row);
+
+  void delete(Row current);
+
+  /** Writes the remaining changes. The statement must call it before it reports success. */
+  void finish();
+
+  /** A batch that writes every change at once. */
+  static RowBatch immediate(Table table, Transaction transaction) {
+    return new RowBatch() {
+      @Override
+      public void insert(Object[] row) {
+        table.insert(transaction, row, LockMode.SHARED);
+      }
+
+      @Override
+      public void update(Row current, Object[] row) {
+        table.update(transaction, current, row);
+      }
+
+      @Override
+      public void delete(Row current) {
+        table.delete(transaction, current);
+      }
+
+      @Override
+      public void finish() {
+        // Nothing is deferred.
+      }
+    };
+  }
+}

@@ -1,0 +1,225 @@
+package io.polarj.engine.table;
+
+import io.polarj.engine.api.LockMode;
+import io.polarj.engine.error.EngineException.DuplicateKey;
+import io.polarj.engine.trx.DeferredWrites;
+import io.polarj.engine.trx.EngineTransaction;
+import io.polarj.engine.trx.Transactions;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Writes the rows of a large statement in batches: first their undo records, one mtr per undo page,
+ * then their clustered records, one mtr per leaf. Secondary entries go through an {@link
+ * EntryQueue}. A row that meets a lock or an unexpected version is left to {@link RowWriter}, after
+ * all rows before it are complete, so the statement waits with the locks that it would hold without
+ * batching.
+ *
+ * <p>A change is written at once if it can find a duplicate key, so that errors keep their order.
+ * Not thread-safe.
+ */
+final class BulkWriter implements DeferredWrites {
+  /** Batching begins after this many rows, or for inserts, this many ascending keys. */
+  static final int FIRST_ROWS = 16;
+
+  private static final int MAX_ROWS = 256;
+  private static final int MAX_BYTES = 256 << 10;
+
+  private final TableData table;
+  private final RowWriter writer;
+  private final Transactions transactions;
+  private final EngineTransaction transaction;
+  private final Consumer<DuplicateKey> onLateDuplicate;
+  private final List<RowEdit> pending = new ArrayList<>();
+  private int pendingBytes;
+  private EntryQueue entries;
+  private RuntimeException failure;
+  private long replacedRows;
+  private long ascendingInserts;
+  private byte[] lastInserted;
+
+  /** Whether the table had no key between {@link #lastInserted} and {@link #nextExisting}. */
+  private boolean inKnownGap;
+
+  /** Null for the end of the table. */
+  private byte[] nextExisting;
+
+  BulkWriter(
+      TableData table,
+      RowWriter writer,
+      Transactions transactions,
+      EngineTransaction transaction,
+      Consumer<DuplicateKey> onLateDuplicate) {
+    this.table = table;
+    this.writer = writer;
+    this.transactions = transactions;
+    this.transaction = transaction;
+    this.onLateDuplicate = onLateDuplicate;
+  }
+
+  void insert(Object[] row) {
+    RowEdit edit = writer.edits().insert(transaction.writeId(), row);
+    byte[] key = edit.key();
+    boolean ascends = lastInserted != null && Arrays.compareUnsigned(key, lastInserted) > 0;
+    ascendingInserts = ascends ? ascendingInserts + 1 : 0;
+    lastInserted = key;
+    inKnownGap &=
+        ascends && (nextExisting == null || Arrays.compareUnsigned(key, nextExisting) < 0);
+    if (inKnownGap && defer(edit)) {
+      return;
+    }
+    inKnownGap = false;
+    writer.insert(transaction, edit, LockMode.SHARED);
+    if (ascendingInserts >= FIRST_ROWS && mayDefer(edit)) {
+      nextExisting = table.clustered().tree().ceilingKey(Arrays.copyOf(key, key.length + 1));
+      inKnownGap = true;
+    }
+  }
+
+  void update(VersionedRow current, Object[] row) {
+    if (++replacedRows <= FIRST_ROWS
+        || writer.edits().moves(current, row)
+        || !defer(writer.edits().update(transaction.writeId(), current, row))) {
+      writer.update(transaction, current, row);
+    }
+  }
+
+  void delete(VersionedRow current) {
+    if (++replacedRows <= FIRST_ROWS
+        || !defer(writer.edits().delete(transaction.writeId(), current))) {
+      writer.delete(transaction, current);
+    }
+  }
+
+  /**
+   * A transaction that locks through a secondary index can deadlock with a writer that has locked a
+   * row and not yet its entries. Batching would widen that window.
+   */
+  private boolean mayDefer(RowEdit edit) {
+    return edit.entries().isEmpty()
+        || (!edit.addsUniqueEntry() && !transaction.othersObserveEntries(table.id()));
+  }
+
+  private boolean defer(RowEdit edit) {
+    requireSound();
+    if (!mayDefer(edit)) {
+      return false;
+    }
+    transaction.defer(this);
+    pending.add(edit);
+    pendingBytes += edit.version().length;
+    if (pending.size() == MAX_ROWS || pendingBytes >= MAX_BYTES) {
+      transaction.whileWritingDeferred(() -> failing(this::writeRows));
+    }
+    return true;
+  }
+
+  void finish() {
+    transaction.writeDeferred(table.id());
+    requireSound();
+  }
+
+  /** The error of a deferred write may have surfaced in a stored program that handled it. */
+  private void requireSound() {
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  private void failing(Runnable work) {
+    try {
+      work.run();
+    } catch (RuntimeException e) {
+      failure = e;
+      discard();
+      throw e;
+    }
+  }
+
+  @Override
+  public long tableId() {
+    return table.id();
+  }
+
+  @Override
+  public void write() {
+    failing(() -> {
+      writeRows();
+      applyEntries();
+    });
+  }
+
+  @Override
+  public void discard() {
+    pending.clear();
+    pendingBytes = 0;
+    if (entries != null) {
+      entries.discard();
+    }
+  }
+
+  private void writeRows() {
+    long[] pointers = transaction.writeUndo(pending.stream().map(RowEdit::undo).toList());
+    List<BatchedWrite> writes = new ArrayList<>(pending.size());
+    for (int i = 0; i < pointers.length; i++) {
+      writes.add(new BatchedWrite(transaction, table.clustered(), pending.get(i), pointers[i]));
+    }
+    for (int next = 0; next < writes.size(); next++) {
+      int end = next + writeClustered(writes.subList(next, writes.size()));
+      for (; next < end; next++) {
+        writeEntries(pending.get(next));
+      }
+      if (end < writes.size()) {
+        writeAlone(pending.get(end));
+      }
+    }
+    pending.clear();
+    pendingBytes = 0;
+  }
+
+  /** Returns how many were written. They are counted after an error too, as rollback expects. */
+  private int writeClustered(List<BatchedWrite> writes) {
+    try {
+      return table.clustered().tree().modifyAll(writes);
+    } finally {
+      for (int i = 0; i < writes.size() && writes.get(i).written(); i++) {
+        writer.count(transaction, writes.get(i).edit());
+      }
+    }
+  }
+
+  private void writeEntries(RowEdit edit) {
+    for (EntryChange change : edit.entries()) {
+      if (entries == null) {
+        entries = new EntryQueue(transactions, table.id(), transaction.id());
+      }
+      if (!entries.offer(change)) {
+        writer.writeEntries(transaction, change, edit.values(), LockMode.SHARED);
+      }
+    }
+  }
+
+  /** The edit's undo record stays unused, and rollback skips it. */
+  private void writeAlone(RowEdit edit) {
+    applyEntries();
+    if (edit.values() == null) {
+      writer.delete(transaction, edit.base());
+    } else if (edit.base() != null) {
+      writer.update(transaction, edit.base(), edit.values());
+    } else {
+      try {
+        writer.insert(transaction, edit, LockMode.SHARED);
+      } catch (DuplicateKey e) {
+        onLateDuplicate.accept(e);
+      }
+    }
+  }
+
+  private void applyEntries() {
+    if (entries != null) {
+      entries.apply();
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package io.polarj.engine.table;
+
+import io.polarj.engine.btree.KeyChange;
+import io.polarj.engine.trx.EntryGates;
+import io.polarj.engine.trx.Transactions;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * One statement's pending changes of non-unique secondary entries. Entries arrive in row order,
+ * which is random in their index, and are written in key order, leaf by leaf. Their rows and undo
+ * records are already written, so a crash needs only the usual rollback. No lock is checked: see
+ * {@link EntryGates}. Thread-safe.
+ */
+final class EntryQueue implements EntryGates.Queue {
+  private static final int ENTRY_OVERHEAD_BYTES = 56;
+
+  /** Free space is checked after this many entries. */
+  private static final int STEP_ENTRIES = 4096;
+
+  /** A queue may always grow to this size, and beyond it while the shared budget lasts. */
+  private static final long OWN_BYTES = 256 << 10;
+
+  private static final long SHARED_BYTES =
+      Math.min(Runtime.getRuntime().maxMemory() / 16, 32 << 20);
+  private static final AtomicLong QUEUED_BYTES = new AtomicLong();
+
+  private record Entry(byte[] key, byte[] value) implements KeyChange {
+    @Override
+    public byte[] apply(byte[] current) {
+      return value;
+    }
+  }
+
+  private final Transactions transactions;
+  private final EntryGates gates;
+  private final long tableId;
+  private final byte[] live;
+  private final byte[] deleted;
+  private final Map<IndexTree, List<Entry>> entries = new IdentityHashMap<>(4);
+  private long bytes;
+
+  EntryQueue(Transactions transactions, long tableId, long trxId) {
+    this.transactions = transactions;
+    this.gates = transactions.entryGates();
+    this.tableId = tableId;
+    this.live = Version.entry(trxId, 0);
+    this.deleted = Version.entry(trxId, Version.DELETED);
+  }
+
+  /** Returns false if the caller must write the change itself. */
+  synchronized boolean offer(EntryChange change) {
+    if (change.index().def().unique() || (entries.isEmpty() && gates.observers(tableId) > 0)) {
+      return false;
+    }
+    if (entries.isEmpty()) {
+      gates.register(tableId, this);
+    }
+    List<Entry> queued = entries.computeIfAbsent(change.index(), _ -> new ArrayList<>());
+    if (gates.observers(tableId) > 0) {
+      apply();
+      return false;
+    }
+    long added = add(queued, change.removed(), deleted) + add(queued, change.added(), live);
+    bytes += added;
+    if (QUEUED_BYTES.addAndGet(added) > SHARED_BYTES && bytes > OWN_BYTES) {
+      apply();
+    }
+    return true;
+  }
+
+  private static long add(List<Entry> queued, List<byte[]> keys, byte[] value) {
+    long bytes = 0;
+    for (byte[] key : keys) {
+      queued.add(new Entry(key, value));
+      bytes += ENTRY_OVERHEAD_BYTES + key.length;
+    }
+    return bytes;
+  }
+
+  /** After an exception everything stays queued. Writing an entry twice is harmless. */
+  @Override
+  public synchronized void apply() {
+    entries.forEach((index, queued) -> {
+      queued.sort((a, b) -> Arrays.compareUnsigned(a.key, b.key)); // Stable: the last change wins.
+      for (int from = 0; from < queued.size(); from += STEP_ENTRIES) {
+        transactions.awaitSpace();
+        index.tree().modifyAll(queued.subList(from, Math.min(queued.size(), from + STEP_ENTRIES)));
+      }
+    });
+    discard();
+  }
+
+  synchronized void discard() {
+    if (!entries.isEmpty()) {
+      entries.clear();
+      gates.unregister(tableId, this);
+      QUEUED_BYTES.addAndGet(-bytes);
+      bytes = 0;
+    }
+  }
+}

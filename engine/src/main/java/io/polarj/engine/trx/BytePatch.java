@@ -1,0 +1,67 @@
+package io.polarj.engine.trx;
+
+import io.polarj.engine.btree.BTree;
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.page.ByteDiff;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * The bytes that turn one version of a row into another. It does not depend on the row's format.
+ * All numbers are {@link Varint}s:
+ *
+ * <pre>
+ * length of the result
+ * length of the suffix that the result takes from the end of the source
+ * repeated {bytes kept from the same position of the source, length, new bytes}
+ * </pre>
+ */
+public final class BytePatch {
+  private static final int MIN_GAP = 4;
+
+  private BytePatch() {}
+
+  public static byte[] between(byte[] source, byte[] result) {
+    int suffix = ByteDiff.shiftedSuffix(source, result);
+    // A range's header is no longer than the gap before it, plus one byte per 128 of its own.
+    int changeable = result.length - suffix;
+    ByteBuffer out = ByteBuffer.allocate(changeable + changeable / 64 + 2 * Varint.MAX_BYTES);
+    Varint.put(out, result.length);
+    Varint.put(out, suffix);
+    int[] done = {0};
+    ByteDiff.ranges(
+        source,
+        result,
+        suffix,
+        MIN_GAP,
+        (from, to) -> {
+          Varint.put(out, from - done[0]);
+          Varint.put(out, to - from);
+          out.put(result, from, to - from);
+          done[0] = to;
+        });
+    return Arrays.copyOf(out.array(), out.position());
+  }
+
+  /** Throws {@code Corruption} if the patch is malformed or does not fit the source. */
+  public static byte[] apply(byte[] patch, byte[] source) {
+    ByteBuffer in = ByteBuffer.wrap(patch);
+    try {
+      byte[] result = Arrays.copyOf(source, Varint.get(in, BTree.MAX_VALUE_BYTES));
+      int suffix = Varint.get(in, Math.min(source.length, result.length));
+      int end = result.length - suffix;
+      System.arraycopy(source, source.length - suffix, result, end, suffix);
+      for (int at = 0; in.hasRemaining(); ) {
+        at += Varint.get(in, end - at);
+        int length = Varint.get(in, end - at);
+        in.get(result, at, length);
+        at += length;
+      }
+      return result;
+    } catch (BufferUnderflowException e) {
+      throw new EngineException.Corruption(
+          "an undo record does not fit its row of " + source.length + " bytes");
+    }
+  }
+}
