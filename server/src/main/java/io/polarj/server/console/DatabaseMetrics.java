@@ -52,19 +52,7 @@ final class DatabaseMetrics {
     gauge("role", "1 for the node's current role", labels.add("role", row.role()), 1);
     gauge("writable", "1 if the node takes writes", labels, row.takesWrites() ? 1 : 0);
     gauge("lag_bytes", "Durable redo that the node has not applied", labels, row.lagBytes());
-    String archivedLsn = row.details().get("archived_lsn");
-    if (archivedLsn != null) {
-      gauge(
-          "archive_lag_bytes",
-          "Durable redo that is not archived yet",
-          labels,
-          Math.max(0, row.durableLsn() - Long.parseLong(archivedLsn)));
-      gauge(
-          "archive_failing",
-          "1 if archiving fails or the archive has a gap",
-          labels,
-          row.details().containsKey("archive_error") ? 1 : 0);
-    }
+    addDetails(row, labels);
     if (!row.isRemoteStandby()) {
       gauge(
           "up",
@@ -84,6 +72,30 @@ final class DatabaseMetrics {
                           LatencyHistogram.boundsSeconds(), snapshot.latency().counts()))
                   .build());
         });
+  }
+
+  private void addDetails(NodeRow row, Labels labels) {
+    String certificateDays = row.details().get("certificate_days");
+    if (certificateDays != null) {
+      gauge(
+          "certificate_days",
+          "Whole days until the host's certificate expires",
+          labels,
+          Long.parseLong(certificateDays));
+    }
+    String archivedLsn = row.details().get("archived_lsn");
+    if (archivedLsn != null) {
+      gauge(
+          "archive_lag_bytes",
+          "Durable redo that is not archived yet",
+          labels,
+          Math.max(0, row.durableLsn() - Long.parseLong(archivedLsn)));
+      gauge(
+          "archive_failing",
+          "1 if archiving fails or the archive has a gap",
+          labels,
+          row.details().containsKey("archive_error") ? 1 : 0);
+    }
   }
 
   private void status(String variable, Labels labels, long value) {

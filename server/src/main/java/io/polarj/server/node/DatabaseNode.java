@@ -182,11 +182,19 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     }
     WriterTerm now = term;
     if (now == null) {
-      return List.of(replica.report().of(agent.self(), volumeId));
+      return List.of(describe(replica.report()));
     }
     List<ServiceInfo> services = new ArrayList<>(now.service().standbyRequests().report());
-    services.add(now.report().of(agent.self(), volumeId));
+    services.add(describe(now.report()));
     return services;
+  }
+
+  private ServiceInfo describe(NodeReport report) {
+    return node.networks()
+        .certificateExpiry()
+        .map(report::withCertificate)
+        .orElse(report)
+        .of(agent.self(), volumeId);
   }
 
   /** Starts or stops the replica to match the role, and resigns if the writer has failed. */

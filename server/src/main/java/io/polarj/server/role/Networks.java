@@ -33,6 +33,7 @@ import io.polarj.storage.chunkserver.PeerCodec;
 import io.polarj.storage.protocol.StorageCodec;
 import io.polarj.storage.raft.RaftCodec;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -106,6 +107,11 @@ public final class Networks {
           new BoundNetwork(outside, cluster.bindHost()), cluster.polarCtrlInstances());
     }
     return hub == null ? outside : new NodeNetwork(hub, loop, outside, members);
+  }
+
+  /** When this host's certificate expires, if the cluster has certificates. */
+  public Optional<Instant> certificateExpiry() {
+    return tls.map(MutualTls::expiry);
   }
 
   /** A loop that waits as the settings say. */

@@ -5,6 +5,7 @@ import {
 
 const MAX_CHUNKS = 256;
 const MAX_PLANS = 50;
+const CERTIFICATE_WARNING_DAYS = 30;
 const TONES = {
   primary: 'accent', replica: 'good', standby: 'good', down: 'error',
   UP: 'good', LOST: 'error', RUNNING: 'accent', DONE: 'good', SUCCEEDED: 'good', FAILED: 'error',
@@ -31,6 +32,9 @@ export function showHealth({nodes, writable, statistics}, cluster, servers) {
         ? node.pid && !statistics[node.name] && `Node ${node.name} did not report its statistics.`
         : `Node ${node.name} is ${node.role}.`,
       node.archive_error && `Redo archiving is failing: ${node.archive_error}`,
+      node.certificate_days < CERTIFICATE_WARNING_DAYS
+        && `The certificate of ${node.name} has ${node.certificate_days} days left. `
+          + 'Renew it with polarj certs.',
     ]),
     ...servers.filter(server => server.replicas > 0).map(server => server.state === 'UP'
       ? server.disk !== 'HEALTHY'
