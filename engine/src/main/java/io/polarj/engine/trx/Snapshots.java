@@ -3,79 +3,93 @@ package io.polarj.engine.trx;
 import io.polarj.engine.lock.LockOwner;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongSupplier;
 
 /**
- * The snapshots that are open. A snapshot is an LSN; whoever opens one holds a slot that keeps
- * purge from going past it. Opening: the slot says OPENING, the current LSN is read, the slot gets
- * it. {@link #oldest} reads the current LSN first and waits for slots that are OPENING, so a
- * snapshot it did not see yet can only be newer than what it returns. Any thread.
+ * The registry of open snapshots. A snapshot is an LSN in a slot, and purge does not pass it. Each
+ * thread prefers its own slot, so readers share neither a lock nor a cache line. Thread-safe.
+ *
+ * <p>A reader marks its slot as OPENING, reads the current LSN and stores it. {@link #oldest} reads
+ * the current LSN first and waits for OPENING slots, so any snapshot that it misses is newer than
+ * its result.
  */
 public final class Snapshots {
   private static final long FREE = Long.MAX_VALUE;
   private static final long OPENING = Long.MIN_VALUE;
-  private static final int SPREAD = 8;
+  private static final int BLOCK_SLOTS = 64;
+
+  /** Array elements between two slots: at least a cache line. */
+  private static final int STRIDE = 16;
+
+  private record Block(AtomicLongArray lsns, AtomicReferenceArray<LockOwner> readers) {
+    static Block empty() {
+      AtomicLongArray lsns = new AtomicLongArray(BLOCK_SLOTS * STRIDE);
+      for (int slot = 0; slot < BLOCK_SLOTS; slot++) {
+        lsns.set(offset(slot), FREE);
+      }
+      return new Block(lsns, new AtomicReferenceArray<>(BLOCK_SLOTS * STRIDE));
+    }
+  }
 
   private final LongSupplier current;
-  private volatile AtomicLongArray[] blocks = {newBlock()};
-  private int[] free = new int[64];
-  private int freeCount;
-  private LockOwner[] readers = new LockOwner[64];
+  private volatile Block[] blocks = {Block.empty()};
   private volatile long expiredBelow;
 
-  /** {@code current}: the LSN of a snapshot taken now. */
+  /** {@code current} supplies the LSN of a snapshot taken now. */
   public Snapshots(LongSupplier current) {
     this.current = current;
-    for (int i = 0; i < 64; i++) {
-      free[freeCount++] = 63 - i;
-    }
   }
 
-  private static AtomicLongArray newBlock() {
-    AtomicLongArray block = new AtomicLongArray(64 * SPREAD);
-    for (int i = 0; i < 64; i++) {
-      block.set(i * SPREAD, FREE);
-    }
-    return block;
+  private static int offset(int slot) {
+    return slot % BLOCK_SLOTS * STRIDE;
   }
 
-  /** Takes a slot, without a snapshot in it yet. */
-  public synchronized int acquireSlot(LockOwner reader) {
-    if (freeCount == 0) {
-      AtomicLongArray[] grown = Arrays.copyOf(blocks, blocks.length + 1);
-      grown[blocks.length] = newBlock();
-      free = new int[grown.length * 64];
-      readers = Arrays.copyOf(readers, free.length);
-      for (int i = 63; i >= 0; i--) {
-        free[freeCount++] = blocks.length * 64 + i;
+  private Block block(int slot) {
+    return blocks[slot / BLOCK_SLOTS];
+  }
+
+  /** Acquires a slot that holds no snapshot yet. */
+  public int acquireSlot(LockOwner reader) {
+    while (true) {
+      Block[] known = blocks;
+      int slots = known.length * BLOCK_SLOTS;
+      int preferred = (int) (Thread.currentThread().threadId() % slots);
+      for (int i = 0; i < slots; i++) {
+        int slot = (preferred + i) % slots;
+        AtomicReferenceArray<LockOwner> readers = known[slot / BLOCK_SLOTS].readers;
+        if (readers.get(offset(slot)) == null && readers.compareAndSet(offset(slot), null, reader)) {
+          return slot;
+        }
       }
+      grow(known);
+    }
+  }
+
+  private synchronized void grow(Block[] full) {
+    if (blocks == full) {
+      Block[] grown = Arrays.copyOf(full, full.length + 1);
+      grown[full.length] = Block.empty();
       blocks = grown;
     }
-    int slot = free[--freeCount];
-    readers[slot] = reader;
-    return slot;
   }
 
   public void releaseSlot(int slot) {
     close(slot);
-    synchronized (this) {
-      free[freeCount++] = slot;
-      readers[slot] = null;
-    }
+    block(slot).readers.setRelease(offset(slot), null);
   }
 
-  /** Opens a snapshot at the current LSN in the slot, in place of what it held. */
+  /** Replaces the slot's snapshot with one at the current LSN. */
   public long open(int slot) {
-    AtomicLongArray block = blocks[slot >>> 6];
-    int at = (slot & 63) * SPREAD;
-    block.set(at, OPENING);
+    AtomicLongArray lsns = block(slot).lsns;
+    lsns.set(offset(slot), OPENING);
     long lsn = current.getAsLong();
-    block.set(at, lsn);
+    lsns.setRelease(offset(slot), lsn);
     return lsn;
   }
 
   public void close(int slot) {
-    blocks[slot >>> 6].set((slot & 63) * SPREAD, FREE);
+    block(slot).lsns.setRelease(offset(slot), FREE);
   }
 
   /** On a replica: snapshots below the LSN can no longer read. Called by the applier. */
@@ -95,12 +109,12 @@ public final class Snapshots {
   /** No unexpired snapshot, open now or opened later, is older than this. */
   public long oldest() {
     long oldest = current.getAsLong();
-    for (AtomicLongArray block : blocks) {
-      for (int i = 0; i < 64; i++) {
-        long lsn = block.get(i * SPREAD);
+    for (Block block : blocks) {
+      for (int slot = 0; slot < BLOCK_SLOTS; slot++) {
+        long lsn = block.lsns.get(offset(slot));
         while (lsn == OPENING) {
-          Thread.onSpinWait();
-          lsn = block.get(i * SPREAD);
+          Thread.yield();
+          lsn = block.lsns.get(offset(slot));
         }
         if (lsn < oldest && !expired(lsn)) {
           oldest = lsn;
@@ -111,10 +125,13 @@ public final class Snapshots {
   }
 
   /** A connection whose snapshot is at the LSN, or 0 if there is none. */
-  public synchronized long connectionAt(long lsn) {
-    for (int slot = 0; slot < readers.length; slot++) {
-      if (readers[slot] != null && blocks[slot >>> 6].get((slot & 63) * SPREAD) == lsn) {
-        return readers[slot].connectionId();
+  public long connectionAt(long lsn) {
+    for (Block block : blocks) {
+      for (int slot = 0; slot < BLOCK_SLOTS; slot++) {
+        LockOwner reader = block.readers.get(offset(slot));
+        if (reader != null && block.lsns.get(offset(slot)) == lsn) {
+          return reader.connectionId();
+        }
       }
     }
     return 0;
