@@ -13,6 +13,9 @@ import java.util.Set;
  * <p>A request waits for conflicting holders and for the pending requests that its mode {@linkplain
  * MetadataMode#yieldsTo yields to}, even those that arrived later. Online schema change tools rely
  * on a RENAME overtaking queued DML in this way.
+ *
+ * <p>While there is only DML, its tickets are in {@link DmlHolders} and bypass the monitor. Any other
+ * use of the lock first moves them to {@code holders}.
  */
 final class MetadataLock {
   /** A request that was overtaken this often stops yielding, so that DDL cannot starve DML. */
@@ -21,6 +24,8 @@ final class MetadataLock {
   final ObjectName name;
   private final List<Ticket> holders = new ArrayList<>();
   private final List<Request> queue = new ArrayList<>(0);
+  private final DmlHolders dmlHolders = new DmlHolders();
+  private boolean dmlHoldersClosed;
   private int nonDmlHolders;
   private boolean retired;
 
@@ -33,12 +38,32 @@ final class MetadataLock {
     final MetadataLock lock;
     final LockOwner owner;
     final MetadataMode mode;
+    final int stripe = DmlHolders.stripeOfCurrentThread();
     private int position;
 
     Ticket(MetadataLock lock, LockOwner owner, MetadataMode mode) {
       this.lock = lock;
       this.owner = owner;
       this.mode = mode;
+    }
+
+    void addTo(List<Ticket> tickets) {
+      position = tickets.size();
+      tickets.add(this);
+    }
+
+    /** Removes this ticket in constant time. Returns false if it is in another list. */
+    boolean removeFrom(List<Ticket> tickets) {
+      int at = position;
+      if (at >= tickets.size() || tickets.get(at) != this) {
+        return false;
+      }
+      Ticket last = tickets.removeLast();
+      if (last != this) {
+        last.position = at;
+        tickets.set(at, last);
+      }
+      return true;
     }
   }
 
@@ -48,16 +73,32 @@ final class MetadataLock {
   }
 
   synchronized boolean retireIfUnused() {
+    collectDmlHolders();
     retired = holders.isEmpty() && queue.isEmpty();
     return retired;
+  }
+
+  /** Grants a DML ticket without the monitor, if nothing but DML uses the lock. */
+  boolean tryGrantDml(Ticket ticket) {
+    return ticket.mode.isDml() && dmlHolders.tryAdd(ticket);
+  }
+
+  private void collectDmlHolders() {
+    if (!dmlHoldersClosed) {
+      dmlHoldersClosed = true;
+      dmlHolders.close(ticket -> ticket.addTo(holders));
+    }
   }
 
   /** Grants the ticket and returns null, or queues it and returns the wait. */
   synchronized Wait request(Ticket ticket) {
     if (ticket.mode.isDml() && nonDmlHolders == 0 && queue.isEmpty()) {
-      add(ticket);
+      ticket.addTo(holders);
+      dmlHoldersClosed = false;
+      dmlHolders.open();
       return null;
     }
+    collectDmlHolders();
     Request request = new Request(ticket);
     if (request.blockers().isEmpty()) {
       add(ticket);
@@ -69,19 +110,21 @@ final class MetadataLock {
 
   /** Grants the ticket without checking for conflicts. */
   synchronized void add(Ticket ticket) {
-    ticket.position = holders.size();
-    holders.add(ticket);
+    collectDmlHolders();
+    ticket.addTo(holders);
     if (!ticket.mode.isDml()) {
       nonDmlHolders++;
     }
   }
 
-  synchronized void release(Ticket ticket) {
-    Ticket last = holders.removeLast();
-    if (last != ticket) {
-      last.position = ticket.position;
-      holders.set(last.position, last);
+  void release(Ticket ticket) {
+    if (!dmlHolders.tryRemove(ticket)) {
+      releaseHolder(ticket);
     }
+  }
+
+  private synchronized void releaseHolder(Ticket ticket) {
+    ticket.removeFrom(holders);
     if (!ticket.mode.isDml()) {
       nonDmlHolders--;
     }
@@ -108,6 +151,7 @@ final class MetadataLock {
   }
 
   synchronized List<LockOwner> holders() {
+    collectDmlHolders();
     return holders.stream().map(ticket -> ticket.owner).toList();
   }
 
@@ -117,6 +161,7 @@ final class MetadataLock {
 
   /** Lists the holders, and those requests that have passed deadlock detection. */
   synchronized void describeTo(List<MetadataLockInfo> list, Set<Wait> blocked) {
+    collectDmlHolders();
     holders.forEach(ticket -> list.add(info(ticket, true)));
     queue.stream()
         .filter(blocked::contains)

@@ -42,12 +42,14 @@ public final class MetadataLocks {
     while (true) {
       MetadataLock lock = lookUp(name);
       Ticket ticket = new Ticket(lock, owner, mode);
-      Wait wait;
-      synchronized (lock) {
-        if (lock.retired()) {
-          continue;
+      Wait wait = null;
+      if (!lock.tryGrantDml(ticket)) {
+        synchronized (lock) {
+          if (lock.retired()) {
+            continue;
+          }
+          wait = lock.request(ticket);
         }
-        wait = lock.request(ticket);
       }
       if (wait != null) {
         await(owner, wait);

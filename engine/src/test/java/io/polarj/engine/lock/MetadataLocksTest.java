@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class MetadataLocksTest {
@@ -70,6 +72,34 @@ class MetadataLocksTest {
     ddl.interrupt();
     assertThatThrownBy(drop::join).hasCauseInstanceOf(EngineException.Interrupted.class);
     read.join();
+  }
+
+  @Test
+  void exclusiveLockExcludesDmlOfAllThreads() {
+    AtomicInteger writers = new AtomicInteger();
+    Runnable dml =
+        () -> {
+          LockOwner owner = new LockOwner();
+          for (int i = 0; i < 500; i++) {
+            locks.acquire(owner, A, SHARED_WRITE);
+            writers.incrementAndGet();
+            Thread.yield();
+            writers.decrementAndGet();
+            locks.releaseAll(owner);
+          }
+        };
+    CompletableFuture<Void> all =
+        CompletableFuture.allOf(
+            Stream.generate(() -> CompletableFuture.runAsync(dml, Thread::startVirtualThread))
+                .limit(20)
+                .toArray(CompletableFuture<?>[]::new));
+    while (!all.isDone()) {
+      locks.acquire(ddl, A, EXCLUSIVE);
+      assertThat(writers).hasValue(0);
+      locks.releaseAll(ddl);
+    }
+    all.join();
+    assertThat(locks.list()).isEmpty();
   }
 
   @Test
