@@ -44,6 +44,28 @@ final class ByteSink {
     length += count;
   }
 
+  /**
+   * Appends {@code table[c]} for the leading characters c of the text, as long as that entry exists
+   * and is above {@code floor}. Returns the number of those characters.
+   */
+  int putTranslated(String text, int[] table, int floor) {
+    if (length + text.length() > bytes.length) {
+      grow(text.length());
+    }
+    byte[] target = bytes;
+    int start = length;
+    int count = 0;
+    for (; count < text.length(); count++) {
+      char character = text.charAt(count);
+      if (character >= table.length || table[character] <= floor) {
+        break;
+      }
+      target[start + count] = (byte) table[character];
+    }
+    length += count;
+    return count;
+  }
+
   void invertFrom(int start) {
     for (int i = start; i < length; i++) {
       bytes[i] = (byte) ~bytes[i];

@@ -78,7 +78,7 @@ final class WeightLevel {
   void writeKey(ByteSink sink, String value, boolean padSpace) {
     int space = padSpace ? asciiBytes[' '] : 0;
     int pendingSpaces = 0;
-    for (int i = 0; i < value.length(); ) {
+    for (int i = sink.putTranslated(value, asciiBytes, space); i < value.length(); ) {
       int codePoint = value.codePointAt(i);
       i += Character.charCount(codePoint);
       if (codePoint < ASCII && asciiBytes[codePoint] > space && pendingSpaces == 0) {
