@@ -45,6 +45,9 @@ CREATE TABLE mask (v INT);
 = rows 0
 INSERT INTO mask VALUES (200);
 = rows 1
+SELECT IF(1, 0x31, 0x30) + 1 a, CASE WHEN 1 THEN b'101' END + 0 b, NULLIF(0x31, 0x30) + 0 c, COALESCE(0x31) + 0 d;
+= a | b | c | d
+= 50 | 5 | 49 | 1
 SELECT v FROM mask WHERE v = 0xC8;
 = v
 = 200

@@ -14,8 +14,8 @@ import java.util.Set;
  * MetadataMode#yieldsTo yields to}, even those that arrived later. Online schema change tools rely
  * on a RENAME overtaking queued DML in this way.
  *
- * <p>While there is only DML, its tickets are in {@link DmlHolders} and bypass the monitor. Any other
- * use of the lock first moves them to {@code holders}.
+ * <p>While there is only DML, its tickets are in {@link DmlHolders} and bypass the monitor. Any
+ * other use of the lock first moves them to {@code holders}.
  */
 final class MetadataLock {
   /** A request that was overtaken this often stops yielding, so that DDL cannot starve DML. */

@@ -58,7 +58,8 @@ public final class Snapshots {
       for (int i = 0; i < slots; i++) {
         int slot = (preferred + i) % slots;
         AtomicReferenceArray<LockOwner> readers = known[slot / BLOCK_SLOTS].readers;
-        if (readers.get(offset(slot)) == null && readers.compareAndSet(offset(slot), null, reader)) {
+        if (readers.get(offset(slot)) == null
+            && readers.compareAndSet(offset(slot), null, reader)) {
           return slot;
         }
       }

@@ -8,13 +8,16 @@ import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.NumericTypes;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.calcite.avatica.util.ByteString;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
 
 /**
  * The implicit conversions of an operand to the form that an operator or function needs. They
@@ -56,7 +59,7 @@ enum Coercion {
   }
 
   Converter from(RexNode node) {
-    if (isHexLiteral(node) && isNumeric()) {
+    if (isNumeric() && yieldsHexLiteral(node)) {
       Converter number = (value, context) -> Values.unsigned(Values.bigEndian((byte[]) value));
       return number.andThen(from(MySqlTypes.UNSIGNED_BIGINT));
     }
@@ -128,6 +131,18 @@ enum Coercion {
   /** Whether the node is a hexadecimal or bit literal, which is a number in numeric context. */
   static boolean isHexLiteral(RexNode node) {
     return node instanceof RexLiteral literal && literal.getValue() instanceof ByteString;
+  }
+
+  /** IF, NULLIF and CASE pass a numeric context on to their results. COALESCE does not. */
+  private static boolean yieldsHexLiteral(RexNode node) {
+    if (!node.isA(SqlKind.CASE) || !MySqlTypes.isString(MySqlTypes.columnType(node.getType()))) {
+      return isHexLiteral(node);
+    }
+    List<RexNode> operands = ((RexCall) node).getOperands();
+    return IntStream.range(0, operands.size())
+        .filter(i -> i % 2 == 1 || i == operands.size() - 1)
+        .mapToObj(operands::get)
+        .allMatch(result -> RexLiteral.isNullLiteral(result) || yieldsHexLiteral(result));
   }
 
   /** Unwraps a JSON scalar. */
