@@ -54,6 +54,7 @@ final class TemporaryTable implements Table, TableChange.Contents {
   private long nextRowId = 1;
   private long nextAutoIncrement = 1;
   private boolean dropped;
+  private boolean modified;
 
   TemporaryTable(TableDef def, TemporaryMemory memory, TemporaryUndo undo) {
     this.def = def;
@@ -199,6 +200,7 @@ final class TemporaryTable implements Table, TableChange.Contents {
 
   /** Either row may be null. */
   void replace(TemporaryRow removed, TemporaryRow added) {
+    modified = true;
     for (int i = 0; i < indexes.size(); i++) {
       if (removed != null) {
         indexes.get(i).entries().remove(removed.key(i));
@@ -226,7 +228,18 @@ final class TemporaryTable implements Table, TableChange.Contents {
     reservedBytes -= bytes;
   }
 
+  long sizeBytes() {
+    return reservedBytes;
+  }
+
+  boolean takeModified() {
+    boolean was = modified;
+    modified = false;
+    return was;
+  }
+
   void truncate() {
+    modified = true;
     undo.forget(this);
     indexes.forEach(index -> index.entries().clear());
     release(reservedBytes - definitionBytes());
@@ -248,6 +261,7 @@ final class TemporaryTable implements Table, TableChange.Contents {
   @Override
   public long advanceAutoIncrement(LongUnaryOperator function) {
     long previous = nextAutoIncrement;
+    modified = true;
     nextAutoIncrement = AutoIncrementSequence.max(previous, function.applyAsLong(previous));
     return previous;
   }

@@ -30,12 +30,16 @@ import java.util.function.Supplier;
 public final class TemporaryTables implements TableStore, Catalog {
   private static final String AUTO_INCREMENT = "AUTO_INCREMENT";
 
+  /** The complete contents of a table. */
+  public record Image(TableDef def, long nextAutoIncrement, List<Object[]> rows) {}
+
   private final Supplier<Catalog> databases;
   private final TemporaryMemory memory;
   private final TemporaryUndo undo = new TemporaryUndo();
   private final Map<ObjectName, TemporaryTable> tables = new HashMap<>();
   private final BitSet usedIds = new BitSet();
   private long version;
+  private boolean modified;
 
   public TemporaryTables(Supplier<Catalog> databases, TemporaryMemory memory) {
     this.databases = databases;
@@ -57,6 +61,39 @@ public final class TemporaryTables implements TableStore, Catalog {
 
   public boolean isEmpty() {
     return tables.isEmpty();
+  }
+
+  /** An estimate of the heap that the tables use. */
+  public long sizeBytes() {
+    return tables.values().stream().mapToLong(TemporaryTable::sizeBytes).sum();
+  }
+
+  /** Whether a definition or a row has changed since the previous call. */
+  public boolean takeModified() {
+    boolean any = modified;
+    modified = false;
+    for (TemporaryTable table : tables.values()) {
+      any |= table.takeModified();
+    }
+    return any;
+  }
+
+  public List<Image> images() {
+    List<Image> images = new ArrayList<>();
+    for (TemporaryTable table : tables.values()) {
+      List<Object[]> rows = new ArrayList<>();
+      table.forEachRow(rows::add);
+      images.add(new Image(table.def(), table.peekAutoIncrement(), rows));
+    }
+    return images;
+  }
+
+  /** Adds a table that the session has created on another node. */
+  public void restore(Image image) {
+    TemporaryTable table = new TemporaryTable(image.def(), memory, undo);
+    add(table);
+    image.rows().forEach(table::copy);
+    table.advanceAutoIncrement(_ -> image.nextAutoIncrement());
   }
 
   public Table open(TableDef table) {
@@ -129,12 +166,14 @@ public final class TemporaryTables implements TableStore, Catalog {
     tables.put(ObjectName.of(table.def()), table);
     usedIds.set((int) -table.def().id());
     version += table.def().version();
+    modified = true;
   }
 
   private void drop(TemporaryTable table) {
     tables.remove(ObjectName.of(table.def()));
     usedIds.clear((int) -table.def().id());
     version -= table.def().version();
+    modified = true;
     table.drop();
   }
 

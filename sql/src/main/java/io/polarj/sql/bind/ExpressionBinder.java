@@ -7,6 +7,7 @@ import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.MySqlFunction;
 import io.polarj.sql.program.ProgramOperator;
+import io.polarj.sql.session.UserLocks;
 import io.polarj.sql.type.MySqlType;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.ColumnName;
@@ -203,6 +204,9 @@ final class ExpressionBinder {
 
   /** A call of the library's function of that name. */
   RexNode function(String name, SqlCall e) {
+    if (UserLocks.FUNCTIONS.contains(name)) {
+      bind.session.requirePrimary();
+    }
     return bind.rex.makeCall(
         bind.validator.typeOf(e), MySqlFunction.find(name), bindAll(e.getOperandList()));
   }

@@ -55,6 +55,9 @@ public final class CatalogTables implements TableLookup {
     if (newTable != null && name.equals(NEW_TABLE)) {
       return newTable;
     }
+    if (virtual(schema)) {
+      session.preferPrimary(); // These tables describe the node.
+    }
     TableDef temporary = session.temporaryTables().table(schema, name);
     return temporary == null || temporary.equals(newTable) ? table(schema, name) : temporary;
   }

@@ -7,6 +7,10 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.PreparedPlan;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.SessionState;
+import io.polarj.sql.session.StateKey;
+import io.polarj.sql.session.StateReader;
+import io.polarj.sql.session.StateWriter;
 import io.polarj.sql.variable.CharsetVariables;
 import java.util.HashMap;
 import java.util.List;
@@ -14,10 +18,10 @@ import java.util.Map;
 import java.util.Objects;
 
 /** The statements that a session has created with PREPARE. */
-final class NamedStatements {
+final class NamedStatements implements SessionState.Part {
   private final StatementExecutor executor;
   private final Session session;
-  private final Map<String, PreparedPlan> statements = new HashMap<>();
+  private final Map<String, DeferredPlan> statements = new HashMap<>();
 
   NamedStatements(StatementExecutor executor, Session session) {
     this.executor = executor;
@@ -31,10 +35,13 @@ final class NamedStatements {
         sink.ok(0, 0, "");
       }
       case NamedCommand.Execute execute ->
-          execute(require(execute.name(), "EXECUTE"), execute.variables(), sink);
+          execute(
+              require(execute.name(), "EXECUTE").get(session, this::plan),
+              execute.variables(),
+              sink);
       case NamedCommand.Deallocate deallocate -> {
         require(deallocate.name(), "DEALLOCATE PREPARE");
-        statements.remove(deallocate.name());
+        remove(deallocate.name());
         sink.ok(0, 0, "");
       }
     }
@@ -53,22 +60,31 @@ final class NamedStatements {
   }
 
   private void prepare(NamedCommand.Prepare command) {
-    statements.remove(command.name());
+    remove(command.name());
     Object text =
         command.fromVariable() ? session.userVariable(command.source()) : command.source();
     String sql =
         text instanceof byte[] bytes
             ? TextCodec.of(session.variable(CharsetVariables.CHARACTER_SET_CLIENT)).decode(bytes)
             : Objects.toString(text, "NULL");
-    PreparedPlan prepared = executor.engine().prepare(session, sql);
+    PreparedPlan prepared = plan(sql);
     if (prepared.statement() instanceof NamedCommand) {
       throw SqlError.UNSUPPORTED_PS.with();
     }
-    statements.put(command.name(), prepared);
+    statements.put(command.name(), new DeferredPlan(prepared, session));
   }
 
-  private PreparedPlan require(String name, String verb) {
-    PreparedPlan prepared = statements.get(name);
+  private PreparedPlan plan(String sql) {
+    return executor.engine().prepare(session, sql);
+  }
+
+  private void remove(String name) {
+    statements.remove(name);
+    session.changed(StateKey.Kind.NAMED_STATEMENT.key(name));
+  }
+
+  private DeferredPlan require(String name, String verb) {
+    DeferredPlan prepared = statements.get(name);
     if (prepared == null) {
       throw SqlError.UNKNOWN_STMT_HANDLER.with(name, verb);
     }
@@ -76,6 +92,18 @@ final class NamedStatements {
   }
 
   void clear() {
-    statements.clear();
+    List.copyOf(statements.keySet()).forEach(this::remove);
+  }
+
+  @Override
+  public byte[] encode(String name) {
+    DeferredPlan statement = statements.get(name);
+    return statement == null ? null : statement.write(new StateWriter()).toBytes();
+  }
+
+  @Override
+  public void restore(String name, byte[] value) {
+    statements.compute(
+        name, (_, _) -> value == null ? null : new DeferredPlan(new StateReader(value)));
   }
 }

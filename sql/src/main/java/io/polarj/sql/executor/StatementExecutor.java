@@ -32,7 +32,9 @@ import io.polarj.sql.load.ServerFiles;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.Redirect;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.SessionState;
 import io.polarj.sql.session.Warnings;
 import io.polarj.sql.spill.RowQueue;
 import io.polarj.sql.variable.TableVariables;
@@ -131,6 +133,11 @@ public final class StatementExecutor {
     return prepared[0];
   }
 
+  /** The statements created with PREPARE. */
+  public SessionState.Part namedStatements() {
+    return named;
+  }
+
   /** Drops the statements created with PREPARE. */
   public void deallocateAll() {
     named.clear();
@@ -170,6 +177,9 @@ public final class StatementExecutor {
   }
 
   void run(String sql, Statement statement, Object[] parameters, ResultSink sink) {
+    if (!runsOnReplicas(statement)) {
+      session.requirePrimary();
+    }
     new Authorizer(session).check(statement);
     switch (statement) {
       case AccountCommand command -> new AccountStatements(engine, session).run(command, sink);
@@ -199,6 +209,27 @@ public final class StatementExecutor {
     return engine.newCursorRows(session);
   }
 
+  /** Whether a replica may try the statement for a proxied session. Its plan can still object. */
+  private static boolean runsOnReplicas(Statement statement) {
+    return switch (statement) {
+      case SessionCommand.Kill _,
+          SessionCommand.LockTables _,
+          SessionCommand.Flush _,
+          SessionCommand.Maintain _,
+          SessionCommand.Xa _,
+          SessionCommand.XaRecover _,
+          SessionCommand.Standby _,
+          AccountCommand _,
+          ViewCommand _,
+          ProgramDdl _,
+          LoadData _,
+          Show _,
+          Statement.Ddl _ ->
+          false;
+      default -> true;
+    };
+  }
+
   private void around(String sql, boolean keepWarnings, Runnable body) {
     boolean failed = true;
     session.beginStatement(sql, keepWarnings);
@@ -209,6 +240,8 @@ public final class StatementExecutor {
       // A primary that was replaced meanwhile may have read its successor's pages.
       engine.server().requireCurrent();
       failed = false;
+    } catch (Redirect e) {
+      throw e;
     } catch (RuntimeException | StackOverflowError | AssertionError | OutOfMemoryError e) {
       throw toSql(sql, e);
     } finally {
@@ -256,6 +289,7 @@ public final class StatementExecutor {
                 e);
           }
         };
+    told = session.placement().translate(told);
     session.warnings().add(Warnings.Entry.of(told));
     session.rowCount(-1);
     lastError = stranded.redirect(told);

@@ -115,7 +115,8 @@ final class SessionFunctions {
         1,
         1,
         always(MySqlTypes.BIGINT),
-        (a, c) -> a[0] == null ? null : c.session().userLocks().holder(Values.toText(a[0])));
+        (a, c) ->
+            a[0] == null ? null : c.session().userLocks().holder(Values.toText(a[0]), c.session()));
     unstable(
         "IS_FREE_LOCK",
         1,
@@ -124,7 +125,8 @@ final class SessionFunctions {
         (a, c) ->
             a[0] == null
                 ? null
-                : Truth.of(c.session().userLocks().holder(Values.toText(a[0])) == null));
+                : Truth.of(
+                    c.session().userLocks().holder(Values.toText(a[0]), c.session()) == null));
   }
 
   private static Object sleep(double seconds, SessionContext session) {

@@ -13,17 +13,25 @@ import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.SessionState;
+import io.polarj.sql.session.StateChange;
+import io.polarj.sql.session.StateKey;
+import io.polarj.sql.session.StateReader;
+import io.polarj.sql.session.StateWriter;
 import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.Variables;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Answers the commands of an authenticated client one after another. Owned by the connection's
  * thread.
  */
-final class CommandPhase {
+final class CommandPhase implements AutoCloseable {
   private static final int QUIT = 0x01;
   private static final int INIT_DB = 0x02;
   private static final int QUERY = 0x03;
@@ -50,6 +58,10 @@ final class CommandPhase {
   private final PreparedStatements prepared;
   private final boolean foundRows;
   private final boolean interactive;
+  private final int capabilities;
+  private final SessionState.Part namedStatements;
+  private Runnable betweenStatements = () -> {};
+  private Supplier<byte[]> unfinished;
   private boolean multiStatements;
   private boolean ended;
 
@@ -63,6 +75,8 @@ final class CommandPhase {
         new StatementExecutor(server.engine(), session, ClientFile.source(channel, session, caps));
     this.executor = new MeasuredStatements(statements, session);
     this.prepared = new PreparedStatements(reply, session, statements);
+    this.namedStatements = statements.namedStatements();
+    this.capabilities = caps;
     this.foundRows = (caps & Capabilities.FOUND_ROWS) != 0;
     this.interactive = (caps & Capabilities.INTERACTIVE) != 0;
     this.multiStatements = (caps & Capabilities.MULTI_STATEMENTS) != 0;
@@ -83,33 +97,71 @@ final class CommandPhase {
     channel.flush();
   }
 
-  /** Runs until the client quits; throws when the connection breaks. */
-  void run() throws PacketChannel.Closed {
-    try {
-      answerCommands();
-    } finally {
-      prepared.closeCursors();
+  /** Whether the connection must end after the last reply. */
+  boolean ended() {
+    return ended || session.killed();
+  }
+
+  @Override
+  public void close() {
+    prepared.closeCursors();
+  }
+
+  /** Adds this connection's state to that of a proxied session. */
+  void relay(SessionState state, Runnable beforeLaterStatement) {
+    betweenStatements = beforeLaterStatement;
+    state.register(StateKey.Kind.PROTOCOL, new ProtocolState());
+    state.register(StateKey.Kind.NAMED_STATEMENT, namedStatements);
+    prepared.register(state);
+  }
+
+  /** The capabilities that the client of a proxied session has negotiated. */
+  static int capabilities(List<StateChange> state) {
+    return state.stream()
+        .filter(change -> change.key().kind() == StateKey.Kind.PROTOCOL)
+        .map(change -> new StateReader(change.value()).integer())
+        .findAny()
+        .orElseThrow();
+  }
+
+  private final class ProtocolState implements SessionState.Part {
+    @Override
+    public boolean poll() {
+      return true;
+    }
+
+    @Override
+    public byte[] encode(String name) {
+      StateWriter out = new StateWriter().integer(capabilities);
+      handshake.write(out.flag(multiStatements).integer(prepared.lastId()));
+      return out.toBytes();
+    }
+
+    @Override
+    public void restore(String name, byte[] value) {
+      StateReader in = new StateReader(value);
+      session.countsFoundRows((in.integer() & Capabilities.FOUND_ROWS) != 0);
+      multiStatements = in.flag();
+      prepared.lastId(in.integer());
+      handshake.restore(in);
     }
   }
 
-  private void answerCommands() throws PacketChannel.Closed {
-    while (!ended && !session.killed()) {
-      PacketFramer.Packet packet =
-          channel.read(
-              session.variable(Variables.WAIT_TIMEOUT),
-              session.variable(Variables.NET_READ_TIMEOUT));
-      try {
-        channel.writer().sequence(packet.sequence() + 1);
-        answer(packet);
-      } finally {
-        packet.payload().release();
-      }
-      channel.flush();
+  /** After a {@link Redirect}: the statements that remain as a command, or null if none has run. */
+  byte[] unfinished() {
+    Supplier<byte[]> text = unfinished;
+    unfinished = null;
+    if (text == null) {
+      return null;
     }
+    byte[] bytes = text.get();
+    return ByteBuffer.allocate(1 + bytes.length).put((byte) QUERY).put(bytes).array();
   }
 
-  private void answer(PacketFramer.Packet packet) throws PacketChannel.Closed {
+  /** Writes the reply to a command and releases its payload. The caller flushes. */
+  void answer(PacketFramer.Packet packet) throws PacketChannel.Closed {
     try {
+      channel.writer().sequence(packet.sequence() + 1);
       PacketReader in = new PacketReader(packet.payload());
       int command = in.readByte();
       count(command);
@@ -125,7 +177,10 @@ final class CommandPhase {
       fail(e);
     } catch (OutOfMemoryError e) {
       fail(SqlError.OUT_OF_RESOURCES.with());
+    } finally {
+      packet.payload().release();
     }
+    unfinished = null;
   }
 
   private void count(int command) {
@@ -142,12 +197,16 @@ final class CommandPhase {
     }
   }
 
-  private void fail(SqlException error) {
+  void fail(SqlException error) {
+    unfinished = null;
     channel.writer().abandon();
     reply.error(session, error.code(), error.sqlState(), error.getMessage());
   }
 
   private void dispatch(int command, PacketReader in) throws PacketChannel.Closed {
+    if (command == PROCESS_KILL || command == RESET_CONNECTION || command == CHANGE_USER) {
+      session.requirePrimary();
+    }
     switch (command) {
       case QUERY -> query(decodeStatement(in.readRest()));
 
@@ -209,13 +268,19 @@ final class CommandPhase {
       }
       reply.ok(session, 0, 0, 0, ""); // only comments
     }
-    while (more) {
+    for (boolean first = true; more; first = false) {
       String statement = MySqlParser.nextStatement(statements, ParserOptions.of(session));
       more = statements.hasNext();
       if (more && !multiStatements) {
         throw SqlError.syntax(text, statement.length() + 1);
       }
       TextCodec before = clientCodec();
+      if (!first) {
+        StatementSplitter later = statements;
+        unfinished =
+            () -> before.encode(later.hasNext() ? statement + ";" + later.rest() : statement);
+        betweenStatements.run();
+      }
       ResultWriter writer = new ResultWriter(reply, session, new TextRowWriter());
       executor.execute(statement, writer);
       writer.finish(more ? ReplyWriter.MORE_RESULTS : 0);

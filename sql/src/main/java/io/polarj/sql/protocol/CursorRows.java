@@ -4,12 +4,13 @@ import io.polarj.platform.spill.SpillException;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.spill.RowQueue;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The rows of a statement executed with a server-side cursor, kept until they are fetched. */
-final class CursorRows implements ResultSink, AutoCloseable {
+final class CursorRows implements ResultSink, Cursor {
   private final RowQueue rows;
   private List<ResultColumn> columns;
   private long affected;
@@ -45,7 +46,12 @@ final class CursorRows implements ResultSink, AutoCloseable {
     return columns;
   }
 
-  Object[] poll() {
+  @Override
+  public void writeNext(PacketWriter out, Session session) {
+    new BinaryRowWriter().write(out, columns, ResultEncoding.of(session).row(columns, poll()));
+  }
+
+  private Object[] poll() {
     try {
       return rows.poll();
     } catch (SpillException e) {
@@ -53,7 +59,8 @@ final class CursorRows implements ResultSink, AutoCloseable {
     }
   }
 
-  boolean isEmpty() {
+  @Override
+  public boolean isEmpty() {
     return rows.isEmpty();
   }
 

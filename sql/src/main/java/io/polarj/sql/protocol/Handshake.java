@@ -12,6 +12,8 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.protocol.auth.Accounts;
 import io.polarj.sql.protocol.auth.AuthPlugin;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.StateReader;
+import io.polarj.sql.session.StateWriter;
 import io.polarj.sql.type.Collations;
 import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.Variables;
@@ -94,7 +96,7 @@ final class Handshake {
 
   private void greet(byte[] nonce) {
     int capabilities =
-        server.tls() == null ? Capabilities.OFFERED : Capabilities.OFFERED | Capabilities.SSL;
+        channel.offersTls() ? Capabilities.OFFERED | Capabilities.SSL : Capabilities.OFFERED;
     PacketWriter out = channel.writer();
     out.sequence(0);
     out.begin().writeByte(10).writeNulTerminated(version());
@@ -124,10 +126,10 @@ final class Handshake {
         throw new SqlException(SqlError.HANDSHAKE, "Bad handshake: protocol 4.1 is needed");
       }
       if (!encrypted && packet.isSslRequest()) {
-        if (server.tls() == null) {
+        if (!channel.offersTls()) {
           throw new SqlException(SqlError.HANDSHAKE, "Bad handshake: TLS is not configured");
         }
-        channel.startTls(server.tls());
+        channel.startTls();
         encrypted = true;
         return readResponse();
       }
@@ -211,6 +213,16 @@ final class Handshake {
     session.noSchema();
 
     return schema;
+  }
+
+  /** Writes what a later COM_CHANGE_USER or COM_RESET_CONNECTION needs of the login. */
+  void write(StateWriter out) {
+    out.flag(encrypted).constant(clientCollation);
+  }
+
+  void restore(StateReader in) {
+    encrypted = in.flag();
+    clientCollation = in.constant(Collation.class);
   }
 
   /** What a client that can't be served is told in place of the greeting. */

@@ -50,7 +50,7 @@ public final class MySqlServer implements AutoCloseable {
   private final MultiThreadIoEventLoopGroup acceptLoop =
       new MultiThreadIoEventLoopGroup(1, ioHandlers);
   private final List<Channel> listening = new ArrayList<>();
-  private final Map<Connection, Thread> connections = new ConcurrentHashMap<>();
+  private final Map<ServedConnection, Thread> connections = new ConcurrentHashMap<>();
   private final AtomicLong threadNumber = new AtomicLong();
   private volatile boolean closing;
 
@@ -111,6 +111,21 @@ public final class MySqlServer implements AutoCloseable {
     }
   }
 
+  /** Runs the body of a connection that has a thread already, unless new clients are refused. */
+  void runOnThisThread(ServedConnection connection, Runnable body) {
+    synchronized (this) {
+      if (closing) {
+        return;
+      }
+      connections.put(connection, Thread.currentThread());
+    }
+    try {
+      body.run();
+    } finally {
+      connections.remove(connection);
+    }
+  }
+
   public ServerContext context() {
     return context;
   }
@@ -126,20 +141,20 @@ public final class MySqlServer implements AutoCloseable {
    */
   public boolean drain(Duration limit) {
     refuseNewClients();
-    return endClients(Connection::drain, limit);
+    return endClients(ServedConnection::drain, limit);
   }
 
   /** Refuses new clients and ends all connections except those that ship redo. */
   public void closeClients() {
     refuseNewClients();
-    if (!endClients(Connection::close, CLOSE_LIMIT)) {
+    if (!endClients(ServedConnection::close, CLOSE_LIMIT)) {
       LOG.warn("some client connections did not end in time");
     }
   }
 
-  private boolean endClients(Consumer<Connection> end, Duration limit) {
-    Map<Connection, Thread> clients = new HashMap<>(connections);
-    clients.keySet().removeIf(Connection::shipsRedo);
+  private boolean endClients(Consumer<ServedConnection> end, Duration limit) {
+    Map<ServedConnection, Thread> clients = new HashMap<>(connections);
+    clients.keySet().removeIf(ServedConnection::shipsRedo);
     clients.keySet().forEach(end);
     return awaitEnd(clients.values(), limit);
   }
@@ -147,7 +162,7 @@ public final class MySqlServer implements AutoCloseable {
   /** Refuses new clients and interrupts all connections, without waiting for them. */
   public void disconnect() {
     refuseNewClients();
-    connections.keySet().forEach(Connection::close);
+    connections.keySet().forEach(ServedConnection::close);
   }
 
   private synchronized void refuseNewClients() {

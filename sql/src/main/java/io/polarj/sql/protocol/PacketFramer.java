@@ -2,7 +2,9 @@ package io.polarj.sql.protocol;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.SslContext;
 import io.polarj.sql.error.SqlError;
 import java.util.List;
 
@@ -11,11 +13,19 @@ import java.util.List;
  * limit only the first bytes are kept, so that the connection can report the error and continue.
  * Used by the connection's thread only.
  */
-final class PacketFramer extends ByteToMessageDecoder {
+public final class PacketFramer extends ByteToMessageDecoder {
+  /** The limit on packets from a client that has not logged in yet. */
+  public static final int LOGIN_LIMIT_BYTES = 128 * 1024;
+
   /**
    * A packet: its payload, which the receiver releases, and the sequence number of its last part.
    */
-  record Packet(ByteBuf payload, int sequence, boolean tooLarge) {
+  public record Packet(ByteBuf payload, int sequence, boolean tooLarge) {
+    Packet retained() {
+      payload.retain();
+      return this;
+    }
+
     /** Reads the payload, or throws if it is incomplete. */
     PacketReader reader() {
       if (tooLarge) {
@@ -49,15 +59,21 @@ final class PacketFramer extends ByteToMessageDecoder {
   private boolean lastPart;
   private int sequence;
 
-  PacketFramer(int limitBytes) {
+  public PacketFramer(int limitBytes) {
     this.limitBytes = limitBytes;
   }
 
-  int limitBytes() {
-    return limitBytes;
+  /** Replaces this framer with a TLS handler and a new framer, which it returns. */
+  public PacketFramer startTls(ChannelPipeline pipeline, SslContext tls) {
+    String name = pipeline.context(this).name();
+    PacketFramer next = new PacketFramer(limitBytes);
+    pipeline.addAfter(name, null, next);
+    pipeline.addAfter(name, null, tls.newHandler(pipeline.channel().alloc()));
+    pipeline.remove(name); // passes the buffered bytes to the TLS handler
+    return next;
   }
 
-  void limitBytes(int bytes) {
+  public void limitBytes(int bytes) {
     limitBytes = bytes;
   }
 

@@ -1,11 +1,13 @@
 package io.polarj.sql.protocol;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
 import io.polarj.sql.monitor.SessionStatistics;
 import io.polarj.sql.monitor.StatusCounter;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 
 /**
  * Builds packets one after another in a buffer and hands it to the channel when it is full or
@@ -16,19 +18,33 @@ final class PacketWriter {
   private static final int MAX_PAYLOAD = 0xffffff;
   private static final int FULL_BYTES = 128 * 1024;
 
-  private final Channel channel;
+  /** A point between packets. */
+  record Mark(long handOvers, int offset, int sequence) {}
+
+  private final ByteBufAllocator allocator;
+  private final Consumer<ByteBuf> sink;
   private final SessionStatistics statistics;
   private final Runnable awaitWritable;
   private ByteBuf buffer;
   private int packetStart = -1;
   private int sequence;
+  private long handOvers;
+  private boolean capturing;
 
-  /** {@code awaitWritable} returns when the client has taken enough for more to be sent. */
-  PacketWriter(Channel channel, Runnable awaitWritable, SessionStatistics statistics) {
+  /**
+   * {@code sink} takes over each filled buffer. {@code awaitWritable} sends those buffers, and
+   * returns when the client has taken enough for more to be sent.
+   */
+  PacketWriter(
+      ByteBufAllocator allocator,
+      Consumer<ByteBuf> sink,
+      Runnable awaitWritable,
+      SessionStatistics statistics) {
     this.statistics = statistics;
-    this.channel = channel;
+    this.allocator = allocator;
+    this.sink = sink;
     this.awaitWritable = awaitWritable;
-    this.buffer = channel.alloc().directBuffer(4096);
+    this.buffer = allocator.directBuffer(4096);
   }
 
   /** The sequence number of the next packet. */
@@ -51,6 +67,9 @@ final class PacketWriter {
 
   /** Ends the packet; it goes out with the next flush, or at once when much has gathered. */
   void end() {
+    if (capturing) {
+      return;
+    }
     int length = buffer.writerIndex() - packetStart - 4;
     if (length < MAX_PAYLOAD) {
       buffer.setIntLE(packetStart, length | (sequence << 24));
@@ -60,7 +79,7 @@ final class PacketWriter {
     }
     packetStart = -1;
     if (buffer.readableBytes() >= FULL_BYTES) {
-      flush();
+      handOver();
       awaitWritable.run();
     }
   }
@@ -68,7 +87,7 @@ final class PacketWriter {
   private void split(int length) {
     ByteBuf whole = buffer;
     int payload = packetStart + 4;
-    ByteBuf parts = channel.alloc().directBuffer(whole.readableBytes() + 64);
+    ByteBuf parts = allocator.directBuffer(whole.readableBytes() + 64);
     parts.writeBytes(whole, whole.readerIndex(), packetStart - whole.readerIndex());
     int left = length;
     while (true) {
@@ -94,14 +113,43 @@ final class PacketWriter {
     }
   }
 
-  void flush() {
+  /** Returns the payload of the one packet that {@code writer} builds, instead of sending it. */
+  byte[] capture(Runnable writer) {
+    capturing = true;
+    try {
+      writer.run();
+      return ByteBufUtil.getBytes(buffer, packetStart + 4, buffer.writerIndex() - packetStart - 4);
+    } finally {
+      capturing = false;
+      abandon();
+    }
+  }
+
+  Mark mark() {
+    return new Mark(handOvers, buffer.writerIndex(), sequence);
+  }
+
+  /** Forgets the packets after the mark. Returns false if some of them have been sent. */
+  boolean rewind(Mark mark) {
+    if (mark.handOvers() != handOvers) {
+      return false;
+    }
+    buffer.writerIndex(mark.offset());
+    packetStart = -1;
+    sequence = mark.sequence();
+    return true;
+  }
+
+  /** Passes the gathered packets to the sink. */
+  void handOver() {
     if (!buffer.isReadable()) {
       return;
     }
     statistics.add(StatusCounter.BYTES_SENT, buffer.readableBytes());
     ByteBuf full = buffer;
-    buffer = channel.alloc().directBuffer(4096);
-    channel.writeAndFlush(full, channel.voidPromise());
+    buffer = allocator.directBuffer(4096);
+    handOvers++;
+    sink.accept(full);
   }
 
   void release() {

@@ -3,25 +3,44 @@ package io.polarj.sql.protocol;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.PreparedPlan;
+import io.polarj.sql.executor.DeferredPlan;
+import io.polarj.sql.executor.StatementExecutor;
 import io.polarj.sql.monitor.StatementDigest;
+import io.polarj.sql.parse.ParserOptions;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.session.StateReader;
+import io.polarj.sql.session.StateWriter;
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
+import java.util.Map;
 
 /** A statement that the client prepared, with what the protocol keeps of it between calls. */
 final class PreparedHandle {
   private final int id;
-  private final PreparedPlan statement;
-  private final StatementDigest digest;
+  private final DeferredPlan source;
+  private StatementDigest digest;
+  private PreparedPlan statement;
   private final ByteArrayOutputStream[] longData;
   private int[] parameterTypes;
-  private CursorRows cursor;
+  private Cursor cursor;
   private SqlException longDataError;
 
-  PreparedHandle(int id, PreparedPlan statement, StatementDigest digest) {
-    this.digest = digest;
+  PreparedHandle(int id, DeferredPlan source, int parameterCount) {
     this.id = id;
-    this.statement = statement;
-    this.longData = new ByteArrayOutputStream[statement.parameterCount()];
+    this.source = source;
+    this.longData = new ByteArrayOutputStream[parameterCount];
+  }
+
+  /** Makes {@link #statement} and {@link #digest} available. Throws if preparation fails. */
+  void resolve(Session session, StatementExecutor executor) {
+    if (statement == null) {
+      statement = source.get(session, executor::prepare);
+      digest =
+          StatementDigest.of(
+              statement.schema(), statement.sql(), ParserOptions.of(session).lexer());
+    }
   }
 
   StatementDigest digest() {
@@ -82,13 +101,13 @@ final class PreparedHandle {
     return gathered == null ? null : gathered.toByteArray();
   }
 
-  CursorRows cursor() {
+  Cursor cursor() {
     return cursor;
   }
 
   /** Closes the previous cursor. {@code rows} may be null. */
-  void cursor(CursorRows rows) {
-    try (CursorRows _ = cursor) {
+  void cursor(Cursor rows) {
+    try (Cursor _ = cursor) {
       cursor = rows;
     }
   }
@@ -98,5 +117,73 @@ final class PreparedHandle {
     Arrays.fill(longData, null);
     longDataError = null;
     cursor(null);
+  }
+
+  byte[] encode() {
+    StateWriter out = source.write(new StateWriter()).integer(parameterCount());
+    if (parameterTypes != null) {
+      Arrays.stream(parameterTypes).forEach(out::integer);
+    }
+    return out.toBytes();
+  }
+
+  /** Updates {@code existing}, which keeps its plan, or creates a handle if that is null. */
+  static PreparedHandle restore(int id, PreparedHandle existing, StateReader in) {
+    PreparedHandle decoded = new PreparedHandle(id, new DeferredPlan(in), in.integer());
+    PreparedHandle handle = existing == null ? decoded : existing;
+    handle.parameterTypes = in.hasMore() ? new int[handle.parameterCount()] : null;
+    if (in.hasMore()) {
+      Arrays.setAll(handle.parameterTypes, _ -> in.integer());
+    }
+    return handle;
+  }
+
+  /** Whether the statement has long data or a cursor. */
+  boolean hasData() {
+    for (ByteArrayOutputStream data : longData) {
+      if (data != null) {
+        return true;
+      }
+    }
+    return longDataError != null || cursor != null;
+  }
+
+  byte[] encodeData(PacketWriter packets, Session session) {
+    StateWriter out = new StateWriter();
+    for (ByteArrayOutputStream data : longData) {
+      out.bytes(data == null ? null : data.toByteArray());
+    }
+    out.flag(longDataError != null);
+    if (longDataError != null) {
+      out.integer(longDataError.code())
+          .text(longDataError.sqlState())
+          .text(longDataError.getMessage());
+    }
+    out.flag(cursor != null);
+    if (cursor != null) {
+      Cursor.Encoded encoded = Cursor.Encoded.of(cursor, packets, session);
+      cursor(encoded);
+      encoded.rows().forEach(out::bytes);
+    }
+    return out.toBytes();
+  }
+
+  void restoreData(StateReader in) {
+    for (int i = 0; i < longData.length; i++) {
+      byte[] data = in.bytes();
+      if (data != null) {
+        addLongData(i, data, Long.MAX_VALUE);
+      }
+    }
+    if (in.flag()) {
+      longDataError = new SqlException(in.integer(), in.text(), in.text(), Map.of());
+    }
+    if (in.flag()) {
+      Deque<byte[]> rows = new ArrayDeque<>();
+      while (in.hasMore()) {
+        rows.add(in.bytes());
+      }
+      cursor(new Cursor.Encoded(rows));
+    }
   }
 }

@@ -6,14 +6,18 @@ import io.polarj.sql.ast.ProgramCommand;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.PreparedPlan;
+import io.polarj.sql.executor.DeferredPlan;
 import io.polarj.sql.executor.StatementExecutor;
 import io.polarj.sql.lex.StatementSplitter;
-import io.polarj.sql.monitor.StatementDigest;
 import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.SessionState;
+import io.polarj.sql.session.StateKey.Kind;
+import io.polarj.sql.session.StateReader;
 import io.polarj.sql.variable.Variables;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,10 +53,8 @@ final class PreparedStatements {
     }
     PreparedHandle handle =
         new PreparedHandle(
-            ++lastId,
-            statement,
-            StatementDigest.of(
-                statement.schema(), statement.sql(), ParserOptions.of(session).lexer()));
+            ++lastId, new DeferredPlan(statement, session), statement.parameterCount());
+    changed(Kind.STATEMENT, handle);
     handles.put(handle.id(), handle);
     List<ResultColumn> columns = statement.columns();
     int parameters = statement.parameterCount();
@@ -78,6 +80,8 @@ final class PreparedStatements {
     PreparedHandle handle = require(in.readInt(), "mysqld_stmt_execute");
     int flags;
     Object[] parameters;
+    int[] types = handle.parameterTypes();
+    dataChanges(handle);
     try {
       handle.checkLongData();
       if (tooLarge) {
@@ -88,9 +92,14 @@ final class PreparedStatements {
       parameters = ParameterReader.read(in, handle, ParserOptions.of(session).charsets());
     } finally {
       handle.reset(); // long data must not carry over into the next execution
+      if (!Arrays.equals(types, handle.parameterTypes())) {
+        changed(Kind.STATEMENT, handle);
+      }
     }
+    handle.resolve(session, executor);
     if ((flags & CURSOR_READ_ONLY) != 0
         && !(handle.statement().statement() instanceof ProgramCommand.Call)) {
+      changed(Kind.STATEMENT_DATA, handle);
       executeWithCursor(handle, parameters);
       return;
     }
@@ -129,17 +138,14 @@ final class PreparedStatements {
   void fetch(PacketReader in) {
     PreparedHandle handle = require(in.readInt(), "mysqld_stmt_fetch");
     long wanted = in.readInt() & 0xffffffffL;
-    CursorRows cursor = handle.cursor();
+    Cursor cursor = handle.cursor();
     if (cursor == null) {
       throw SqlError.UNKNOWN.with("The statement (" + handle.id() + ") has no open cursor.");
     }
-    RowWriter rows = new BinaryRowWriter();
+    dataChanges(handle);
     for (long i = 0; i < wanted && !cursor.isEmpty(); i++) {
       session.count(StatusCounter.POLARJ_ROWS_SENT);
-      rows.write(
-          reply.out(),
-          cursor.columns(),
-          ResultEncoding.of(session).row(cursor.columns(), cursor.poll()));
+      cursor.writeNext(reply.out(), session);
     }
     int status =
         cursor.isEmpty()
@@ -157,6 +163,7 @@ final class PreparedStatements {
     if (handle == null) {
       return;
     }
+    changed(Kind.STATEMENT_DATA, handle);
     try {
       if (tooLarge) {
         throw SqlError.LONG_DATA_TOO_LARGE.with();
@@ -171,7 +178,9 @@ final class PreparedStatements {
   }
 
   void reset(int id) {
-    require(id, "mysqld_stmt_reset").reset();
+    PreparedHandle handle = require(id, "mysqld_stmt_reset");
+    dataChanges(handle);
+    handle.reset();
     reply.ok(session, 0, 0, 0, "");
   }
 
@@ -179,8 +188,14 @@ final class PreparedStatements {
   void close(PacketReader in) {
     PreparedHandle handle = in.remaining() < Integer.BYTES ? null : handles.remove(in.readInt());
     if (handle != null) {
-      handle.cursor(null);
+      discard(handle);
     }
+  }
+
+  private void discard(PreparedHandle handle) {
+    changed(Kind.STATEMENT, handle);
+    dataChanges(handle);
+    handle.reset();
   }
 
   void closeCursors() {
@@ -188,7 +203,7 @@ final class PreparedStatements {
   }
 
   void clear() {
-    closeCursors();
+    handles.values().forEach(this::discard);
     handles.clear();
     executor.deallocateAll();
   }
@@ -199,5 +214,75 @@ final class PreparedStatements {
       throw SqlError.UNKNOWN_STMT_HANDLER.with(Integer.toUnsignedString(id), command);
     }
     return handle;
+  }
+
+  private void changed(Kind kind, PreparedHandle handle) {
+    session.changed(kind.key(Integer.toString(handle.id())));
+  }
+
+  /** Call before a step that may consume the statement's long data or cursor. */
+  private void dataChanges(PreparedHandle handle) {
+    if (handle.hasData()) {
+      changed(Kind.STATEMENT_DATA, handle);
+    }
+  }
+
+  int lastId() {
+    return lastId;
+  }
+
+  void lastId(int id) {
+    lastId = id;
+  }
+
+  void register(SessionState state) {
+    state.register(Kind.STATEMENT, new Statements());
+    state.register(Kind.STATEMENT_DATA, new StatementData());
+  }
+
+  private final class Statements implements SessionState.Part {
+    @Override
+    public byte[] encode(String id) {
+      PreparedHandle handle = handles.get(Integer.valueOf(id));
+      return handle == null ? null : handle.encode();
+    }
+
+    @Override
+    public void restore(String id, byte[] value) {
+      handles.compute(
+          Integer.valueOf(id),
+          (key, existing) -> {
+            if (value == null && existing != null) {
+              existing.reset();
+            }
+            return value == null
+                ? null
+                : PreparedHandle.restore(key, existing, new StateReader(value));
+          });
+    }
+  }
+
+  private final class StatementData implements SessionState.Part {
+    @Override
+    public boolean bulky(String id) {
+      PreparedHandle handle = handles.get(Integer.valueOf(id));
+      return handle != null && handle.hasData();
+    }
+
+    @Override
+    public byte[] encode(String id) {
+      return bulky(id) ? handles.get(Integer.valueOf(id)).encodeData(reply.out(), session) : null;
+    }
+
+    @Override
+    public void restore(String id, byte[] value) {
+      PreparedHandle handle = handles.get(Integer.valueOf(id));
+      if (handle != null) {
+        handle.reset();
+        if (value != null) {
+          handle.restoreData(new StateReader(value));
+        }
+      }
+    }
   }
 }

@@ -60,6 +60,13 @@ final class CurrentStatement {
     }
   }
 
+  /** Between statements, shows one that a replica runs for this session. Null ends that. */
+  void runsElsewhere(String node, String sql, long elapsedMillis) {
+    text = sql;
+    waitState = sql == null ? null : "executing on " + node;
+    sinceMillis = clock.wallMillis() - elapsedMillis;
+  }
+
   void waitState(String state) {
     waitState = state;
   }

@@ -27,8 +27,10 @@ import io.polarj.sql.variable.VariableValues;
 import io.polarj.sql.variable.Variables;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -53,6 +55,8 @@ public final class Session implements SessionContext, Client {
   private long planKeyTemporaryVersion;
   private final SessionSecurity security;
   private final SessionStatistics statistics = new SessionStatistics();
+  private final SessionPlacement placement = new SessionPlacement(this);
+  private Consumer<StateKey> changes = _ -> {};
   private volatile String user = "";
   private volatile String currentSchema;
   private StoredPrograms programs;
@@ -64,6 +68,7 @@ public final class Session implements SessionContext, Client {
   private String planKey;
   private Privileges planKeyPrivileges;
   private ReadLocking planKeyLocking;
+  private int planKeyPlacement;
   private VariableValues planKeyValues;
 
   public Session(long connectionId, SessionServices services, boolean readOnlyListener) {
@@ -85,7 +90,13 @@ public final class Session implements SessionContext, Client {
     this.locks = new SessionLocks(services.engine(), this, tableLocks);
     this.transaction =
         new SessionTransaction(
-            services.engine(), this, tableLocks, consistency, variables, temporaryTables.undo());
+            services.engine(),
+            this,
+            tableLocks,
+            consistency,
+            variables,
+            temporaryTables.undo(),
+            placement);
     this.xa = new SessionXa(this, transaction);
     this.statement = new CurrentStatement(services.clock());
   }
@@ -93,6 +104,8 @@ public final class Session implements SessionContext, Client {
   /** COM_RESET_CONNECTION and COM_CHANGE_USER: restores the state of a new session. */
   public void reset() {
     close();
+    changed(StateKey.Kind.USER_LOCKS.key());
+    variables.userNames().forEach(name -> changed(StateKey.Kind.USER_VARIABLE.key(name)));
     variables.reset();
     statistics.reset();
     refreshDatabaseCollation();
@@ -170,6 +183,39 @@ public final class Session implements SessionContext, Client {
     return xa;
   }
 
+  public SessionPlacement placement() {
+    return placement;
+  }
+
+  void onChange(Consumer<StateKey> listener) {
+    changes = listener;
+  }
+
+  /** Notes that an entry of the {@link SessionState} may have changed. */
+  public void changed(StateKey key) {
+    changes.accept(key);
+  }
+
+  @Override
+  public void requirePrimary() {
+    placement.requirePrimary();
+  }
+
+  @Override
+  public void preferPrimary() {
+    placement.preferPrimary();
+  }
+
+  @Override
+  public void waitsForMovedLock() {
+    placement.waitsForMovedLock();
+  }
+
+  /** Shows a statement that runs on a replica in the process list; null ends that. */
+  public void runsElsewhere(String node, String sql, long elapsedMillis) {
+    statement.runsElsewhere(node, sql, elapsedMillis);
+  }
+
   SessionConsistency consistency() {
     return consistency;
   }
@@ -181,6 +227,7 @@ public final class Session implements SessionContext, Client {
     if (transaction.inSubstatement()) {
       return;
     }
+    placement.statementStarted();
     statement.fixTime(variable(Variables.TIMESTAMP));
     warnings.beginStatement(keepWarnings);
     lastInsertIdGiven = false;
@@ -301,7 +348,9 @@ public final class Session implements SessionContext, Client {
 
   @Override
   public Object systemVariable(String name) {
-    return ReportedVariables.value(this, VariableReference.parse(name));
+    VariableReference reference = VariableReference.parse(name);
+    placement.readsVariable(reference);
+    return ReportedVariables.value(this, reference);
   }
 
   @Override
@@ -317,6 +366,7 @@ public final class Session implements SessionContext, Client {
   @Override
   public void userVariable(String name, UserVariable value) {
     variables.user(name, value);
+    changed(StateKey.Kind.USER_VARIABLE.key(name.toLowerCase(Locale.ROOT)));
   }
 
   @Override
@@ -355,6 +405,13 @@ public final class Session implements SessionContext, Client {
     refreshDatabaseCollation();
   }
 
+  void restoreSchema(String schema) {
+    if (!Objects.equals(schema, currentSchema)) {
+      currentSchema = schema;
+      planKey = null;
+    }
+  }
+
   /** The current database was dropped. */
   public void noSchema() {
     currentSchema = null;
@@ -368,7 +425,7 @@ public final class Session implements SessionContext, Client {
         CharsetVariables.COLLATION_DATABASE,
         currentSchema == null
             ? variable(CharsetVariables.COLLATION_SERVER)
-            : services.engine().catalog().collation(currentSchema));
+            : services.collation(currentSchema));
   }
 
   @Override
@@ -440,10 +497,12 @@ public final class Session implements SessionContext, Client {
     if (planKey == null
         || !privileges.equals(planKeyPrivileges)
         || planKeyLocking != locking
+        || planKeyPlacement != placement.planKey()
         || planKeyTemporaryVersion != temporaryTables.version()
         || planKeyValues != variables.values()) {
       planKeyValues = variables.values();
       planKeyLocking = locking;
+      planKeyPlacement = placement.planKey();
       planKeyTemporaryVersion = temporaryTables.version();
       planKey =
           privileges.planKey()
@@ -452,6 +511,7 @@ public final class Session implements SessionContext, Client {
               + "\0"
               + planKeyTemporaryVersion
               + locking
+              + planKeyPlacement
               + planKeyValues.planKey();
     }
     planKeyPrivileges = privileges; // keeps the comparison above an identity check
@@ -509,6 +569,7 @@ public final class Session implements SessionContext, Client {
 
   @Override
   public UserLocks userLocks() {
+    changed(StateKey.Kind.USER_LOCKS.key());
     return services.sessions().userLocks();
   }
 
@@ -577,6 +638,8 @@ public final class Session implements SessionContext, Client {
     xa.release();
     transaction.rollback();
     locks.releaseAll();
-    userLocks().releaseAll(connectionId);
+    if (!placement.offloaded()) {
+      services.sessions().userLocks().releaseAll(connectionId);
+    }
   }
 }

@@ -208,6 +208,15 @@ public interface SessionContext {
   /** Ends an open transaction by commit, as MySQL does before DDL. */
   void implicitCommit();
 
+  /** Sends the statement to the primary if the proxy has offloaded it to a replica. */
+  default void requirePrimary() {}
+
+  /** Like {@link #requirePrimary}, except inside a read-only transaction. */
+  default void preferPrimary() {}
+
+  /** Lets a proxied statement follow the lock that it waits for to the next primary. */
+  default void waitsForMovedLock() {}
+
   /** The locks of GET_LOCK, which all sessions share. */
   default UserLocks userLocks() {
     throw SqlError.NOT_SUPPORTED_YET.with("GET_LOCK here");

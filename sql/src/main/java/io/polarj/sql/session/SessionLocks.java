@@ -67,6 +67,10 @@ public final class SessionLocks {
     }
   }
 
+  boolean any() {
+    return tableLocks.any() || globalLock.held();
+  }
+
   boolean tablesLocked() {
     return tableLocks.any();
   }

@@ -18,7 +18,7 @@ public final class SessionRegistry {
 
   private final AtomicLong temporaryBytes = new AtomicLong();
 
-  private record Entry(Session session, Runnable disconnect) {}
+  private record Entry(Session session, Runnable disconnect, Runnable onCancel) {}
 
   private final NodeStatistics statistics = new NodeStatistics();
   private final AtomicLong nextId = new AtomicLong(1);
@@ -30,13 +30,26 @@ public final class SessionRegistry {
 
   /** {@code disconnect} closes the session's connection from any thread. */
   public void add(Session session, Runnable disconnect) {
+    var _ = tryAdd(session, disconnect, () -> {});
+  }
+
+  /** Returns false if the ID is in use. {@code onCancel} runs after each KILL QUERY. */
+  public boolean tryAdd(Session session, Runnable disconnect, Runnable onCancel) {
+    if (sessions.putIfAbsent(key(session), new Entry(session, disconnect, onCancel)) != null) {
+      return false;
+    }
     statistics.connect(session.statistics());
-    sessions.put(session.connectionId(), new Entry(session, disconnect));
+    return true;
+  }
+
+  /** A promoted node can have both instances of a proxied session, under one connection ID. */
+  private static long key(Session session) {
+    return session.placement().offloaded() ? -session.connectionId() : session.connectionId();
   }
 
   public void remove(Session session) {
     statistics.disconnect(session.statistics());
-    sessions.remove(session.connectionId());
+    sessions.remove(key(session));
   }
 
   public NodeStatistics statistics() {
@@ -64,13 +77,27 @@ public final class SessionRegistry {
 
   /** KILL [QUERY] id. */
   public void kill(long id, boolean connection) {
-    Entry entry = sessions.get(id);
+    Entry entry = id < 0 ? null : sessions.getOrDefault(id, sessions.get(-id));
     if (entry == null) {
       throw SqlError.NO_SUCH_THREAD.with(id);
     }
-    entry.session().kill(connection);
-    if (connection) {
-      entry.disconnect().run();
+    kill(entry, connection);
+  }
+
+  /** Ends the registered session that has the ID and the placement of the given one, if any. */
+  public void disconnect(Session session) {
+    kill(sessions.get(key(session)), true);
+  }
+
+  /** Interrupts the statement that the proxy has offloaded to this node, if it still runs. */
+  public void cancelOffloaded(long id) {
+    kill(sessions.get(-id), false);
+  }
+
+  private static void kill(Entry entry, boolean connection) {
+    if (entry != null) {
+      entry.session().kill(connection);
+      (connection ? entry.disconnect() : entry.onCancel()).run();
     }
   }
 

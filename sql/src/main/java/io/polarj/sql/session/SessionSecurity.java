@@ -40,6 +40,25 @@ public final class SessionSecurity {
     assume(account);
   }
 
+  /** For a session whose login happened on another node. */
+  public void configuredUsers(Set<String> configured) {
+    configuredUsers = configured;
+  }
+
+  /** Continues as the account. Its grants are loaded at the next use. */
+  void restore(AccountName account, List<AccountName> roles) {
+    privileges =
+        isConfigured(account)
+            ? Privileges.all(account)
+            : new Privileges(account, false, roles, Set.of(), Set.of());
+    loadedVersion = -1;
+  }
+
+  /** Does not read the catalog. */
+  Privileges loadedPrivileges() {
+    return privileges;
+  }
+
   public boolean isConfigured(AccountName account) {
     return configuredUsers.contains(account.user());
   }

@@ -3,6 +3,7 @@ package io.polarj.sql.session;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.platform.clock.Clock;
 import io.polarj.sql.error.EngineErrors;
@@ -28,6 +29,12 @@ public record SessionServices(
   public boolean schemaExists(String schema) {
     return VIRTUAL_SCHEMAS.contains(schema.toLowerCase(Locale.ROOT))
         || ask(catalog -> catalog.schemaExists(schema));
+  }
+
+  Collation collation(String schema) {
+    return VIRTUAL_SCHEMAS.contains(schema.toLowerCase(Locale.ROOT))
+        ? Collation.DEFAULT
+        : ask(catalog -> catalog.collation(schema));
   }
 
   /** The table, or null. */

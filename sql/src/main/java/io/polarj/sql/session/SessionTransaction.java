@@ -27,6 +27,7 @@ public final class SessionTransaction {
   private final SessionConsistency consistency;
   private final SessionVariables variables;
   private final TemporaryUndo temporaryUndo;
+  private final SessionPlacement placement;
   private final List<Named> savepoints = new ArrayList<>();
   private volatile Transaction current;
   private volatile boolean used;
@@ -52,7 +53,9 @@ public final class SessionTransaction {
       TableLocks tableLocks,
       SessionConsistency consistency,
       SessionVariables variables,
-      TemporaryUndo temporaryUndo) {
+      TemporaryUndo temporaryUndo,
+      SessionPlacement placement) {
+    this.placement = placement;
     this.temporaryUndo = temporaryUndo;
     this.engine = engine;
     this.client = client;
@@ -64,6 +67,9 @@ public final class SessionTransaction {
   /** Returns the open transaction, beginning one if necessary. */
   Transaction require() {
     xaState.requireEither(XaState.NONE, XaState.ACTIVE);
+    if (current == null && !autocommit()) {
+      placement.beginsTransaction();
+    }
     Transaction transaction = current == null ? begin() : current;
     if (!used) {
       used = true;
@@ -109,6 +115,22 @@ public final class SessionTransaction {
     characteristics = characteristics().with(variable, value);
   }
 
+  /** What SET TRANSACTION has chosen for the next transaction, or null. */
+  VariableValues nextCharacteristics() {
+    return current == null ? characteristics : null;
+  }
+
+  void nextCharacteristics(VariableValues chosen) {
+    if (current == null) {
+      characteristics = chosen;
+    }
+  }
+
+  boolean serializable() {
+    return characteristics().get(Variables.TRANSACTION_ISOLATION).level()
+        == IsolationLevel.SERIALIZABLE;
+  }
+
   /** Between transactions, SET SESSION overrides an earlier SET TRANSACTION. */
   <T> void sessionValueChanged(SystemVariable<T> variable, T value) {
     if (current == null && characteristics != null) {
@@ -130,6 +152,7 @@ public final class SessionTransaction {
     if (readOnly != null) {
       setForNext(Variables.TRANSACTION_READ_ONLY, readOnly);
     }
+    placement.beginsTransaction();
     Transaction transaction = begin();
     explicit = true;
     if (withSnapshot) {

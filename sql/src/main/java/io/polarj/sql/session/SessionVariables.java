@@ -6,8 +6,10 @@ import io.polarj.sql.variable.VariableScope;
 import io.polarj.sql.variable.VariableValues;
 import io.polarj.sql.variable.Variables;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** A session's system variables and user variables. Used by the connection's thread only. */
@@ -45,6 +47,29 @@ public final class SessionVariables {
   /** Assigns a valid value. Values from clients go through {@link VariableAssignments}. */
   public <T> void set(SystemVariable<T> variable, T value) {
     values = variable.assign(values, value);
+  }
+
+  void restore(VariableValues restored) {
+    values = restored;
+  }
+
+  /** Runs the work while the given variables have their values from {@code source}. */
+  public void withValues(VariableValues source, List<SystemVariable<?>> variables, Runnable work) {
+    VariableValues own = values;
+    variables.forEach(variable -> copy(source, variable));
+    try {
+      work.run();
+    } finally {
+      values = own;
+    }
+  }
+
+  private <T> void copy(VariableValues source, SystemVariable<T> variable) {
+    values = values.with(variable, source.get(variable));
+  }
+
+  Set<String> userNames() {
+    return userVariables.keySet();
   }
 
   UserVariable user(String name) {

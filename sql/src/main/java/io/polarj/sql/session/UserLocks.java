@@ -1,19 +1,34 @@
 package io.polarj.sql.session;
 
+import io.polarj.sql.error.SqlError;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The locks of GET_LOCK: names that mean something to clients only. A session may take one several
  * times, and gives all back when it ends. One node's: replicas have their own. Any thread.
+ *
+ * <p>The locks of proxied sessions follow the primary. The old primary keeps them blocked until its
+ * term ends. The new one grants nothing during a grace period, in which their holders reclaim them.
  */
 public final class UserLocks {
+  /** The SQL functions that use these locks. */
+  public static final Set<String> FUNCTIONS =
+      Set.of("GET_LOCK", "RELEASE_LOCK", "RELEASE_ALL_LOCKS", "IS_USED_LOCK", "IS_FREE_LOCK");
+
   private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** The holder of the locks whose sessions have left for the next primary. */
+  private static final long MOVED = -1;
 
   private static final class Held {
     final long session;
@@ -28,12 +43,15 @@ public final class UserLocks {
   private final Condition released = monitor.newCondition();
   private final Map<String, Held> held = new HashMap<>();
 
+  private volatile long graceEndNanos = System.nanoTime();
+
   private static String key(String name) {
     return name.toLowerCase(Locale.ROOT);
   }
 
   /** Whether the session has the lock now; a negative time waits for ever. */
   public boolean lock(String name, double seconds, SessionContext session) {
+    awaitGraceEnd(session);
     long id = session.connectionId();
     boolean forever = seconds < 0;
     long deadline = System.nanoTime() + (long) (Math.min(seconds, 1e9) * 1e9);
@@ -48,6 +66,9 @@ public final class UserLocks {
         if (holder.session == id) {
           holder.count++;
           return true;
+        }
+        if (holder.session == MOVED) {
+          session.waitsForMovedLock();
         }
         long left = deadline - System.nanoTime();
         if (!forever && left <= 0) {
@@ -107,13 +128,83 @@ public final class UserLocks {
   }
 
   /** The connection that has the lock, or null. */
-  public Long holder(String name) {
+  public Long holder(String name, SessionContext session) {
+    awaitGraceEnd(session);
     monitor.lock();
     try {
       Held holder = held.get(key(name));
+      if (holder != null && holder.session == MOVED) {
+        session.waitsForMovedLock();
+      }
       return holder == null ? null : holder.session;
     } finally {
       monitor.unlock();
     }
+  }
+
+  /** Starts the grace period of a new primary. */
+  public void beginGrace(Duration length) {
+    graceEndNanos = System.nanoTime() + length.toNanos();
+  }
+
+  private long graceLeftNanos() {
+    return graceEndNanos - System.nanoTime();
+  }
+
+  private void awaitGraceEnd(SessionContext session) {
+    while (graceLeftNanos() > 0) {
+      session.checkInterrupted();
+      LockSupport.parkNanos(Math.min(graceLeftNanos(), SLICE_NANOS));
+    }
+  }
+
+  /** The session's locks with their counts. */
+  Map<String, Integer> heldBy(long session) {
+    monitor.lock();
+    try {
+      Map<String, Integer> counts = new TreeMap<>();
+      held.forEach((name, holder) -> {
+        if (holder.session == session) {
+          counts.put(name, holder.count);
+        }
+      });
+      return counts;
+    } finally {
+      monitor.unlock();
+    }
+  }
+
+  /** Sets the session's locks. Throws if another session may have held one of them meanwhile. */
+  void reclaim(long session, Map<String, Integer> counts) {
+    monitor.lock();
+    try {
+      for (String name : counts.keySet()) {
+        Held holder = held.get(name);
+        if (holder == null ? graceLeftNanos() <= 0 : holder.session != session) {
+          throw SqlError.UNKNOWN.with("The session has lost the user lock '" + name + "'");
+        }
+      }
+      releaseAll(session);
+      counts.forEach(
+          (name, count) -> held.computeIfAbsent(name, _ -> new Held(session)).count = count);
+    } finally {
+      monitor.unlock();
+    }
+  }
+
+  /** Keeps the locks of a session that leaves for the next primary blocked on this node. */
+  public void move(long session) {
+    monitor.lock();
+    try {
+      held.replaceAll((_, holder) -> holder.session == session ? new Held(MOVED) : holder);
+      released.signalAll();
+    } finally {
+      monitor.unlock();
+    }
+  }
+
+  /** Called when this node's term as the primary has ended. */
+  public void forgetMoved() {
+    releaseAll(MOVED);
   }
 }

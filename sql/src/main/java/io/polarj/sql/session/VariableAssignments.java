@@ -58,6 +58,7 @@ public final class VariableAssignments {
     if (variable.scope() == VariableScope.SESSION) {
       throw SqlError.LOCAL_VARIABLE.with(variable);
     }
+    session.requirePrimary();
     T value = DEFAULT.equals(given) ? variable.initial() : parse(variable, given);
     changes.add(
         () -> session.services().globals().update(values -> variable.assign(values, value)));

@@ -5,6 +5,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.variable.Variables;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -125,5 +126,27 @@ public final class Warnings {
 
   public List<Entry> entries() {
     return List.copyOf(entries);
+  }
+
+  void write(StateWriter out) {
+    out.integer(count).integer(errors).integer(entries.size());
+    for (Entry entry : entries) {
+      out.text(entry.level()).integer(entry.code()).text(entry.message()).text(entry.sqlState());
+      out.integer(entry.items().size());
+      entry.items().forEach((item, value) -> out.constant(item).text(value));
+    }
+  }
+
+  void restore(StateReader in) {
+    entries.clear();
+    count = in.integer();
+    errors = in.integer();
+    for (int left = in.integer(); left > 0; left--) {
+      Map<ConditionItem, String> items = new LinkedHashMap<>();
+      entries.add(new Entry(in.text(), in.integer(), in.text(), in.text(), items));
+      for (int itemsLeft = in.integer(); itemsLeft > 0; itemsLeft--) {
+        items.put(in.constant(ConditionItem.class), in.text());
+      }
+    }
   }
 }

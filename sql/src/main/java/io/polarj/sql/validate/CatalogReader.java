@@ -215,6 +215,7 @@ final class CatalogReader implements SqlValidatorCatalogReader {
   }
 
   SqlCall storedFunction(SqlCall call) {
+    session.preferPrimary(); // The function may write.
     return StoredFunctions.resolve(call, lookup, session.currentSchema(), views);
   }
 }

@@ -1,0 +1,161 @@
+package io.polarj.sql.protocol;
+
+import io.polarj.engine.error.EngineException;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.monitor.StatusCounter;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.variable.Variables;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The admission, login and cleanup of a session, for direct and proxied clients alike. */
+final class ClientSession {
+  private static final Logger LOG = LoggerFactory.getLogger(ClientSession.class);
+
+  /** The life of a session between its registration and its cleanup. */
+  interface Body {
+    void run() throws PacketChannel.Closed;
+  }
+
+  private final ServerContext server;
+  private final Session session;
+  private final boolean readOnly;
+  private volatile boolean closed;
+  private volatile boolean shipsRedo;
+  private CommandPhase commands;
+
+  /** Counts the connection if it ends now. Null after an orderly end. */
+  private StatusCounter abort = StatusCounter.ABORTED_CONNECTS;
+
+  ClientSession(ServerContext server, long connectionId, boolean readOnly) {
+    this.server = server;
+    this.readOnly = readOnly;
+    this.session = new Session(connectionId, server.services(), readOnly);
+  }
+
+  Session session() {
+    return session;
+  }
+
+  /** Runs the body of a registered session, then unregisters and closes the session. */
+  void run(Body body) {
+    try {
+      if (!closed) {
+        body.run();
+      }
+    } catch (PacketChannel.Closed e) {
+      if (e.getCause() != null) {
+        LOG.info("connection {} broke: {}", session.connectionId(), e.getMessage());
+      }
+    } catch (UncheckedIOException e) {
+      LOG.info("connection {} broke: {}", session.connectionId(), e.getMessage());
+    } catch (RuntimeException e) {
+      LOG.error("connection {} ends on an error", session.connectionId(), e);
+    } finally {
+      cleanUp();
+    }
+  }
+
+  private void cleanUp() {
+    if (abort != null) {
+      session.count(abort);
+    }
+    try (CommandPhase _ = commands) {
+      session.close();
+    } catch (RuntimeException e) {
+      if (closed && e instanceof EngineException.StorageFailure) {
+        LOG.info("connection {}: recovery will roll back its transaction", session.connectionId());
+      } else {
+        LOG.error("connection {}: rollback at its end failed", session.connectionId(), e);
+      }
+    } finally {
+      server.services().sessions().remove(session);
+    }
+  }
+
+  /** Returns null if the client was refused, which it has then been told. */
+  CommandPhase logIn(PacketChannel packets, Handshake handshake) throws PacketChannel.Closed {
+    long excess = server.services().sessions().size() - session.variable(Variables.MAX_CONNECTIONS);
+    if (excess > 0) {
+      abort = StatusCounter.CONNECTION_ERRORS_MAX_CONNECTIONS;
+    }
+    SqlException refusal = refusal(excess);
+    if (refusal != null) {
+      Handshake.refuse(packets, refusal);
+      return null;
+    }
+    try {
+      Handshake.Result client = handshake.run();
+      Optional<StandbyChannel> standby = StandbyChannel.of(client.schema());
+      if (excess > 0 && standby.isEmpty()) {
+        throw SqlError.CON_COUNT.with();
+      }
+      shipsRedo = standby.equals(Optional.of(StandbyChannel.REDO));
+      beginCommands(packets, handshake, client.capabilities());
+      commands.welcome(standby.isPresent() ? "" : client.schema());
+    } catch (SqlException e) {
+      new ReplyWriter(packets.writer(), Capabilities.OFFERED)
+          .error(session, e.code(), e.sqlState(), e.getMessage());
+      return null;
+    }
+    abort = StatusCounter.ABORTED_CLIENTS;
+    return commands;
+  }
+
+  /** Continues a session that has logged in on another node. */
+  CommandPhase resume(PacketChannel packets, Handshake handshake, int capabilities) {
+    session.security().configuredUsers(server.accounts().configuredUsers());
+    beginCommands(packets, handshake, capabilities);
+    abort = StatusCounter.ABORTED_CLIENTS;
+    return commands;
+  }
+
+  private void beginCommands(PacketChannel packets, Handshake handshake, int capabilities) {
+    packets.trust(
+        Math.toIntExact(session.variable(Variables.MAX_ALLOWED_PACKET)),
+        () -> session.variable(Variables.NET_WRITE_TIMEOUT));
+    commands = new CommandPhase(packets, server, session, handshake, capabilities);
+  }
+
+  /**
+   * Why this connection can't be served, or null. SQLSTATE 08004 makes drivers go to their next
+   * host.
+   */
+  private SqlException refusal(long excessConnections) {
+    boolean reserve = server.engine().server().standbyEndpoint().hasStandbys();
+    if (excessConnections > (reserve ? StandbyChannel.RESERVED_CONNECTIONS : 0)) {
+      return SqlError.CON_COUNT.with();
+    }
+    if (!readOnly && server.services().engine().readOnly()) {
+      return new SqlException(
+          SqlError.OPTION_PREVENTS_STATEMENT,
+          "08004",
+          "This node is not the primary; writes go to " + server.engine().server().primaryAddress(),
+          null);
+    }
+    return null;
+  }
+
+  void endsInOrder() {
+    abort = null;
+  }
+
+  /** Thread-safe. */
+  boolean shipsRedo() {
+    return shipsRedo;
+  }
+
+  /** Whether the server, rather than a client, has ended the session. Thread-safe. */
+  boolean closed() {
+    return closed;
+  }
+
+  /** Interrupts the running statement and ends the connection. Thread-safe. */
+  void close() {
+    closed = true;
+    server.services().sessions().disconnect(session);
+  }
+}

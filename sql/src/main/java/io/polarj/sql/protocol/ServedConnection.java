@@ -1,0 +1,15 @@
+package io.polarj.sql.protocol;
+
+/** A connection as {@link MySqlServer} controls it. Thread-safe. */
+interface ServedConnection {
+  /** Ends the connection as soon as it is outside a transaction. */
+  void drain();
+
+  /** Interrupts the running statement and ends the connection. */
+  void close();
+
+  /** See {@link StandbyChannel#REDO}. */
+  default boolean shipsRedo() {
+    return false;
+  }
+}

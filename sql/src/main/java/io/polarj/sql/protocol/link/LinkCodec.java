@@ -1,0 +1,209 @@
+package io.polarj.sql.protocol.link;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.CorruptedFrameException;
+import io.polarj.sql.protocol.link.LinkFrame.Activity;
+import io.polarj.sql.protocol.link.LinkFrame.Cancel;
+import io.polarj.sql.protocol.link.LinkFrame.Command;
+import io.polarj.sql.protocol.link.LinkFrame.Data;
+import io.polarj.sql.protocol.link.LinkFrame.Open;
+import io.polarj.sql.protocol.link.LinkFrame.Outcome;
+import io.polarj.sql.protocol.link.LinkFrame.Purpose;
+import io.polarj.sql.protocol.link.LinkFrame.Report;
+import io.polarj.sql.protocol.link.LinkFrame.Signal;
+import io.polarj.sql.protocol.link.LinkFrame.Status;
+import io.polarj.sql.session.StateChange;
+import io.polarj.sql.session.StateKey;
+import io.polarj.sql.session.StateReader;
+import io.polarj.sql.session.StateWriter;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The wire form of a {@link LinkFrame}: a 32-bit length, a type byte and the fields. An instance
+ * decodes one link. The receiver releases the buffer of a {@link Command} or {@link Data} frame.
+ */
+public final class LinkCodec extends ByteToMessageDecoder {
+  /** Covers the frames and the encoding of the session state. */
+  private static final int VERSION = 1;
+
+  private static final int NULL = -1;
+  private static final int MAX_COPIED_BYTES = 16 * 1024;
+
+  private static final int OPEN = 1;
+  private static final int CANCEL = 2;
+  private static final int COMMAND = 3;
+  private static final int ACTIVITY = 4;
+  private static final int DATA = 5;
+  private static final int REPORT = 6;
+  private static final int SIGNAL = 7;
+
+  private static final Outcome[] OUTCOMES = Outcome.values();
+  private static final StateKey.Kind[] KINDS = StateKey.Kind.values();
+
+  /** Writes a frame without flushing. The caller keeps its reference to the frame's buffer. */
+  public static void write(Channel channel, LinkFrame frame) {
+    ByteBuf tail =
+        switch (frame) {
+          case Command command -> command.payload();
+          case Data data -> data.bytes();
+          default -> Unpooled.EMPTY_BUFFER;
+        };
+    boolean copy = tail.readableBytes() <= MAX_COPIED_BYTES;
+    ByteBuf out = channel.alloc().ioBuffer(128 + (copy ? tail.readableBytes() : 0)).writeInt(0);
+    writeFields(out, frame);
+    out.setInt(0, out.readableBytes() - Integer.BYTES + tail.readableBytes());
+    if (copy) {
+      out.writeBytes(tail, tail.readerIndex(), tail.readableBytes());
+    }
+    var _ = channel.write(out, channel.voidPromise());
+    if (!copy) {
+      var _ = channel.write(tail.retainedDuplicate(), channel.voidPromise());
+    }
+  }
+
+  private static void writeFields(ByteBuf out, LinkFrame frame) {
+    switch (frame) {
+      case Open open -> {
+        out.writeByte(OPEN).writeByte(VERSION).writeByte(open.purpose().ordinal());
+        out.writeLong(open.connectionId());
+        writeBytes(out, open.client().getAddress());
+        writeChanges(out.writeBoolean(open.tls()), open.state());
+      }
+      case Cancel cancel -> out.writeByte(CANCEL).writeLong(cancel.connectionId());
+      case Command command -> {
+        out.writeByte(COMMAND).writeByte(command.sequence());
+        out.writeBoolean(command.tooLarge()).writeBoolean(command.aside());
+        writeChanges(out, command.changes());
+      }
+      case Activity activity -> {
+        writeText(out.writeByte(ACTIVITY), activity.node());
+        writeText(out, activity.sql());
+        out.writeLong(activity.elapsedMillis());
+      }
+      case Data _ -> out.writeByte(DATA);
+      case Report report -> {
+        Status status = report.status();
+        out.writeByte(REPORT).writeByte(report.outcome().ordinal());
+        out.writeBoolean(status.holdsNode()).writeBoolean(status.withholds());
+        out.writeBoolean(status.autocommit()).writeBoolean(status.readOnly());
+        out.writeInt(status.waitTimeoutSeconds()).writeInt(status.maxPacketBytes());
+        writeChanges(out, report.changes());
+        writeBytes(out.writeBoolean(report.endedTransaction()), report.rest());
+        out.writeByte(report.restSequence());
+      }
+      case Signal signal -> out.writeByte(SIGNAL).writeByte(signal.ordinal());
+    }
+  }
+
+  private static void writeChanges(ByteBuf out, List<StateChange> changes) {
+    out.writeInt(changes.size());
+    for (StateChange change : changes) {
+      writeText(out.writeByte(change.key().kind().ordinal()), change.key().name());
+      writeBytes(out, change.value());
+    }
+  }
+
+  private static void writeText(ByteBuf out, String text) {
+    writeBytes(out, new StateWriter().text(text).toBytes());
+  }
+
+  private static void writeBytes(ByteBuf out, byte[] bytes) {
+    if (bytes == null) {
+      out.writeInt(NULL);
+    } else {
+      out.writeInt(bytes.length).writeBytes(bytes);
+    }
+  }
+
+  @Override
+  protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out)
+      throws UnknownHostException {
+    if (in.readableBytes() <= Integer.BYTES) {
+      return;
+    }
+    int length = in.getInt(in.readerIndex());
+    int type = in.getByte(in.readerIndex() + Integer.BYTES);
+    if (length < 1 || type < OPEN || type > SIGNAL) {
+      in.skipBytes(in.readableBytes());
+      throw new CorruptedFrameException("the peer does not speak the proxy link protocol");
+    }
+    if (in.readableBytes() - Integer.BYTES >= length) {
+      out.add(read(type, in.skipBytes(Integer.BYTES + 1).readSlice(length - 1)));
+    }
+  }
+
+  private static LinkFrame read(int type, ByteBuf in) throws UnknownHostException {
+    return switch (type) {
+      case OPEN -> readOpen(in);
+      case CANCEL -> new Cancel(in.readLong());
+      case COMMAND -> {
+        int sequence = in.readUnsignedByte();
+        boolean tooLarge = in.readBoolean();
+        boolean aside = in.readBoolean();
+        List<StateChange> changes = readChanges(in);
+        yield new Command(in.retainedSlice(), sequence, tooLarge, aside, changes);
+      }
+      case ACTIVITY -> new Activity(readText(in), readText(in), in.readLong());
+      case DATA -> new Data(in.retainedSlice());
+      case REPORT ->
+          new Report(
+              OUTCOMES[in.readByte()],
+              new Status(
+                  in.readBoolean(),
+                  in.readBoolean(),
+                  in.readBoolean(),
+                  in.readBoolean(),
+                  in.readInt(),
+                  in.readInt()),
+              readChanges(in),
+              in.readBoolean(),
+              readBytes(in),
+              in.readUnsignedByte());
+      default -> Signal.values()[in.readByte()];
+    };
+  }
+
+  private static Open readOpen(ByteBuf in) throws UnknownHostException {
+    int version = in.readByte();
+    if (version != VERSION) {
+      throw new CorruptedFrameException(
+          "the proxy uses link version %d and this node version %d; upgrade the older one"
+              .formatted(version, VERSION));
+    }
+    return new Open(
+        Purpose.values()[in.readByte()],
+        in.readLong(),
+        InetAddress.getByAddress(readBytes(in)),
+        in.readBoolean(),
+        readChanges(in));
+  }
+
+  private static List<StateChange> readChanges(ByteBuf in) {
+    int count = in.readInt();
+    if (count == 0) {
+      return List.of();
+    }
+    List<StateChange> changes = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      changes.add(new StateChange(KINDS[in.readByte()].key(readText(in)), readBytes(in)));
+    }
+    return changes;
+  }
+
+  private static String readText(ByteBuf in) {
+    return new StateReader(readBytes(in)).text();
+  }
+
+  private static byte[] readBytes(ByteBuf in) {
+    int length = in.readInt();
+    return length == NULL ? null : ByteBufUtil.getBytes(in.readSlice(length));
+  }
+}

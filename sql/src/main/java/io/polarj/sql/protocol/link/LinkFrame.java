@@ -1,0 +1,105 @@
+package io.polarj.sql.protocol.link;
+
+import io.netty.buffer.ByteBuf;
+import io.polarj.sql.session.StateChange;
+import java.net.InetAddress;
+import java.util.List;
+
+/**
+ * A message on a link, which carries one session between the proxy and one node.
+ *
+ * <p>The proxy sends {@link Open} and then one {@link Command} at a time. The node answers each
+ * with any number of {@link Data} frames and one {@link Report}, so the proxy never parses a
+ * result.
+ */
+public sealed interface LinkFrame {
+  enum Purpose {
+    /** Authenticate a new client on the primary. */
+    LOGIN,
+    /** Continue a session on the primary. */
+    HOME,
+    /** Continue a session on a replica, for reads. */
+    OFFLOAD
+  }
+
+  enum Outcome {
+    DONE,
+    /** The command had no effect. Only the primary can run it. */
+    NEEDS_PRIMARY,
+    /** The command had no effect. This node cannot run it at the moment. */
+    UNAVAILABLE,
+    /** Only the first statements of the command have run. */
+    REROUTE,
+    /** The node runs no more commands, including one that is on its way. */
+    LEAVING
+  }
+
+  /**
+   * What the proxy must know to route the next command.
+   *
+   * @param holdsNode whether a transaction or table lock is open
+   * @param withholds whether some session state exists only on this node
+   * @param readOnly whether the next transaction may run on a replica
+   */
+  record Status(
+      boolean holdsNode,
+      boolean withholds,
+      boolean autocommit,
+      boolean readOnly,
+      int waitTimeoutSeconds,
+      int maxPacketBytes) {}
+
+  /** The first frame of a session's link. {@code tls}: whether the proxy offers TLS to clients. */
+  record Open(
+      Purpose purpose, long connectionId, InetAddress client, boolean tls, List<StateChange> state)
+      implements LinkFrame {}
+
+  /** The only frame of a link that interrupts an offloaded statement. */
+  record Cancel(long connectionId) implements LinkFrame {}
+
+  /**
+   * A packet from the client, preceded by the state changes that other nodes have made.
+   *
+   * @param aside whether a replica has the session's read-only transaction open
+   */
+  record Command(
+      ByteBuf payload, int sequence, boolean tooLarge, boolean aside, List<StateChange> changes)
+      implements LinkFrame {}
+
+  /** Tells the primary's process list of a slow read on a replica. Null text marks its end. */
+  record Activity(String node, String sql, long elapsedMillis) implements LinkFrame {}
+
+  /** Bytes for the client. */
+  record Data(ByteBuf bytes) implements LinkFrame {}
+
+  /**
+   * The end of a command.
+   *
+   * @param endedTransaction whether a command that ran aside has committed implicitly
+   * @param rest the payload to run in place of an unfinished command, or null to run all of it
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared or modified
+  record Report(
+      Outcome outcome,
+      Status status,
+      List<StateChange> changes,
+      boolean endedTransaction,
+      byte[] rest,
+      int restSequence)
+      implements LinkFrame {
+    public Report(Outcome outcome, Status status, List<StateChange> changes) {
+      this(outcome, status, changes, false, null, 0);
+    }
+  }
+
+  enum Signal implements LinkFrame {
+    /** The node needs the client's next packet, for a login or LOAD DATA LOCAL. */
+    WANT_PACKET,
+    /** The client's next bytes start a TLS handshake. */
+    START_TLS,
+    /** KILL QUERY has hit the session while it was idle on this node. */
+    INTERRUPTED,
+    /** From the proxy: this link is no longer needed. From the node: the session has ended. */
+    CLOSE
+  }
+}

@@ -1,0 +1,166 @@
+package io.polarj.sql.session;
+
+import io.polarj.engine.api.LogPosition;
+import io.polarj.engine.error.EngineException;
+import io.polarj.sql.error.EngineErrors;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.variable.VariableReference;
+import io.polarj.sql.variable.VariableScope;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
+
+/**
+ * Decides which statements of a proxied session must move to another node. The proxy only guesses
+ * that a statement is a read; the node that receives it makes the decision. For a direct client,
+ * nothing is ever redirected. Used by the connection's thread only.
+ */
+public final class SessionPlacement {
+  /** The errors of a replica that the primary would probably not have had. */
+  private static final Set<SqlError> REPLICA_FAULTS =
+      EnumSet.of(
+          SqlError.SERVER_SHUTDOWN,
+          SqlError.TABLE_DEF_CHANGED,
+          SqlError.LOCK_WAIT_TIMEOUT,
+          SqlError.INTERNAL);
+
+  /** The global variables that tell a client which node has answered. */
+  private static final Set<String> NODE_IDENTITY =
+      Set.of("server_id", "server_uuid", "hostname", "port");
+
+  public enum Mode {
+    DIRECT,
+    /** The session's authoritative instance, on the primary. */
+    HOME,
+    /** An instance on a replica, which serves reads that the proxy offloads. */
+    OFFLOADED
+  }
+
+  private final Session session;
+  private Mode mode = Mode.DIRECT;
+  private boolean startedInTransaction;
+  private LogPosition observed = LogPosition.NONE;
+
+  SessionPlacement(Session session) {
+    this.session = session;
+  }
+
+  public void mode(Mode value) {
+    mode = value;
+  }
+
+  public boolean offloaded() {
+    return mode == Mode.OFFLOADED;
+  }
+
+  void statementStarted() {
+    startedInTransaction = mode != Mode.DIRECT && holdsNode();
+  }
+
+  /** Whether a transaction or a table lock ties the session to this node. */
+  public boolean holdsNode() {
+    return session.transactions().open()
+        || session.transactions().xaState() != XaState.NONE
+        || session.locks().any();
+  }
+
+  /** Whether the next transaction takes no locks, so that a replica can run it. */
+  public boolean nextTransactionOffloadable() {
+    return session.transactions().readOnly() && !session.transactions().serializable();
+  }
+
+  /** Plans are checked when they are bound, so each distinct check needs its own plans. */
+  int planKey() {
+    if (!offloaded()) {
+      return 0;
+    }
+    return startedInTransaction ? 1 : 2;
+  }
+
+  void requirePrimary() {
+    if (offloaded()) {
+      throw new Redirect(Redirect.Reason.NEEDS_PRIMARY);
+    }
+  }
+
+  /** Inside a read-only transaction, the snapshot matters more than the node. */
+  void preferPrimary() {
+    if (!startedInTransaction) {
+      requirePrimary();
+    }
+  }
+
+  void readsVariable(VariableReference reference) {
+    boolean global =
+        reference.scope() == VariableScope.GLOBAL
+            || reference.variable().scope() == VariableScope.GLOBAL;
+    if (global && !NODE_IDENTITY.contains(reference.variable().name())) {
+      preferPrimary();
+    }
+  }
+
+  /** Called before a transaction begins that outlasts its statement. */
+  void beginsTransaction() {
+    if (offloaded() && !nextTransactionOffloadable()) {
+      requirePrimary();
+    }
+  }
+
+  /** Called while GET_LOCK waits for a lock that has moved to the next primary. */
+  void waitsForMovedLock() {
+    if (mode == Mode.HOME && !startedInTransaction && !session.programs().running()) {
+      throw new Redirect(Redirect.Reason.UNAVAILABLE);
+    }
+  }
+
+  /** Returns the error to report for a failed statement, or redirects the statement. */
+  public SqlException translate(SqlException error) {
+    if (!offloaded()) {
+      return error;
+    }
+    if (error.error() == SqlError.OPTION_PREVENTS_STATEMENT) {
+      preferPrimary();
+      return SqlError.CANT_EXECUTE_IN_READ_ONLY_TRANSACTION.with();
+    }
+    if (!startedInTransaction && REPLICA_FAULTS.contains(error.error())) {
+      throw new Redirect(Redirect.Reason.UNAVAILABLE, error);
+    }
+    return error;
+  }
+
+  /** Ends the transaction that a redirected statement has begun. */
+  public void abandonStatement() {
+    if (offloaded() && !startedInTransaction && session.transactions().open()) {
+      session.transactions().rollback();
+    }
+  }
+
+  /** The newest position whose commits the session may have seen, including its own. */
+  LogPosition observed() {
+    return observed;
+  }
+
+  void observed(LogPosition position) {
+    observed = position;
+  }
+
+  /** Records that the session may have seen everything that this node shows now. */
+  public void observe() {
+    LogPosition visible = session.services().engine().visiblePosition();
+    if (!offloaded() || visible.lsn() > observed.lsn()) {
+      observed = visible;
+    }
+  }
+
+  /** Waits until this replica shows all that the session has observed, or redirects. */
+  public void awaitObserved(Duration limit) {
+    try {
+      if (!observed.equals(LogPosition.NONE)) {
+        session.services().engine().awaitPosition(observed, limit, () -> {});
+      }
+    } catch (EngineException e) {
+      throw new Redirect(Redirect.Reason.UNAVAILABLE, EngineErrors.translated(e, "", ""));
+    }
+  }
+}
