@@ -5,6 +5,7 @@ import io.polarj.server.cluster.Branch;
 import io.polarj.server.command.DataOption;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Directories;
 import io.polarj.server.config.StartException;
 import io.polarj.server.ctl.TextTable;
@@ -12,6 +13,8 @@ import io.polarj.server.ctl.VolumeAdmin;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,9 +50,7 @@ public final class BranchCommand {
 
     private void runIfExists(Action action) {
       run(branch -> {
-        if (!Files.isDirectory(branch.directory())) {
-          throw new StartException("there is no branch " + name + "; see `polarj branch list`");
-        }
+        requireExists(branch);
         action.run(branch);
       });
     }
@@ -78,21 +79,31 @@ public final class BranchCommand {
         PrivateFiles.createDirectories(branch.directory().getParent());
         Files.createDirectory(branch.directory(), PrivateFiles.DIRECTORY_MODE);
         PrivateFiles.sync(branch.directory().getParent());
-        try {
-          admin.cloneSnapshot(admin.takeSnapshot(branch.volume()).number(), branch.volume());
-          launch(branch, port);
-        } catch (IOException | StartException e) {
-          try (Closeable _ = () -> remove(branch, admin)) {
-            throw e;
-          }
-        }
+        cloneAndLaunch(branch, port, admin);
       }
     });
   }
 
+  /** After a failure, removes only its own clone: another host may have taken the name first. */
+  private static void cloneAndLaunch(Branch branch, int port, VolumeAdmin admin)
+      throws IOException {
+    int snapshot = 0;
+    try {
+      snapshot = admin.takeSnapshot(branch.volume()).number();
+      admin.cloneSnapshot(snapshot, branch.volume());
+      launch(branch, port);
+    } catch (IOException | StartException e) {
+      int own = snapshot;
+      try (Closeable _ = () -> remove(branch, admin, admin.hasClone(own))) {
+        throw e;
+      }
+    }
+  }
+
   @Command(name = "list", mixinStandardHelpOptions = true, description = "Show the branches.")
   void list(@Mixin DataOption data) {
-    if (ClusterIdentity.read(data.path()) == null) {
+    ClusterIdentity cluster = ClusterIdentity.read(data.path());
+    if (cluster == null) {
       throw new StartException("there is no cluster in " + data.path() + "; name it with --data");
     }
     TextTable table = new TextTable("BRANCH", "PORT", "STATE", "VOLUME");
@@ -109,7 +120,21 @@ public final class BranchCommand {
     } catch (IOException e) {
       throw new StartException("cannot list the branches: " + e.getMessage(), e);
     }
+    if (cluster.multiHost() && DataDirectory.inUse(data.path())) {
+      onOtherHosts(data.path())
+          .forEach(branch -> table.row(branch.name(), "", "on another host", branch.volume()));
+    }
     System.out.print(table);
+  }
+
+  private static List<Branch> onOtherHosts(Path data) {
+    try (VolumeAdmin admin = new VolumeAdmin(data)) {
+      return admin.snapshots().stream()
+          .filter(snapshot -> snapshot.name().equals(snapshot.clones()))
+          .flatMap(snapshot -> Branch.ofVolume(data, snapshot.name()).stream())
+          .filter(branch -> Files.notExists(branch.directory()))
+          .toList();
+    }
   }
 
   @Command(
@@ -132,10 +157,22 @@ public final class BranchCommand {
       name = "delete",
       mixinStandardHelpOptions = true,
       description = "Stop a branch and permanently delete its data.")
-  void delete(@Mixin Target target) {
-    target.runIfExists(branch -> {
+  void delete(
+      @Mixin Target target,
+      @Option(
+              names = "--force",
+              description = "Delete the data of a branch that belongs to another, lost host.")
+          boolean force) {
+    target.run(branch -> {
+      if (!onOtherHosts(branch.data()).contains(branch)) {
+        requireExists(branch);
+      } else if (!force) {
+        throw new StartException(
+            "branch %s belongs to another host; delete it there, or add --force if that host is lost"
+                .formatted(branch.name()));
+      }
       try (VolumeAdmin admin = new VolumeAdmin(branch.data())) {
-        remove(branch, admin);
+        remove(branch, admin, true);
       }
       System.out.println("deleted branch " + branch.name());
     });
@@ -146,15 +183,27 @@ public final class BranchCommand {
     target.runIfExists(branch -> BranchProcess.run(branch, port));
   }
 
+  private static void requireExists(Branch branch) {
+    if (!Files.isDirectory(branch.directory())) {
+      throw new StartException(
+          "there is no branch " + branch.name() + " on this host; see `polarj branch list`");
+    }
+  }
+
   private static void launch(Branch branch, int port) throws IOException {
     System.out.printf("branch %s is ready: jdbc:mysql://%s/%n", branch.name(), branch.start(port));
   }
 
   /** Removes the directory last, so that an interrupted deletion can be repeated. */
-  private static void remove(Branch branch, VolumeAdmin admin) throws IOException {
+  private static void remove(Branch branch, VolumeAdmin admin, boolean withVolume)
+      throws IOException {
     branch.kill();
-    admin.deleteVolume(branch.volume());
+    if (withVolume) {
+      admin.deleteVolume(branch.volume());
+    }
     admin.deleteSnapshots(branch.volume()::equals);
-    Directories.delete(branch.directory());
+    if (Files.exists(branch.directory())) {
+      Directories.delete(branch.directory());
+    }
   }
 }

@@ -31,6 +31,7 @@ import org.slf4j.LoggerFactory;
 public record Branch(Path data, String name) {
   private static final Logger LOG = LoggerFactory.getLogger(Branch.class);
   private static final String DIRECTORY = "branches";
+  private static final String VOLUME_PREFIX = "branch-";
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][\\w.-]{0,39}");
   private static final Duration START_LIMIT = Duration.ofMinutes(5);
   private static final Duration STOP_LIMIT = Duration.ofSeconds(20);
@@ -41,6 +42,15 @@ public record Branch(Path data, String name) {
       throw new StartException(
           "a branch name has 1 to 40 letters, digits, '.', '_' and '-', and begins with a letter or digit");
     }
+  }
+
+  /** The branch whose {@link #volume} has that name, if the name has that form. */
+  public static Optional<Branch> ofVolume(Path data, String volume) {
+    return Optional.of(volume)
+        .filter(name -> name.startsWith(VOLUME_PREFIX))
+        .map(name -> name.substring(VOLUME_PREFIX.length()))
+        .filter(NAME.asMatchPredicate())
+        .map(name -> new Branch(data, name));
   }
 
   public static List<Branch> list(Path data) {
@@ -93,7 +103,7 @@ public record Branch(Path data, String name) {
 
   /** The name of the clone, and the label of the snapshot that it was made from. */
   public String volume() {
-    return "branch-" + name;
+    return VOLUME_PREFIX + name;
   }
 
   /** The SQL port. It is recorded once the clone is ready, so an incomplete branch has none. */

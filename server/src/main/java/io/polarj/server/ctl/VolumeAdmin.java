@@ -81,8 +81,9 @@ public final class VolumeAdmin implements AutoCloseable {
         });
   }
 
-  public List<String> volumeNames() {
-    return ctrl.get(VOLUMES).valueStream().map(volume -> volume.path("name").asText()).toList();
+  public boolean hasClone(int snapshot) {
+    return snapshots().stream()
+        .anyMatch(each -> each.number() == snapshot && !each.clones().isEmpty());
   }
 
   public boolean hasVolume(String name) {
