@@ -1,5 +1,6 @@
 package io.polarj.engine.instance;
 
+import io.polarj.engine.alter.ObservedContents;
 import io.polarj.engine.alter.SortSpace;
 import io.polarj.engine.api.CatalogEdit;
 import io.polarj.engine.api.CatalogObjects;
@@ -401,9 +402,10 @@ final class DataDefinition {
       verifier.verify(name -> {
         statement.lock(List.of(name), MetadataMode.SHARED_NO_WRITE);
         losers.await(waitMillis);
-        return prepared.containsKey(name)
+        TableContents contents = prepared.containsKey(name)
             ? prepared.get(name).contents()
             : new TableContents(tables.of(require(name.schema(), name.table())).data());
+        return new ObservedContents(contents, builds.progress());
       });
       statement.lock(names, MetadataMode.EXCLUSIVE);
       prepared.values().forEach(PreparedChange::adjustCounter);

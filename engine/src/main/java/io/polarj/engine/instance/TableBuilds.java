@@ -91,7 +91,10 @@ final class TableBuilds implements AutoCloseable {
       online.get(change).catchUp();
       complete(change);
     }
-    statement.owner().waitState(null);
+  }
+
+  BuildProgress progress() {
+    return progress;
   }
 
   /** The wait for the lock can end with the commit of a large transaction. */

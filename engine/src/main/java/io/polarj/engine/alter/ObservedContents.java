@@ -1,0 +1,31 @@
+package io.polarj.engine.alter;
+
+import io.polarj.engine.api.TableChange;
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.TableDef;
+import java.util.function.Consumer;
+
+/** The rows that a constraint is verified against. Their scan reports progress. */
+public record ObservedContents(TableChange.Contents contents, BuildProgress progress)
+    implements TableChange.Contents {
+  @Override
+  public TableDef def() {
+    return contents.def();
+  }
+
+  @Override
+  public long rowCountEstimate() {
+    return contents.rowCountEstimate();
+  }
+
+  @Override
+  public void forEachRow(Consumer<Object[]> action) {
+    progress.begin("checking constraints", rowCountEstimate());
+    contents.forEachRow(action.andThen(_ -> progress.step()));
+  }
+
+  @Override
+  public boolean contains(IndexDef index, Object[] prefix) {
+    return contents.contains(index, prefix);
+  }
+}

@@ -1,0 +1,70 @@
+package io.polarj.engine.instance;
+
+import static io.polarj.engine.instance.Fixture.SCHEMA;
+import static io.polarj.engine.instance.Fixture.TABLE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.fault.FaultyFileSystem;
+import io.polarj.engine.instance.Ledger.Change;
+import java.io.IOException;
+import java.util.Random;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Power fails during an online build: the table is the old or the new one, with every commit. */
+class OnlineDdlCrashTest {
+  private static final EngineConfig CONFIG =
+      new EngineConfig(2L << 20, 256 << 10, 4 << 20, 1 << 20, 50, 2);
+  private static final int PLACES = Integer.getInteger("polarj.seeds", 6);
+
+  @ParameterizedTest
+  @EnumSource
+  void buildIsAtomicAndLosesNoCommit(Change change) throws IOException {
+    long writes = crash(change, Integer.MAX_VALUE);
+    for (int place = 0; place <= PLACES; place++) {
+      crash(change, 1 + (writes - 1) * place / PLACES);
+    }
+  }
+
+  /** Returns the number of file changes that the statement made. */
+  private static long crash(Change change, long failingWrite) throws IOException {
+    FaultyFileSystem files = new FaultyFileSystem();
+    PrimaryEngine engine = PrimaryEngine.create(files, CONFIG);
+    Ledger ledger = new Ledger(engine, true, 400, failingWrite);
+    int dataFiles = files.readdir("/data").size();
+    long before = files.changes();
+    files.failAt(before + failingWrite);
+    boolean acknowledged = alter(engine, change, ledger);
+    long writes = files.changes() - before;
+    engine.abandon();
+    String where = "power failure at write " + failingWrite;
+    FaultyFileSystem restarted = files.afterPowerLoss(new Random(failingWrite));
+    try (PrimaryEngine after = PrimaryEngine.open(restarted, CONFIG)) {
+      after.awaitRollbackOfLosers();
+      assertThat(Ledger.read(after)).as(where).isIn(ledger.committed, ledger.attempted);
+      if (after.catalog().table(SCHEMA, TABLE).indexes().size() == 2) {
+        assertThat(acknowledged).as(where).isFalse();
+        assertThat(restarted.readdir("/data")).as(where).hasSize(dataFiles);
+        ObservedDdl.alter(after, change.of(after), _ -> {});
+      }
+      assertThat(Ledger.read(after)).as(where).isIn(ledger.committed, ledger.attempted);
+      after.purgeNow();
+      assertThat(after.check()).as(where).isEmpty();
+    }
+    return writes;
+  }
+
+  private static boolean alter(PrimaryEngine engine, Change change, Ledger ledger) {
+    try {
+      ObservedDdl.alter(engine, change.of(engine), _ -> ledger.tryWrites(20));
+      return true;
+    } catch (EngineException.StorageFailure e) {
+      return false;
+    } catch (CompletionException e) {
+      assertThat(e).hasCauseInstanceOf(EngineException.StorageFailure.class);
+      return false;
+    }
+  }
+}
