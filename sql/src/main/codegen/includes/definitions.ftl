@@ -118,12 +118,22 @@ void TableOption(Map<String, String> options) :
     )
 }
 
-/** How a definition is to be changed: always without holding up others for long. */
-void OnlineOption() :
+AlterMethod MethodClause(AlterMethod method) :
 {
+    final String name;
 }
 {
-    ( <ALGORITHM> | <LOCK> ) [ <EQ> ] Word()
+    <ALGORITHM> [ <EQ> ] name = Word() { return method.withAlgorithm(name); }
+|
+    <LOCK> [ <EQ> ] name = Word() { return method.withLock(name); }
+}
+
+AlterMethod MethodClauses() :
+{
+    AlterMethod method = AlterMethod.DEFAULT;
+}
+{
+    ( method = MethodClause(method) )* { return method; }
 }
 
 void TableElements(List<AlterAction> elements) :
@@ -260,11 +270,12 @@ Statement CreateIndex(boolean unique, IndexKind kind) :
     final String name;
     final TableName table;
     final List<Statement.IndexPart> parts;
+    final AlterMethod method;
 }
 {
     name = Name() [ options = IndexType(options) ] <ON> table = TableName() parts = IndexParts()
-    options = MoreIndexOptions(options) ( OnlineOption() )*
-    { return new Statement.CreateIndex(table, new Statement.IndexSpec(name, false, unique, parts, options)); }
+    options = MoreIndexOptions(options) method = MethodClauses()
+    { return new Statement.CreateIndex(table, new Statement.IndexSpec(name, false, unique, parts, options), method); }
 }
 
 ForeignKeyBuilder References() :
@@ -472,10 +483,15 @@ Statement AlterTable() :
 {
     final TableName table;
     final List<AlterAction> actions = new ArrayList<AlterAction>();
+    AlterMethod method = AlterMethod.DEFAULT;
 }
 {
-    <TABLE> table = TableName() [ AlterAction(actions) ( <COMMA> AlterAction(actions) )* ]
-    { return new Statement.AlterTable(table, actions); }
+    <TABLE> table = TableName()
+    [
+        ( method = MethodClause(method) | AlterAction(actions) )
+        ( <COMMA> ( method = MethodClause(method) | AlterAction(actions) ) )*
+    ]
+    { return new Statement.AlterTable(table, actions, method); }
 }
 
 void AlterAction(List<AlterAction> actions) :
@@ -502,8 +518,8 @@ void AlterAction(List<AlterAction> actions) :
 |
     <FORCE> { actions.add(new AlterAction.Rebuild()); }
 |
-    // These say how to do it, or ask for what the primary key does.
-    ( ( <DISABLE> | <ENABLE> ) <KEYS> | OnlineOption() | <ORDER> <BY> OrderedColumn() ( LOOKAHEAD(2) <COMMA> OrderedColumn() )* )
+    // As in InnoDB, indexes cannot be disabled and the primary key orders the rows.
+    ( ( <DISABLE> | <ENABLE> ) <KEYS> | <ORDER> <BY> OrderedColumn() ( LOOKAHEAD(2) <COMMA> OrderedColumn() )* )
 |
     ( AlterOption(actions) )+
 }
@@ -594,14 +610,15 @@ Statement DropStatement() :
     final String name;
     final TableName table;
     final List<TableName> tables;
+    final AlterMethod method;
 }
 {
     <DROP>
     (
         ( <DATABASE> | <SCHEMA> ) ifExists = IfExists() name = Name() { return new Statement.DropDatabase(name, ifExists); }
     |
-        <INDEX> ( <PRIMARY> { name = "PRIMARY"; } | name = Name() ) <ON> table = TableName() ( OnlineOption() )*
-        { return new Statement.DropIndex(table, name); }
+        <INDEX> ( <PRIMARY> { name = "PRIMARY"; } | name = Name() ) <ON> table = TableName() method = MethodClauses()
+        { return new Statement.DropIndex(table, name, method); }
     |
         [ <TEMPORARY> { temporary = true; } ] ( <TABLE> | <TABLES> ) ifExists = IfExists() tables = TableNames()
         [ <RESTRICT> | <CASCADE> ]

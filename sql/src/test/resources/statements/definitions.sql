@@ -50,7 +50,7 @@ CREATE TABLE filled (v INT);
 INSERT INTO filled VALUES (1), (2), (3);
 = rows 3
 ALTER TABLE filled ADD id INT NOT NULL AUTO_INCREMENT PRIMARY KEY FIRST, ADD uid CHAR(36) NOT NULL DEFAULT (UUID()) UNIQUE;
-= rows 0
+= rows 3
 INSERT INTO filled (v) VALUES (4);
 = rows 1, key 4
 SELECT COUNT(DISTINCT uid) FROM filled;

@@ -109,7 +109,7 @@ CREATE TABLE d (h INT DEFAULT (w * 2), w INT DEFAULT 1, g INT AS (h + 1), k INT 
 INSERT INTO d (w, h) VALUES (4,DEFAULT),(DEFAULT,7);
 = rows 2
 ALTER TABLE d ADD n INT DEFAULT (w + 100);
-=! rows 0
+=! rows 2
 UPDATE plain JOIN d ON plain.id = d.w SET d.h = DEFAULT;
 = rows 1
 SELECT h, w, g, k, j, n, LENGTH(u) FROM d ORDER BY w;

@@ -134,7 +134,7 @@ SELECT * FROM heap;
 
 # DDL
 ALTER TABLE heap ADD c INT DEFAULT 3, ADD PRIMARY KEY (a), RENAME TO pile;
-=! rows 0
+=! rows 2
 CREATE INDEX by_b ON pile (b);
 =! rows 0
 SELECT * FROM pile WHERE b > 1;
@@ -179,7 +179,7 @@ CREATE TEMPORARY TABLE v SELECT n + 1 AS n FROM v;
 INSERT INTO v VALUES (3);
 = rows 1
 ALTER TABLE v COMMENT 'hides the view';
-=! rows 0
+=! rows 2
 SELECT * FROM v;
 = n
 = 2

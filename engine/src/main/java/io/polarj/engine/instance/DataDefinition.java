@@ -402,9 +402,10 @@ final class DataDefinition {
       verifier.verify(name -> {
         statement.lock(List.of(name), MetadataMode.SHARED_NO_WRITE);
         losers.await(waitMillis);
-        TableContents contents = prepared.containsKey(name)
-            ? prepared.get(name).contents()
-            : new TableContents(tables.of(require(name.schema(), name.table())).data());
+        TableContents contents =
+            prepared.containsKey(name)
+                ? prepared.get(name).contents()
+                : new TableContents(tables.of(require(name.schema(), name.table())).data());
         return new ObservedContents(contents, builds.progress());
       });
       statement.lock(names, MetadataMode.EXCLUSIVE);

@@ -39,7 +39,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class InstantColumnsTest {
   private static final List<ColumnType> TYPES =
       List.of(
-          ColumnType.of(TypeKind.TINYINT), ColumnType.of(TypeKind.BIGINT), ColumnType.varchar(9000));
+          ColumnType.of(TypeKind.TINYINT),
+          ColumnType.of(TypeKind.BIGINT),
+          ColumnType.varchar(9000));
 
   /** The committed rows by id, each with the values of the columns that it was written with. */
   private final Map<Long, Map<String, Object>> rows = new TreeMap<>();

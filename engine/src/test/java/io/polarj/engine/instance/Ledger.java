@@ -62,14 +62,16 @@ final class Ledger {
               IndexOptions.DEFAULT.withKind(IndexKind.FULLTEXT)));
       TableChange.Columns added = null;
       if (this == NEW_PRIMARY_KEY) {
-        indexes.set(0, new IndexDef(0, "PRIMARY", true, true, List.of(new IndexColumn(1, 0, true))));
+        indexes.set(
+            0, new IndexDef(0, "PRIMARY", true, true, List.of(new IndexColumn(1, 0, true))));
       } else if (this == ADD_COLUMN_AND_INDEXES) {
         columns.add(ColumnDef.of("extra", BIGINT, false));
         indexes.add(index("by_extra", false, 3));
         added = new TableChange.Columns(List.of(0, 1, 2, -1), Map.of(3, 7L));
       }
       UnaryOperator<Object[]> conversion = copies() ? row -> row : null;
-      return new TableChange(NAME, old.withColumns(columns).withIndexes(indexes), conversion, added);
+      return new TableChange(
+          NAME, old.withColumns(columns).withIndexes(indexes), conversion, added);
     }
 
     boolean copies() {

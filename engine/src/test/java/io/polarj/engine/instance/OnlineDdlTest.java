@@ -79,8 +79,13 @@ class OnlineDdlTest {
 
   @ParameterizedTest
   @CsvSource({
-    "ADD_INDEXES, true", "ADD_COLUMN_AND_INDEXES, true", "REBUILD, true", "NEW_PRIMARY_KEY, true",
-    "ADD_INDEXES, false", "REBUILD, false", "NEW_PRIMARY_KEY, false"
+    "ADD_INDEXES, true",
+    "ADD_COLUMN_AND_INDEXES, true",
+    "REBUILD, true",
+    "NEW_PRIMARY_KEY, true",
+    "ADD_INDEXES, false",
+    "REBUILD, false",
+    "NEW_PRIMARY_KEY, false"
   })
   void writesInEveryPhaseReachTheNewTrees(Change change, boolean primaryKey) {
     Ledger ledger = new Ledger(engine, primaryKey, 1500, change.ordinal());
@@ -99,8 +104,9 @@ class OnlineDdlTest {
     assertSound(ledger);
     Fixture.run(
         engine,
-        t -> assertThat(Fixture.open(engine, t).rowCountEstimate())
-            .isEqualTo(ledger.committed.size()));
+        t ->
+            assertThat(Fixture.open(engine, t).rowCountEstimate())
+                .isEqualTo(ledger.committed.size()));
     ledger.tryWrites(100);
     assertSound(ledger);
   }

@@ -2,9 +2,11 @@ package io.polarj.sql.admin;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.KeyRange;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Table;
+import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.IndexDef;
@@ -20,6 +22,7 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.view.ViewDefinition;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -89,12 +92,30 @@ final class TableMaintenance {
       }
       session.requireNoReadLock();
       session.implicitCommit();
-      engine.rebuildTable(table.schema(), table.name(), table, row -> row, WAIT_SECONDS);
+      rebuild(ObjectName.of(table));
     }
     if (problem != null) {
       result.row(full, named, "Error", problem);
     }
     result.row(full, named, "status", problem == null ? "OK" : "Operation failed");
+  }
+
+  /** An online rebuild. The definition is read under the lock, so that it is current. */
+  private void rebuild(ObjectName name) {
+    session.runDdl(
+        List.of(name),
+        false,
+        () -> {
+          TableDef current = engine.catalog().table(name.schema(), name.table());
+          if (current == null) {
+            throw SqlError.NO_SUCH_TABLE.with(name.schema(), name.table());
+          }
+          engine.alterTables(
+              List.of(new TableChange(name, current, row -> row)),
+              TableChange.Verifier.NONE,
+              WAIT_SECONDS);
+          return 0;
+        });
   }
 
   /** What is wrong, or null. Pages are verified when they are read. */

@@ -153,16 +153,17 @@ public sealed interface Statement {
 
   record Truncate(TableName table) implements Ddl {}
 
-  record CreateIndex(TableName table, IndexSpec index) implements Ddl {}
+  record CreateIndex(TableName table, IndexSpec index, AlterMethod method) implements Ddl {}
 
-  record DropIndex(TableName table, String index) implements Ddl {}
+  record DropIndex(TableName table, String index, AlterMethod method) implements Ddl {}
 
   /** RENAME TABLE a TO b, c TO d. */
   record RenameTable(List<Rename> renames) implements Ddl {}
 
   record Rename(TableName from, TableName to) {}
 
-  record AlterTable(TableName table, List<AlterAction> actions) implements Ddl {}
+  record AlterTable(TableName table, List<AlterAction> actions, AlterMethod method)
+      implements Ddl {}
 
   /** One action of ALTER TABLE. */
   sealed interface AlterAction {

@@ -393,6 +393,15 @@ public enum SqlError {
       "HY000",
       "Failed to add the foreign key constraint. Missing index for constraint '%s' in the"
           + " referenced table '%s'"),
+  UNKNOWN_ALTER_ALGORITHM(1800, "HY000", "Unknown ALGORITHM '%s'"),
+  UNKNOWN_ALTER_LOCK(1801, "HY000", "Unknown LOCK type '%s'"),
+  ALTER_NOT_SUPPORTED(1845, "0A000", "%s is not supported for this operation. Try %s."),
+  ALTER_NOT_SUPPORTED_REASON(1846, "0A000", "%s is not supported. Reason: %s. Try %s."),
+  MAX_ROW_VERSION(
+      4092,
+      "HY000",
+      "Maximum row versions reached for table %s. No more columns can be added or dropped"
+          + " instantly. Please use COPY/INPLACE."),
   FK_CANNOT_OPEN_PARENT(1824, "HY000", "Failed to open the referenced table '%s'"),
   FK_DUP_NAME(1826, "HY000", "Duplicate foreign key constraint name '%s'"),
   FK_COLUMN_CANNOT_DROP(

@@ -1,6 +1,7 @@
 package io.polarj.sql.exec;
 
 import io.polarj.engine.api.ObjectName;
+import io.polarj.sql.ast.AlterMethod.Lock;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
@@ -64,9 +65,13 @@ final class DdlTarget {
       requireLocks(ddl, session);
     }
     boolean exclusive =
-        ddl instanceof Statement.DropTable
-            || ddl instanceof Statement.RenameTable
-            || ddl instanceof Statement.Truncate;
+        switch (ddl) {
+          case Statement.DropTable _, Statement.RenameTable _, Statement.Truncate _ -> true;
+          case Statement.AlterTable alter -> alter.method().lock() == Lock.EXCLUSIVE;
+          case Statement.CreateIndex create -> create.method().lock() == Lock.EXCLUSIVE;
+          case Statement.DropIndex drop -> drop.method().lock() == Lock.EXCLUSIVE;
+          default -> false;
+        };
     List<ObjectName> names =
         switch (ddl) {
           case Statement.CreateDatabase create -> List.of(ObjectName.ofSchema(create.name()));

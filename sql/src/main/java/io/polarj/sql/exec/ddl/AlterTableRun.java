@@ -3,31 +3,32 @@ package io.polarj.sql.exec.ddl;
 import io.polarj.engine.api.CatalogEdit;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Reference;
+import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.TableChange.Contents;
 import io.polarj.engine.api.TableStore;
 import io.polarj.engine.schema.CheckConstraint;
 import io.polarj.engine.schema.Collation;
-import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.ast.AlterMethod;
 import io.polarj.sql.ast.Statement.AlterAction;
 import io.polarj.sql.catalog.ForeignKeyText;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.exec.ddl.AlterPlan.Work;
 import io.polarj.sql.exec.write.KeyColumns;
 import io.polarj.sql.program.TableTriggers;
 import io.polarj.sql.session.SessionContext;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /**
- * Executes one ALTER TABLE as a single atomic change. The table is copied only if its rows change
- * format or the statement asks for a rebuild. Used once, by one thread.
+ * Executes one ALTER TABLE as a single atomic change, in the way that its {@link AlterPlan}
+ * chooses. Used once, by one thread.
  */
 final class AlterTableRun {
   private final TableStore store;
@@ -38,8 +39,7 @@ final class AlterTableRun {
   private final ObjectName newName;
   private final CatalogEdit edit;
   private final ConstraintRules rules;
-  private long copiedRows;
-  private long verifiedRows;
+  private long affectedRows;
 
   AlterTableRun(
       TableStore store,
@@ -58,7 +58,7 @@ final class AlterTableRun {
   }
 
   /** Returns the affected rows: all rows where MySQL needs ALGORITHM=COPY, and otherwise 0. */
-  long run(List<AlterAction> actions, int waitSeconds) {
+  long run(List<AlterAction> actions, AlterMethod method, int waitSeconds) {
     ConstraintAlteration constraints = new ConstraintAlteration(old, edit, rules);
     Collation collation =
         TableAlteration.defaultCollation(actions, TableOptions.collation(old, edit));
@@ -66,71 +66,85 @@ final class AlterTableRun {
         new TableAlteration(old, collation, constraints, session, defaults);
     actions.forEach(alteration::apply);
     ColumnMapping columns = alteration.result();
+    List<ObjectName> affected = affectedTables(constraints, columns);
+    store.blockDdl(affected, waitSeconds);
+    List<Constraint> verified = constraints.apply(columns).stream().filter(this::applies).toList();
+    AlterPlan plan =
+        new AlterPlan(work(alteration, columns, verified), method, old.schema() + "/" + old.name());
+    redefine(alteration, columns, plan);
+    if (plan.blocksWriters()) {
+      store.blockWriters(affected, waitSeconds);
+    }
+    store.alterTables(
+        edit.changes(),
+        tables -> {
+          // Writers of the related tables must not straddle a change of their foreign keys.
+          store.blockWriters(affected, waitSeconds);
+          if (!verified.isEmpty()) {
+            verify(verified, tables);
+          } else if (plan.reportsRows()) {
+            affectedRows = tables.apply(newName).rowCountEstimate();
+          }
+        },
+        waitSeconds);
+    return affectedRows;
+  }
 
-    boolean renamed = !newName.equals(oldName);
+  private List<ObjectName> affectedTables(ConstraintAlteration constraints, ColumnMapping columns) {
     List<ObjectName> affected = new ArrayList<>(constraints.affectedParents());
-    if (renamed || columns.renamesColumns()) {
+    if (!newName.equals(oldName) || columns.renamesColumns()) {
       affected.addAll(edit.relatedTables(oldName));
       affected.addAll(edit.relatedTables(newName));
     }
     affected.add(oldName);
-    store.blockWriters(affected, waitSeconds);
+    return affected;
+  }
 
-    List<Constraint> added = constraints.apply(columns);
-    if (alteration.rebuildRequested() || !columns.keepsRows()) {
-      TableDef definition = edit.table(old.schema(), old.name());
-      UnaryOperator<Object[]> conversion =
-          alteration.conversion(definition, columns.addsAutoIncrement());
-      edit.redefine(
-          definition,
-          row -> {
-            copiedRows++;
-            return conversion.apply(row);
-          });
+  /** Whether the existing rows must satisfy an added constraint. */
+  private boolean applies(Constraint constraint) {
+    return constraint instanceof CheckConstraint check ? check.enforced() : rules.checksEnabled();
+  }
+
+  private EnumSet<Work> work(
+      TableAlteration alteration, ColumnMapping columns, List<Constraint> verified) {
+    EnumSet<Work> work = EnumSet.noneOf(Work.class);
+    for (Work kind : Work.values()) {
+      boolean needed =
+          switch (kind) {
+            case TEMPORARY_TABLE -> old.temporary();
+            case CHANGE_TYPE -> columns.changesTypes();
+            case DROP_PRIMARY_KEY -> old.hasPrimaryKey() && !columns.after().hasPrimaryKey();
+            case ADD_AUTO_INCREMENT -> columns.addsAutoIncrement();
+            case EVALUATE_DEFAULT -> columns.addsExpressionDefault();
+            case VERIFY_FOREIGN_KEY -> verified.stream().anyMatch(ForeignKey.class::isInstance);
+            case VERIFY_CHECK -> verified.stream().anyMatch(CheckConstraint.class::isInstance);
+            case REBUILD ->
+                old.temporary() || alteration.rebuildRequested() || !columns.keepsRows();
+            case CHANGE_INDEXES -> columns.addsOrDropsIndexes();
+            case RESET_ROW_VERSIONS ->
+                columns.addsOrDropsColumns() && !store.hasFreeRowVersion(old);
+          };
+      if (needed) {
+        work.add(kind);
+      }
     }
-    if (renamed) {
+    return work;
+  }
+
+  private void redefine(TableAlteration alteration, ColumnMapping columns, AlterPlan plan) {
+    TableDef definition = edit.table(old.schema(), old.name());
+    if (plan.rebuilds()) {
+      edit.redefine(definition, alteration.conversion(definition, columns.addsAutoIncrement()));
+    } else {
+      edit.redefineInPlace(
+          definition,
+          new TableChange.Columns(columns.sources(), alteration.addedValues(definition)));
+    }
+    if (!newName.equals(oldName)) {
       TableTriggers.requireMovable(old, newName.schema());
       edit.rename(oldName, newName);
       rules.validate(edit.table(newName.schema(), newName.table()), List.of());
     }
-    store.alterTables(edit.changes(), tables -> verify(added, tables), waitSeconds);
-    TableDef result = edit.table(newName.schema(), newName.table());
-    boolean dropsKey = result.primary().columns().isEmpty() && !old.primary().columns().isEmpty();
-    return Math.max(
-        verifiedRows,
-        dropsKey || actions.stream().anyMatch(action -> changesType(action, result))
-            ? copiedRows
-            : 0);
-  }
-
-  /**
-   * MySQL appends ENUM and SET members in place, and widens a VARCHAR whose length prefix keeps its
-   * size.
-   */
-  private static boolean inPlaceInMySql(ColumnType from, ColumnType to) {
-    if (from.kind() != to.kind() || from.collation() != to.collation()) {
-      return false;
-    }
-    int shortLength = 255 / from.collation().characterSet().maxBytes();
-    return switch (from.kind()) {
-      case VARCHAR, VARBINARY ->
-          to.length() >= from.length()
-              && (from.length() > shortLength || to.length() <= shortLength);
-      case ENUM, SET -> Collections.indexOfSubList(to.members(), from.members()) == 0;
-      default -> from.equals(to);
-    };
-  }
-
-  private boolean changesType(AlterAction action, TableDef result) {
-    if (!(action instanceof AlterAction.PutColumn put) || put.replaced() == null) {
-      return action instanceof AlterAction.Convert;
-    }
-    int before = old.column(put.replaced());
-    int after = result.column(put.column().name());
-    return before >= 0
-        && after >= 0
-        && (!inPlaceInMySql(old.columns().get(before).type(), result.columns().get(after).type())
-            || old.columns().get(before).autoIncrement() != put.column().autoIncrement());
   }
 
   /** Checks the existing rows against the added constraints, in one pass. */
@@ -138,24 +152,22 @@ final class AlterTableRun {
     TableDef table = edit.table(newName.schema(), newName.table());
     List<Consumer<Object[]>> checks = new ArrayList<>();
     for (Constraint constraint : added) {
-      if (constraint instanceof CheckConstraint check && check.enforced()) {
-        checks.add(defaults.checks(table.withConstraints(List.of(check)), session));
-      } else if (constraint instanceof ForeignKey key && rules.checksEnabled()) {
+      if (constraint instanceof ForeignKey key) {
         Reference reference = new Reference(table, key);
         checks.add(
             parentCheck(
                 reference, tables.apply(key.references(old) ? newName : reference.parent())));
+      } else {
+        checks.add(defaults.checks(table.withConstraints(List.of(constraint)), session));
       }
     }
-    if (!checks.isEmpty()) {
-      tables
-          .apply(newName)
-          .forEachRow(row -> {
-            session.checkInterrupted();
-            verifiedRows++;
-            checks.forEach(check -> check.accept(row));
-          });
-    }
+    tables
+        .apply(newName)
+        .forEachRow(row -> {
+          session.checkInterrupted();
+          affectedRows++;
+          checks.forEach(check -> check.accept(row));
+        });
   }
 
   private static Consumer<Object[]> parentCheck(Reference reference, Contents parent) {

@@ -2,9 +2,14 @@ package io.polarj.sql.exec.ddl;
 
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.IndexColumn;
+import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TypeKind;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -25,21 +30,89 @@ record ColumnMapping(TableDef before, TableDef after, List<Integer> sources) {
         .anyMatch(name -> successor(name) != null && !successor(name).name().equals(name));
   }
 
-  /** Whether the stored rows remain valid as they are. */
+  /** Whether the stored rows can be read through the new definition, as an older row version. */
   boolean keepsRows() {
-    return sources.size() == before.columns().size()
-        && before.primary().columns().equals(after.primary().columns())
+    return keepsKeys(before.primary(), after.primary())
         && !addsAutoIncrement()
-        && IntStream.range(0, sources.size()).allMatch(this::keepsFormat);
+        && ordinals().allMatch(i -> sources.get(i) < 0 ? hasConstantValue(i) : keepsValues(i));
   }
 
-  private boolean keepsFormat(int ordinal) {
-    ColumnDef old = before.columns().get(ordinal);
+  private IntStream ordinals() {
+    return IntStream.range(0, sources.size());
+  }
+
+  /** GEOMETRY has no implicit default, so only a table without rows can get such a column. */
+  private boolean hasConstantValue(int ordinal) {
     ColumnDef column = after.columns().get(ordinal);
-    return sources.get(ordinal) == ordinal
-        && old.type().equals(column.type())
-        && old.nullable() == column.nullable()
-        && (!column.generated() || column.generation().equals(old.generation()));
+    return !column.generated()
+        && !column.hasExpressionDefault()
+        && (column.nullable() || column.type().kind() != TypeKind.GEOMETRY);
+  }
+
+  private boolean keepsValues(int ordinal) {
+    ColumnDef old = before.columns().get(sources.get(ordinal));
+    ColumnDef column = after.columns().get(ordinal);
+    return (column.nullable() || !old.nullable())
+        && (column.generated()
+            ? column.generation().equals(old.generation()) && column.type().equals(old.type())
+            : keepsEncoding(old.type(), column.type()));
+  }
+
+  private static boolean keepsEncoding(ColumnType from, ColumnType to) {
+    // An empty member would give a second number to the error value of an ENUM or the empty SET.
+    return from.equals(to)
+        || (includes(to, from)
+            && from.collation() == to.collation()
+            && !from.zerofill()
+            && !to.zerofill()
+            && !to.members().contains(""));
+  }
+
+  /** Whether an old index already holds the entries of a new one. */
+  boolean keepsKeys(IndexDef old, IndexDef index) {
+    List<IndexColumn> oldParts =
+        index.columns().stream()
+            .map(p -> new IndexColumn(sources.get(p.column()), p.prefixLength(), p.descending()))
+            .toList();
+    return old.unique() == index.unique()
+        && old.kind() == index.kind()
+        && old.columns().equals(oldParts)
+        && index.columns().stream().map(IndexColumn::column).allMatch(this::keepsNullability);
+  }
+
+  /** Only the keys of a nullable column have a NULL marker. */
+  private boolean keepsNullability(int ordinal) {
+    return before.columns().get(sources.get(ordinal)).nullable()
+        == after.columns().get(ordinal).nullable();
+  }
+
+  /** Whether the values of a column are converted to another type or are newly numbered. */
+  boolean changesTypes() {
+    return ordinals()
+        .filter(i -> sources.get(i) >= 0)
+        .anyMatch(i -> {
+          ColumnDef old = before.columns().get(sources.get(i));
+          ColumnDef column = after.columns().get(i);
+          return !includes(column.type(), old.type())
+              || (column.autoIncrement() && !old.autoIncrement());
+        });
+  }
+
+  boolean addsExpressionDefault() {
+    return ordinals()
+        .anyMatch(i -> sources.get(i) < 0 && after.columns().get(i).hasExpressionDefault());
+  }
+
+  boolean addsOrDropsColumns() {
+    return sources.size() != before.columns().size() || sources.contains(-1);
+  }
+
+  boolean addsOrDropsIndexes() {
+    return !indexIds(before).equals(indexIds(after));
+  }
+
+  private static Set<Long> indexIds(TableDef table) {
+    return table.indexes().stream().map(IndexDef::id).collect(Collectors.toSet());
   }
 
   boolean addsAutoIncrement() {

@@ -11,6 +11,7 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.temporary.TemporaryTables;
+import io.polarj.sql.ast.AlterMethod;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.Statement.AlterAction;
 import io.polarj.sql.ast.Statement.AlterTable;
@@ -78,11 +79,12 @@ public final class DdlExecutor {
         store.truncateTable(table.schema(), table.name(), waitSeconds);
       }
       case CreateIndex create ->
-          alter(create.table(), List.of(new AlterAction.AddIndex(create.index())));
-      case DropIndex drop -> alter(drop.table(), List.of(new AlterAction.DropIndex(drop.index())));
+          alter(create.table(), List.of(new AlterAction.AddIndex(create.index())), create.method());
+      case DropIndex drop ->
+          alter(drop.table(), List.of(new AlterAction.DropIndex(drop.index())), drop.method());
       case RenameTable rename -> rename(rename);
       case AlterTable alter -> {
-        return alter(alter.table(), alter.actions());
+        return alter(alter.table(), alter.actions(), alter.method());
       }
     }
     return 0;
@@ -304,7 +306,7 @@ public final class DdlExecutor {
     return new ObjectName(schema(name), name.name());
   }
 
-  private long alter(TableName name, List<AlterAction> actions) {
+  private long alter(TableName name, List<AlterAction> actions, AlterMethod method) {
     TableDef table = existing(name);
     ObjectName newName = ObjectName.of(table);
     for (AlterAction action : actions) {
@@ -312,9 +314,9 @@ public final class DdlExecutor {
         newName = qualified(rename.name());
       }
     }
-    return actions.isEmpty()
+    return actions.isEmpty() && method.equals(AlterMethod.DEFAULT)
         ? 0
         : new AlterTableRun(store(table.temporary()), session, defaults, table, newName)
-            .run(actions, waitSeconds);
+            .run(actions, method, waitSeconds);
   }
 }

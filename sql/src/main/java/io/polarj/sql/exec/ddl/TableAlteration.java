@@ -251,20 +251,25 @@ final class TableAlteration {
     TableDef table = definition();
     table.columns().stream()
         .filter(ColumnDef::hidden)
-        .forEach(column -> parts.add(new Part(column, old.columns().indexOf(column))));
-    List<IndexDef> identified = table.indexes().stream().map(this::withExistingId).toList();
-    return new ColumnMapping(
-        old, table.withIndexes(identified), parts.stream().map(Part::source).toList());
+        .forEach(column -> parts.add(new Part(column, hiddenSource(column))));
+    List<Integer> sources = parts.stream().map(Part::source).toList();
+    ColumnMapping columns = new ColumnMapping(old, table, sources);
+    List<IndexDef> identified =
+        table.indexes().stream().map(index -> withExistingId(index, columns)).toList();
+    return new ColumnMapping(old, table.withIndexes(identified), sources);
   }
 
-  private IndexDef withExistingId(IndexDef index) {
+  /** The name of a hidden column changes with its position. */
+  private int hiddenSource(ColumnDef column) {
+    return old.columns().stream()
+        .map(existing -> existing.withName(column.name()))
+        .toList()
+        .indexOf(column);
+  }
+
+  private IndexDef withExistingId(IndexDef index, ColumnMapping columns) {
     IndexDef kept = keptIndexes.get(index.name());
-    boolean same =
-        kept != null
-            && kept.unique() == index.unique()
-            && kept.kind() == index.kind()
-            && kept.columns().equals(index.columns());
-    return same
+    return kept != null && columns.keepsKeys(kept, index)
         ? new IndexDef(
             kept.id(),
             index.name(),
@@ -299,6 +304,17 @@ final class TableAlteration {
             null),
         old.schema(),
         session);
+  }
+
+  /** The values that the existing rows have in the added columns, by ordinal. */
+  Map<Integer, Object> addedValues(TableDef target) {
+    Map<Integer, Object> values = new HashMap<>();
+    for (int i = 0; i < parts.size(); i++) {
+      if (parts.get(i).source() < 0) {
+        values.put(i, defaults.values(target.columns().get(i), session).get());
+      }
+    }
+    return values;
   }
 
   /**
