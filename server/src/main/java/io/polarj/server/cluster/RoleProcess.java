@@ -1,5 +1,7 @@
 package io.polarj.server.cluster;
 
+import java.time.Duration;
+import io.polarj.server.config.StopProgress;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.Role;
 import java.io.BufferedReader;
@@ -27,6 +29,7 @@ import org.slf4j.LoggerFactory;
 final class RoleProcess implements Role {
   private static final Logger LOG = LoggerFactory.getLogger(RoleProcess.class);
   private static final long READY_LIMIT_SECONDS = 300;
+  private static final Duration STOP_STALL_LIMIT = Duration.ofSeconds(30);
   private static final String READY = "ready ";
 
   /** Leaves the processors to a database node's successor before the node restarts. */
@@ -177,8 +180,8 @@ final class RoleProcess implements Role {
     }
     stop(running);
     try {
-      if (!running.waitFor(30, TimeUnit.SECONDS)) {
-        LOG.error("{} (pid {}) did not stop within 30 s and is killed", name, running.pid());
+      if (!StopProgress.await(log.getParent(), running::waitFor, STOP_STALL_LIMIT, _ -> {})) {
+        LOG.error("{} (pid {}) has made no progress towards stopping for {} s and is killed", name, running.pid(), STOP_STALL_LIMIT.toSeconds());
         running.destroyForcibly();
       }
       keeper.join(TimeUnit.SECONDS.toMillis(5));

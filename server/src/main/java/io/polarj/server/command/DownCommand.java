@@ -1,5 +1,8 @@
 package io.polarj.server.command;
 
+import java.util.concurrent.CountDownLatch;
+import java.nio.file.Path;
+import io.polarj.server.config.StopProgress;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.StartException;
 import java.time.Duration;
@@ -10,10 +13,10 @@ import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code polarj down}: stops the cluster of a data directory and waits for its end. */
+/** {@code polarj down}: stops the cluster of a data directory and waits for as long as it makes progress. */
 @Command(name = "down", mixinStandardHelpOptions = true, description = "Stop a running cluster.")
 public final class DownCommand implements Callable<Integer> {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration STALL_LIMIT = Duration.ofSeconds(60);
   @Mixin private DataOption data;
 
   @Override
@@ -29,11 +32,17 @@ public final class DownCommand implements Callable<Integer> {
           "the data directory " + data.path() + " is in use, but its polarj.pid names no process");
     }
     process.destroy();
-    try {
-      process.onExit().get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (TimeoutException | ExecutionException e) {
+    CountDownLatch exited = new CountDownLatch(1);
+    var _ = process.onExit().thenRun(exited::countDown);
+    Path logs = data.path().resolve("log");
+    if (!StopProgress.await(
+        logs,
+        limit -> exited.await(limit.toNanos(), TimeUnit.NANOSECONDS),
+        STALL_LIMIT,
+        line -> System.out.println("  " + line))) {
       throw new StartException(
-          "process " + pid + " did not stop within " + LIMIT.toSeconds() + " s", e);
+          "process %d has made no progress towards stopping for %d s; see the logs in %s. Killing it loses no committed data"
+              .formatted(pid, STALL_LIMIT.toSeconds(), logs));
     }
     if (DataDirectory.inUse(data.path())) {
       throw new StartException(

@@ -138,6 +138,12 @@ final class PrimaryService implements WriterService {
   }
 
   @Override
+  public String stopProgress() {
+    int dirty = engine.kernel().pool().dirtyCount();
+    return dirty == 0 ? WriterService.super.stopProgress() : "flushing dirty pages: " + dirty + " left";
+  }
+
+  @Override
   public void close() {
     try (shipper) {
       engine.close();

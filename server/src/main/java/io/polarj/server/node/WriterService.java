@@ -37,6 +37,11 @@ interface WriterService extends AutoCloseable {
   /** Releases all resources without writing, once the sessions have ended. */
   void abandon();
 
+  /** What {@link #close} is doing. The text changes while it makes progress. Thread-safe. */
+  default String stopProgress() {
+    return "closing the database";
+  }
+
   /** Shuts down cleanly, once the sessions have ended. */
   @Override
   void close();

@@ -1,5 +1,7 @@
 package io.polarj.server.node;
 
+import java.util.function.Supplier;
+import io.polarj.server.config.StopProgress;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.pfs.device.VolumeDevice;
@@ -131,14 +133,20 @@ final class WriterTerm {
   }
 
   void close() {
-    end(service::close);
+    end(() -> reporting(service::stopProgress, service::close));
+  }
+
+  private void reporting(Supplier<String> state, Runnable work) {
+    try (StopProgress _ = StopProgress.report(context.node().dataDirectory().resolve("log"), state)) {
+      work.run();
+    }
   }
 
   /** Ends the sessions at shutdown, while the engines that they use are still open. */
   void closeClients() {
     serving = false;
     service.abortCommitWaits();
-    server.closeClients();
+    reporting(() -> "ending client sessions", server::closeClients);
   }
 
   private void end(Runnable stopService) {
