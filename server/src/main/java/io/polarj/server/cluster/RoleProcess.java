@@ -1,8 +1,7 @@
 package io.polarj.server.cluster;
 
-import java.time.Duration;
-import io.polarj.server.config.StopProgress;
 import io.polarj.server.config.StartException;
+import io.polarj.server.config.StopProgress;
 import io.polarj.server.role.Role;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -181,7 +181,11 @@ final class RoleProcess implements Role {
     stop(running);
     try {
       if (!StopProgress.await(log.getParent(), running::waitFor, STOP_STALL_LIMIT, _ -> {})) {
-        LOG.error("{} (pid {}) has made no progress towards stopping for {} s and is killed", name, running.pid(), STOP_STALL_LIMIT.toSeconds());
+        LOG.error(
+            "{} (pid {}) has made no progress towards stopping for {} s and is killed",
+            name,
+            running.pid(),
+            STOP_STALL_LIMIT.toSeconds());
         running.destroyForcibly();
       }
       keeper.join(TimeUnit.SECONDS.toMillis(5));

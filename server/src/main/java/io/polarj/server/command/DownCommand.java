@@ -1,19 +1,20 @@
 package io.polarj.server.command;
 
-import java.util.concurrent.CountDownLatch;
-import java.nio.file.Path;
-import io.polarj.server.config.StopProgress;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.StartException;
+import io.polarj.server.config.StopProgress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code polarj down}: stops the cluster of a data directory and waits for as long as it makes progress. */
+/**
+ * {@code polarj down}: stops the cluster of a data directory and waits for as long as it makes
+ * progress.
+ */
 @Command(name = "down", mixinStandardHelpOptions = true, description = "Stop a running cluster.")
 public final class DownCommand implements Callable<Integer> {
   private static final Duration STALL_LIMIT = Duration.ofSeconds(60);

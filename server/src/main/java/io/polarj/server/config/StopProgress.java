@@ -48,7 +48,9 @@ public final class StopProgress implements AutoCloseable {
   public static StopProgress report(Path logDirectory, Supplier<String> state) {
     StopProgress progress = new StopProgress(logDirectory, state);
     long millis = REPORT_INTERVAL.toMillis();
-    var _ = progress.timer.scheduleWithFixedDelay(progress::write, millis, millis, TimeUnit.MILLISECONDS);
+    var _ =
+        progress.timer.scheduleWithFixedDelay(
+            progress::write, millis, millis, TimeUnit.MILLISECONDS);
     return progress;
   }
 
@@ -78,8 +80,8 @@ public final class StopProgress implements AutoCloseable {
   }
 
   /**
-   * Waits for the exit and passes on each new line of progress. Returns false once there has been no
-   * progress for {@code stallLimit}.
+   * Waits for the exit and passes on each new line of progress. Returns false once there has been
+   * no progress for {@code stallLimit}.
    */
   public static boolean await(
       Path logDirectory, Exit exit, Duration stallLimit, Consumer<String> lines)

@@ -140,7 +140,9 @@ final class PrimaryService implements WriterService {
   @Override
   public String stopProgress() {
     int dirty = engine.kernel().pool().dirtyCount();
-    return dirty == 0 ? WriterService.super.stopProgress() : "flushing dirty pages: " + dirty + " left";
+    return dirty == 0
+        ? WriterService.super.stopProgress()
+        : "flushing dirty pages: " + dirty + " left";
   }
 
   @Override

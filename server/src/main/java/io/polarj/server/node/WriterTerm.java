@@ -1,7 +1,5 @@
 package io.polarj.server.node;
 
-import java.util.function.Supplier;
-import io.polarj.server.config.StopProgress;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.pfs.device.VolumeDevice;
@@ -14,6 +12,7 @@ import io.polarj.platform.net.Network;
 import io.polarj.replication.failover.PrimaryLease;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.StartException;
+import io.polarj.server.config.StopProgress;
 import io.polarj.server.role.VolumeAccess;
 import io.polarj.sql.exec.ReplicationSource;
 import io.polarj.sql.protocol.MySqlServer;
@@ -24,6 +23,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** The resources of one term as the volume's writer: the mount, the service and its clients. */
 final class WriterTerm {
@@ -137,7 +137,8 @@ final class WriterTerm {
   }
 
   private void reporting(Supplier<String> state, Runnable work) {
-    try (StopProgress _ = StopProgress.report(context.node().dataDirectory().resolve("log"), state)) {
+    try (StopProgress _ =
+        StopProgress.report(context.node().dataDirectory().resolve("log"), state)) {
       work.run();
     }
   }

@@ -38,7 +38,7 @@ record DeletePlan(
 
   @Override
   public void run(Execution execution, ResultSink sink) {
-    TableWriter writer = target.open(execution);
+    TableWriter writer = target.open(execution).batched();
     long deleted = 0;
     try (RowSource rows = source.open(execution);
         SpillList<Row> found = new SpillList<>(execution.memory(), Row.class)) {
@@ -55,6 +55,7 @@ record DeletePlan(
         deleted += writer.delete(found.get(i)) ? 1 : 0;
       }
     }
+    writer.finish();
     sink.ok(deleted, 0, "");
   }
 }

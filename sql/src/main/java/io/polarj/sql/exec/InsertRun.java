@@ -63,6 +63,9 @@ final class InsertRun {
     } else {
       onConflict = target.onDuplicate() == null ? null : this::update;
     }
+    if (several && onConflict == null) {
+      writer.batched();
+    }
   }
 
   int records() {
@@ -91,6 +94,9 @@ final class InsertRun {
   }
 
   void finish() {
+    int lateDuplicates = writer.finish();
+    duplicates += lateDuplicates;
+    affected -= lateDuplicates;
     if (writer.firstGeneratedId() != 0) {
       session.lastInsertId(writer.firstGeneratedId());
     }

@@ -47,7 +47,7 @@ record UpdatePlan(
 
   @Override
   public void run(Execution execution, ResultSink sink) {
-    TableWriter writer = target.open(execution);
+    TableWriter writer = target.open(execution).batched();
     int matched = 0;
     long changed = 0;
     int warnings = execution.session().warningCount();
@@ -68,6 +68,7 @@ record UpdatePlan(
       }
       changed += storeAll(pending, writer, execution);
     }
+    writer.finish();
     sink.ok(
         execution.session().countsFoundRows() ? matched : changed,
         execution.session().lastInsertIdGiven() ? execution.session().lastInsertId() : 0,

@@ -7,6 +7,7 @@ import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Reference;
 import io.polarj.engine.api.Row;
+import io.polarj.engine.api.RowBatch;
 import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
@@ -22,6 +23,7 @@ import io.polarj.sql.variable.Variables;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -50,6 +52,10 @@ final class RowStore {
 
   private final int depth;
   private List<Children> children;
+
+  /** Takes the changes after which no foreign key is checked. */
+  private RowBatch batch;
+
   private boolean referencesItself;
   private boolean updating;
   private boolean changedByCascade;
@@ -65,6 +71,7 @@ final class RowStore {
     this.cause = cause;
     depth = cause == null ? 1 : cause.depth + 1;
     transaction = execution.transaction();
+    batch = RowBatch.immediate(table, transaction);
     enforced =
         !table.def().temporary() && execution.session().variable(Variables.FOREIGN_KEY_CHECKS);
     if (enforced) {
@@ -75,6 +82,19 @@ final class RowStore {
     }
   }
 
+  /** Lets the engine defer changes until {@link #finish}: see {@link Table#batch}. */
+  void beginBatch(Consumer<DuplicateKey> onLateDuplicate) {
+    batch = table.batch(transaction, onLateDuplicate);
+  }
+
+  void finish() {
+    batch.finish();
+  }
+
+  boolean hasForeignKeys() {
+    return !parents.isEmpty() || !children().isEmpty();
+  }
+
   /** Whether a cascade has led back to this table. */
   boolean changedByCascade() {
     return changedByCascade;
@@ -83,7 +103,11 @@ final class RowStore {
   void insert(Object[] row, LockMode onDuplicate) {
     ParentCheck failed = missingParent(null, row);
     try {
-      table.insert(transaction, row, onDuplicate);
+      if (failed == null && onDuplicate == LockMode.SHARED) {
+        batch.insert(row);
+      } else {
+        table.insert(transaction, row, onDuplicate);
+      }
     } catch (DuplicateKey e) {
       throw (failed != null && failed.precedes(e.index())) ? failed.violation() : e;
     }
@@ -96,7 +120,11 @@ final class RowStore {
     updating = true;
     boolean parentsLocked = missingParent(before, after) == null;
     try {
-      table.update(transaction, before, after);
+      if (parentsLocked && children().isEmpty()) {
+        batch.update(before, after);
+      } else {
+        table.update(transaction, before, after);
+      }
     } catch (DuplicateKey e) {
       // InnoDB reports a referenced row in preference to a duplicate key.
       children().stream()
@@ -113,7 +141,11 @@ final class RowStore {
 
   void delete(Row row) {
     updating = false;
-    table.delete(transaction, row);
+    if (children().isEmpty()) {
+      batch.delete(row);
+    } else {
+      table.delete(transaction, row);
+    }
     children().forEach(rows -> rows.parentChanged(row, null));
   }
 

@@ -35,9 +35,15 @@ public final class TableWriter {
   private final RowTriggers triggers;
   private int rowNumber;
 
+  /** Whether IGNORE may have to undo more of a row's change than the engine does by itself. */
+  private boolean needsSavepoints;
+
+  private int lateDuplicates;
+
   TableWriter(WriteTarget target, Execution execution, int expectedInserts) {
     this.target = target;
     this.execution = execution;
+    needsSavepoints = target.ignore();
     transaction = execution.transaction();
     table = execution.table(target.ordinal());
     triggers = new RowTriggers(table.def(), execution.session());
@@ -45,6 +51,30 @@ public final class TableWriter {
     ids =
         new GeneratedIds(
             table.def(), table::advanceAutoIncrement, execution.session(), expectedInserts);
+  }
+
+  /**
+   * Lets the engine write many rows together, unless each row needs a savepoint or fires triggers.
+   * The caller must call {@link #finish} before it reports success.
+   */
+  public TableWriter batched() {
+    if (!triggers.any() && !(target.ignore() && store.hasForeignKeys())) {
+      needsSavepoints = false;
+      store.beginBatch(duplicate -> {
+        reject(violation(duplicate));
+        lateDuplicates++;
+      });
+    }
+    return this;
+  }
+
+  /**
+   * Writes the remaining rows. Returns how many of the rows that {@link #insert} accepted were then
+   * ignored, because another transaction inserted their key first.
+   */
+  public int finish() {
+    store.finish();
+    return lateDuplicates;
   }
 
   /**
@@ -158,22 +188,31 @@ public final class TableWriter {
 
   /** Runs one row's change. With IGNORE, a violation undoes the change and its cascades. */
   private boolean write(BooleanSupplier change) {
-    Savepoint before = target.ignore() ? transaction.savepoint() : null;
+    Savepoint before = needsSavepoints ? transaction.savepoint() : null;
     ConstraintViolation violation;
     try {
       return change.getAsBoolean();
     } catch (DuplicateKey e) {
-      violation =
-          new ConstraintViolation(
-              SqlError.DUP_ENTRY, e.key(), table.def().name() + "." + e.index());
+      violation = violation(e);
     } catch (ConstraintViolation e) {
       violation = e;
     }
+    if (before != null) {
+      transaction.rollbackTo(before);
+    }
+    reject(violation);
+    return false;
+  }
+
+  private ConstraintViolation violation(DuplicateKey e) {
+    return new ConstraintViolation(
+        SqlError.DUP_ENTRY, e.key(), table.def().name() + "." + e.index());
+  }
+
+  private void reject(ConstraintViolation violation) {
     if (!target.ignore()) {
       throw violation.toError();
     }
-    transaction.rollbackTo(before);
     violation.warn(execution.session());
-    return false;
   }
 }

@@ -1,0 +1,44 @@
+package io.polarj.engine.trx;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.polarj.engine.error.EngineException;
+import java.util.Arrays;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class BytePatchTest {
+  private static byte[] randomBytes(Random random, int alphabet) {
+    byte[] bytes = new byte[random.nextInt(random.nextBoolean() ? 20 : 2000)];
+    for (int i = 0; i < bytes.length; i++) {
+      bytes[i] = (byte) random.nextInt(alphabet);
+    }
+    return bytes;
+  }
+
+  @Test
+  void aPatchTurnsAnyValueIntoAnyOther() {
+    Random random = new Random(1);
+    for (int i = 0; i < 5000; i++) {
+      int alphabet = 1 + random.nextInt(4);
+      byte[] source = randomBytes(random, alphabet);
+      byte[] result = randomBytes(random, alphabet);
+      result = i % 2 == 0 ? result : Arrays.copyOf(result, source.length);
+      assertThat(BytePatch.apply(BytePatch.between(source, result), source)).isEqualTo(result);
+    }
+  }
+
+  @Test
+  void aPatchHoldsNeitherEqualNorShiftedBytes() {
+    byte[] patch =
+        BytePatch.between("5 unchanged hello end".getBytes(), "2 unchanged hi end".getBytes());
+    assertThat(patch).containsExactly(18, 4, 0, 1, '2', 12, 1, 'i');
+  }
+
+  @Test
+  void aPatchThatDoesNotFitItsSourceIsCorruption() {
+    assertThatThrownBy(() -> BytePatch.apply(new byte[] {18, 4, 0, 1, '2'}, new byte[3]))
+        .isInstanceOf(EngineException.Corruption.class);
+  }
+}
