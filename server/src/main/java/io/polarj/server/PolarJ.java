@@ -1,5 +1,6 @@
 package io.polarj.server;
 
+import io.polarj.server.command.HostCommand;
 import io.polarj.bench.BenchCommand;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.backup.command.BackupCommand;
@@ -49,6 +50,7 @@ import picocli.CommandLine.Command;
       StandbyCommand.class,
       SwitchoverCommand.class,
       ReaderCommand.class,
+ HostCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
       BranchCommand.class,

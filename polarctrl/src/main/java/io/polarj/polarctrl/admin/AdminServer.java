@@ -1,5 +1,6 @@
 package io.polarj.polarctrl.admin;
 
+import java.net.URI;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
@@ -155,8 +156,10 @@ public final class AdminServer implements AutoCloseable {
     if (refusal.isPresent()) {
       return error(403, CtrlStatus.INVALID, refusal.get());
     }
-    AdminExtension.Route route =
-        routes.get(exchange.getRequestMethod() + " " + exchange.getRequestURI().getRawPath());
+    if (!ctrl.active()) {
+ return standBy(exchange);
+ }
+ AdminExtension.Route route = routes.get(exchange.getRequestMethod() + " " + exchange.getRequestURI().getRawPath());
     return switch (tokens.check(
         exchange.getRequestHeaders().getFirst("Authorization"), route != null)) {
       case ALLOWED -> dispatch(exchange, route);
@@ -174,6 +177,19 @@ public final class AdminServer implements AutoCloseable {
                 + " password, or set POLARJ_TOKEN for `polarj ctl --ctrl`");
       }
     };
+  }
+
+  /** An instance that is not active redirects to the one that is. Neither answer changes state. */
+  private Answer standBy(HttpExchange exchange) throws IOException {
+    String host = ctrl.activeHost().orElse(null);
+    if (host == null) {
+      return error(503, CtrlStatus.ERROR, "this PolarCtrl instance is not active and knows no active one; retry, or check ctrl.database");
+    }
+    URI request = exchange.getRequestURI();
+    String query = request.getRawQuery() == null ? "" : "?" + request.getRawQuery();
+    String authority = (host.contains(":") ? "[" + host + "]" : host) + ":" + address().getPort();
+    exchange.getResponseHeaders().set("Location", "//" + authority + request.getRawPath() + query);
+    return error(307, CtrlStatus.ERROR, "the active PolarCtrl instance is at " + authority);
   }
 
   /** {@code route} is null unless the extension serves the request. */

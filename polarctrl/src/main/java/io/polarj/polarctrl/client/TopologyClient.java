@@ -30,6 +30,7 @@ public final class TopologyClient implements AutoCloseable {
   private TopologyView view;
   private long requests;
   private volatile boolean closed;
+ private volatile Address answeredBy;
 
   /** {@code clientId} must be random. The observer receives views in order. */
   public TopologyClient(
@@ -43,7 +44,7 @@ public final class TopologyClient implements AutoCloseable {
     this.volume = volume;
     this.clientId = clientId;
     this.observer = observer;
-    link = network.connect(polarCtrl, (_, message) -> received(message));
+    link = network.connect(polarCtrl, this::received);
     loop.execute(this::poll);
   }
 
@@ -57,6 +58,11 @@ public final class TopologyClient implements AutoCloseable {
       link.send(command);
     });
     return refusal;
+  }
+
+  /** The PolarCtrl instance that sent the newest view; null before the first one. */
+  public Address answeredBy() {
+    return answeredBy;
   }
 
   /** Requests a view now instead of at the next poll. */
@@ -76,12 +82,13 @@ public final class TopologyClient implements AutoCloseable {
     }
   }
 
-  private void received(Message message) {
+  private void received(Link from, Message message) {
     if (closed) {
       return;
     }
     if (message instanceof TopologyView next && next.supersedes(view)) {
       view = next;
+ answeredBy = from.remote();
       observer.accept(next);
     } else if (message instanceof CommandResult result && pending.containsKey(result.requestId())) {
       pending.remove(result.requestId()).refusal().complete(result.refusal());

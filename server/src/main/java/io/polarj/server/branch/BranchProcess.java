@@ -8,7 +8,6 @@ import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.node.NodeRole;
@@ -64,7 +63,7 @@ final class BranchProcess {
           }
         };
     Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop"));
-    directory.writeSqlAddress(new Address(settings.get(Keys.MYSQL_HOST), port));
+    directory.writeSqlAddress(new Address(settings.sqlHost(), port));
     orphaned.join();
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.server.cluster;
 
+import io.polarj.platform.net.Address;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Network;
@@ -63,6 +64,12 @@ public final class TopologyConnection implements AutoCloseable {
   /** The most recent view. */
   public TopologyView view() {
     return await(_ -> true, ANSWER_LIMIT, "PolarCtrl did not answer");
+  }
+
+  /** The address of the active PolarCtrl instance. */
+  public Address activePolarCtrl() {
+    view();
+    return client.answeredBy();
   }
 
   /** Waits for a matching view. Throws {@code StartException} with {@code failure} on timeout. */

@@ -69,8 +69,12 @@ public final class CheckCommand implements Callable<Integer> {
     try (DataDirectory directory = DataDirectory.open(path)) {
       Settings settings = Settings.read(path);
       int wrong = 0;
-      for (int node = 1; node <= cluster.chunkServers(); node++) {
-        wrong += checkDisk(directory.path(), node, settings);
+      for (int node : cluster.localChunkServers()) {
+        wrong += checkDisk(cluster.diskDirectory(directory.path(), node), node, settings);
+      }
+      if (cluster.multiHost()) {
+        System.out.println(wrong == 0 ? "this host's disks are valid; the volumes span hosts and are not checked" : wrong + " findings");
+        return wrong == 0 ? 0 : 1;
       }
       if (volume == null || volume.equals(ClusterIdentity.VOLUME)) {
         System.out.println("opening the database");

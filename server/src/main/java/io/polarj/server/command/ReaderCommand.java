@@ -1,5 +1,8 @@
 package io.polarj.server.command;
 
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Host;
+import java.util.stream.Stream;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.MemberState;
 import io.polarj.polarctrl.topology.Topology;
@@ -38,11 +41,9 @@ public final class ReaderCommand {
       try (TopologyConnection topology = RemoteCtrl.topology(data.path())) {
         Topology before = topology.view().topology();
         String name =
-            IntStream.iterate(1, number -> number + 1)
-                .mapToObj(NodeSpec::name)
+            candidates(RemoteCtrl.running(data.path()))
                 .filter(candidate -> before.member(candidate).isEmpty())
-                .findFirst()
-                .orElseThrow();
+                .findFirst().orElseThrow(() -> new StartException("every host with the role database already has its node; add a host as described in docs/HOSTS.md"));
         topology.execute(TopologyAction.ADD, name, 0);
         Member added =
             topology
@@ -55,6 +56,13 @@ public final class ReaderCommand {
         System.out.printf("%-20s jdbc:mysql://%s/   (read-only)%n", name, added.sqlAddress());
         return 0;
       }
+    }
+
+    /** A host of a multi-host cluster runs at most one node. */
+    private static Stream<String> candidates(ClusterIdentity cluster) {
+      return cluster.hosts()
+          .map(hosts -> hosts.running(Host.Role.DATABASE).stream().map(Host::node))
+          .orElseGet(() -> IntStream.iterate(1, number -> number + 1).mapToObj(NodeSpec::name));
     }
 
     private static boolean settled(TopologyView view, String name) {

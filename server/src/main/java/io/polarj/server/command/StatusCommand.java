@@ -1,5 +1,11 @@
 package io.polarj.server.command;
 
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.platform.net.Address;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.TreeMap;
+import java.util.Map;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -27,7 +33,9 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = "Show a cluster's nodes, roles and lag. Exits with 1 if no node takes writes.")
 public final class StatusCommand implements Callable<Integer> {
-  @Mixin private DataOption data;
+  private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
+
+ @Mixin private DataOption data;
 
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
@@ -36,17 +44,18 @@ public final class StatusCommand implements Callable<Integer> {
   public Integer call() {
     if (!DataDirectory.inUse(data.path())) {
       System.out.println(
-          json ? toJson(false, List.of(), List.of()) : "stopped: nothing runs in " + data.path());
+          json ? toJson(false, List.of(), List.of(), Map.of()) : "stopped: nothing runs in " + data.path());
       return 1;
     }
     try (RemoteCtrl remote = RemoteCtrl.open(data.path());
         TopologyConnection topology = RemoteCtrl.topology(data.path())) {
       StatusReply status = remote.ctrl().status();
       List<NodeRow> nodes = NodeRow.of(topology.view(), status.services());
+      Map<Address, String> instances = instances(remote.cluster(), topology.activePolarCtrl());
       if (json) {
-        System.out.println(toJson(true, nodes, status.nodes()));
+        System.out.println(toJson(true, nodes, status.nodes(), instances));
       } else {
-        System.out.printf("polarctrl      %-22s live%n", remote.cluster().polarCtrl());
+        instances.forEach((address, state) -> System.out.printf("polarctrl      %-22s %s%n", address, instances.size() == 1 ? "live" : state));
         status.nodes().forEach(StatusCommand::print);
         status.volumes().forEach(StatusCommand::print);
         status.services().stream()
@@ -65,12 +74,28 @@ public final class StatusCommand implements Callable<Integer> {
     }
   }
 
+  /** A standby answers no request, so only its open port shows that it is running. */
+  private static Map<Address, String> instances(ClusterIdentity cluster, Address active) {
+    Map<Address, String> states = new TreeMap<>(Map.of(active, "active"));
+    cluster.polarCtrlInstances().forEach(instance -> states.computeIfAbsent(instance, _ -> listens(instance) ? "standby" : "down"));
+    return states;
+  }
+
+  private static boolean listens(Address address) {
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_TIMEOUT_MILLIS);
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   private static boolean writable(List<NodeRow> nodes) {
     return nodes.stream().anyMatch(NodeRow::takesWrites);
   }
 
   private static String toJson(
-      boolean running, List<NodeRow> nodes, List<NodeStatus> chunkServers) {
+      boolean running, List<NodeRow> nodes, List<NodeStatus> chunkServers, Map<Address, String> instances) {
     ObjectNode root = JsonNodeFactory.instance.objectNode();
     ArrayNode list =
         root.put("running", running).put("writable", writable(nodes)).putArray("nodes");
@@ -85,14 +110,15 @@ public final class StatusCommand implements Callable<Integer> {
           .put("disk", server.disk().name())
           .put("free_bytes", server.freeBlocks() << 16);
     }
+    ArrayNode controllers = root.putArray("polarctrl");
+    instances.forEach((address, state) -> controllers.addObject().put("address", address.toString()).put("state", state));
     return root.toPrettyString();
   }
 
   private static void print(NodeStatus node) {
     System.out.printf(
         "chunkserver %-2d %-22s %s, disk %s %s, %s of %s free, %d chunks, leads %d%n",
-        node.node(),
-        node.address(),
+        node.node(), node.address(),
         node.live() ? "live" : "DOWN",
         node.disk(),
         node.diskMessage(),

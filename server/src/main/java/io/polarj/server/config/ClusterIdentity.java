@@ -1,5 +1,6 @@
 package io.polarj.server.config;
 
+import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.Address;
 import java.io.IOException;
@@ -170,6 +171,11 @@ public record ClusterIdentity(
   /** The primary's port when the cluster was created. Only a one-host cluster can change it. */
   public int primaryPort() {
     return basePort - INTERNAL_PORT_DISTANCE;
+  }
+
+  /** Every node of a multi-host cluster reports its replica port, even while it is the primary. */
+  public TopologyView withClientAddresses(TopologyView view) {
+    return multiHost() ? view.with(view.topology().withPrimaryOn(primaryPort())) : view;
   }
 
   /** The address at which this host's roles listen. */

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 final class HostSection {
   private static final Pattern HEADER = Pattern.compile("(?i)host\\s+([a-z0-9][\\w.-]{0,62})");
   private static final int MAX_ID = 99;
-  private static final int MAX_DISKS = 64;
+  private static final int MAX_DISKS = 48;
   private static final ValueType<String> ADDRESS =
       ValueType.host().where(text -> text.matches("[\\w.:-]+"), "without brackets");
   private static final ValueType<String> RACK =

@@ -64,7 +64,7 @@ final class DatabaseProbe implements AutoCloseable {
             ClusterIdentity.VOLUME,
             clientId,
             next -> {
-              view = next;
+              view = cluster.withClientAddresses(next);
               firstView.complete(null);
             });
   }

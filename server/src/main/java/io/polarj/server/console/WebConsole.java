@@ -57,8 +57,9 @@ public final class WebConsole implements AdminExtension {
       return "console              disabled: ctrl.http.host is off";
     }
     String host = settings.get(Keys.CTRL_HTTP_HOST);
-    String line =
-        "console              " + AdminPort.url(host, cluster.adminPort(), settings) + "/";
+    boolean local = cluster.polarCtrlInstances().contains(cluster.localPolarCtrl());
+    String shown = !cluster.multiHost() ? host : local ? cluster.host() : cluster.polarCtrl().host();
+    String line = "console              " + AdminPort.url(shown, cluster.adminPort(), settings) + "/";
     if (AdminPort.isOpen(host, settings)) {
       return line
           + "   (disabled until ctrl.http.token is set)\nwarning: "

@@ -1,5 +1,9 @@
 package io.polarj.server.ctl;
 
+import java.util.concurrent.TimeUnit;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.ConnectException;
+import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.polarj.server.config.Settings;
@@ -18,12 +22,20 @@ public final class CtlClient implements AutoCloseable {
   static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration PATIENCE = Duration.ofSeconds(15);
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
-  static final String UNREACHABLE_ADVICE =
+  private static final int REDIRECT = 307;
+ private static final int NOT_ACTIVE = 503;
+ private static final long RETRY_MILLIS = 200;
+ static final String UNREACHABLE_ADVICE =
       "reads and writes continue without it. Is the cluster up, and its setting ctrl.http.host"
           + " not off? Give another address with --ctrl HOST:PORT, and add --ca if the cluster"
           + " has certificates";
   private final HttpClient http;
-  private final String base;
+  private final String scheme;
+  private final List<String> instances;
+
+  /** The server that answered last, and so is asked first. */
+  private volatile String base;
+
   private final String advice;
   private final String token;
 
@@ -39,29 +51,34 @@ public final class CtlClient implements AutoCloseable {
 
   /** {@code advice} ends the error message if the server does not answer. */
   CtlClient(String base, AdminCredentials credentials, String advice) {
+    this(List.of(base), credentials, advice);
+  }
+
+  /** A client of whichever of these PolarCtrl instances is active. */
+  CtlClient(List<String> instances, AdminCredentials credentials, String advice) {
     HttpClient.Builder builder =
         HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_LIMIT);
     credentials.tls().ifPresent(builder::sslContext);
-    String scheme = credentials.tls().isPresent() ? "https://" : "http://";
+    this.scheme = credentials.tls().isPresent() ? "https://" : "http://";
     this.http = builder.build();
     this.token = credentials.token();
-    this.base = scheme + base;
+    this.instances = instances;
+ this.base = scheme + instances.getFirst();
     this.advice = advice;
   }
 
   public JsonNode get(String path) {
-    return json(HttpRequest.newBuilder(uri(path)).GET());
+    return json(path, HttpRequest.newBuilder().GET());
   }
 
   String text(String path) {
-    return send(HttpRequest.newBuilder(uri(path)).GET()).body();
+    return send(path, HttpRequest.newBuilder().GET()).body();
   }
 
   JsonNode post(String path, Object body) {
     try {
       String text = JSON.writeValueAsString(body);
-      return json(
-          HttpRequest.newBuilder(uri(path))
+      return json(path, HttpRequest.newBuilder()
               .header("Content-Type", "application/json")
               .POST(HttpRequest.BodyPublishers.ofString(text)));
     } catch (IOException e) {
@@ -77,8 +94,8 @@ public final class CtlClient implements AutoCloseable {
     }
   }
 
-  private JsonNode json(HttpRequest.Builder request) {
-    HttpResponse<String> response = send(request);
+  private JsonNode json(String path, HttpRequest.Builder request) {
+ HttpResponse<String> response = send(path, request);
     try {
       return JSON.readTree(response.body());
     } catch (IOException e) {
@@ -86,13 +103,13 @@ public final class CtlClient implements AutoCloseable {
     }
   }
 
-  private HttpResponse<String> send(HttpRequest.Builder request) {
+  private HttpResponse<String> send(String path, HttpRequest.Builder request) {
     if (!token.isEmpty()) {
       request.header("Authorization", "Bearer " + token);
     }
     HttpResponse<String> response;
     try {
-      response = http.send(request.timeout(PATIENCE).build(), HttpResponse.BodyHandlers.ofString());
+      response = sendToActive(path, request.timeout(PATIENCE));
     } catch (SSLException e) {
       throw new StartException(
           "no TLS connection to %s (%s); see docs/SECURITY.md".formatted(base, e.getMessage()), e);
@@ -113,6 +130,32 @@ public final class CtlClient implements AutoCloseable {
       throw new StartException(error(response));
     }
     return response;
+  }
+
+  /** Follows redirects and outlasts a takeover. A change is never sent twice to an active server. */
+  private HttpResponse<String> sendToActive(String path, HttpRequest.Builder builder) throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    for (int attempt = 1; ; attempt++) {
+      HttpRequest request = builder.uri(uri(path)).build();
+      String next = instances.get(attempt % instances.size());
+      boolean late = System.nanoTime() - deadline > 0;
+      try {
+        HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+        if (late || (response.statusCode() != REDIRECT && response.statusCode() != NOT_ACTIVE)) {
+          return response;
+        }
+        next = response.headers().firstValue("Location").map(to -> URI.create(to).getAuthority()).orElse(next);
+      } catch (IOException e) {
+        boolean unsent = e instanceof ConnectException || e instanceof HttpConnectTimeoutException;
+        if (late || instances.size() == 1 || !(unsent || request.method().equals("GET"))) {
+          throw e;
+        }
+      }
+      base = scheme + next;
+      if (attempt > instances.size()) {
+        TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+      }
+    }
   }
 
   private String error(HttpResponse<String> response) {

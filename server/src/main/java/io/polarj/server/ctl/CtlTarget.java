@@ -1,5 +1,8 @@
 package io.polarj.server.ctl;
 
+import io.polarj.server.security.AdminPort;
+import java.util.Comparator;
+import java.net.URI;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Keys;
@@ -69,6 +72,16 @@ final class CtlTarget {
     Settings settings = Settings.read(data);
     if (!settings.adminApi()) {
       throw new StartException("the setting ctrl.http.host is off: PolarCtrl has no admin API");
+    }
+    if (cluster.multiHost()) {
+      // This host's own instance is the most likely to answer, and redirects if it is a standby.
+      return new CtlClient(
+          cluster.polarCtrlInstances().stream()
+              .sorted(Comparator.comparing(instance -> !instance.equals(cluster.localPolarCtrl())))
+              .map(instance -> URI.create(AdminPort.url(instance.host(), cluster.adminPort(), settings)).getAuthority())
+              .toList(),
+          AdminCredentials.of(settings),
+          "start a host with the role polarctrl");
     }
     String host = settings.get(Keys.CTRL_HTTP_HOST);
     String reachable = host.equals("0.0.0.0") ? "127.0.0.1" : host;

@@ -1,0 +1,179 @@
+package io.polarj.server.command;
+
+import io.polarj.polarctrl.state.NodeAdmin;
+import io.polarj.polarctrl.topology.Member;
+import io.polarj.polarctrl.topology.MemberState;
+import io.polarj.polarctrl.topology.TopologyAction;
+import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
+import io.polarj.polarctrl.view.ClusterView;
+import io.polarj.polarctrl.view.NodeState;
+import io.polarj.polarctrl.view.NodeView;
+import io.polarj.server.cluster.TopologyConnection;
+import io.polarj.server.config.Host;
+import io.polarj.server.config.Hosts;
+import io.polarj.server.config.Keys;
+import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
+import io.polarj.server.ctl.StorageAdmin;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code polarj host}: maintenance of the hosts of a running multi-host cluster. */
+@Command(
+    name = "host",
+    mixinStandardHelpOptions = true,
+    description = "Drain a host of a multi-host cluster, or wait until one can be restarted.")
+public final class HostCommand {
+  private static final Duration NODE_LIMIT = Duration.ofMinutes(2);
+  private static final long POLL_MILLIS = 250;
+  private static final int REPLICAS = 3;
+
+  /** PolarCtrl's own verdict on a silent ChunkServer takes seconds longer. */
+  private static final long MAX_SILENT_MILLIS = 1_500;
+
+  /** Spans a few reports, so that none from before a restart is trusted. */
+  private static final int STABLE_POLLS = 8;
+
+  @Command(
+      name = "wait",
+      mixinStandardHelpOptions = true,
+      description = "Wait until every chunk has all its copies and every database node serves.")
+  void await(
+      @Mixin DataOption data,
+      @Option(
+              names = "--timeout",
+              paramLabel = "SECONDS",
+              defaultValue = "600",
+              description = "Exit with 1 after this time (default: 600).")
+          int seconds)
+      throws InterruptedException {
+    try (TopologyConnection topology = RemoteCtrl.topology(data.path());
+        StorageAdmin storage = new StorageAdmin(data.path())) {
+      waitFor(
+          () -> {
+            String storageProblem = storageProblem(storage);
+            return storageProblem.isEmpty() ? nodeProblem(topology.view()) : storageProblem;
+          },
+          STABLE_POLLS,
+          seconds);
+      System.out.println("the cluster is healthy; one host can be stopped");
+    }
+  }
+
+  private static String storageProblem(StorageAdmin storage) {
+    for (NodeView node : storage.nodes()) {
+      boolean heard = node.silentMillis() >= 0 && node.silentMillis() <= MAX_SILENT_MILLIS;
+      if (node.replicas() > 0 && !(heard && node.state() == NodeState.UP)) {
+        return "chunkserver " + node.node() + " of " + node.failureDomain() + " is down";
+      }
+    }
+    ClusterView summary = storage.summary();
+    int unhealthy = summary.chunks() - summary.healthy();
+    return unhealthy == 0 ? "" : unhealthy + " of " + summary.chunks() + " chunks lack a current copy";
+  }
+
+  private static String nodeProblem(TopologyView view) {
+    if (view.servingPrimary().isEmpty()) {
+      return "no node takes writes";
+    }
+    return view.topology().members().stream()
+        .filter(member -> !view.topology().appointment().names(member))
+        .filter(member -> view.states().get(member.name()) != MemberState.REPLICA)
+        .map(member -> member.name() + " does not serve")
+        .findFirst()
+        .orElse("");
+  }
+
+  @Command(
+      name = "drain",
+      mixinStandardHelpOptions = true,
+      description = "Move a host's data to the other hosts, and remove its database node.")
+  void drain(
+      @Mixin DataOption data,
+      @Parameters(paramLabel = "HOST", description = "Its name in the topology.") String name,
+      @Option(
+              names = "--timeout",
+              paramLabel = "SECONDS",
+              defaultValue = "86400",
+              description = "Exit with 1 after this time; the moves continue (default: a day).")
+          int seconds)
+      throws InterruptedException {
+    Hosts hosts =
+        RemoteCtrl.running(data.path())
+            .hosts()
+            .orElseThrow(() -> new StartException("this cluster has only one host; see docs/HOSTS.md"));
+    Host host = hosts.named(name);
+    try (TopologyConnection topology = RemoteCtrl.topology(data.path());
+        StorageAdmin storage = new StorageAdmin(data.path())) {
+      requireSpareHosts(host, storage.nodes());
+      removeNode(host.node(), topology, Settings.read(data.path()).get(Keys.DRAIN_TIMEOUT));
+      disksOf(host, storage).forEach(disk -> storage.decommission(disk.node()));
+      waitFor(
+          () -> {
+            int left = disksOf(host, storage).stream().mapToInt(NodeView::replicas).sum();
+            return left == 0 ? "" : left + " chunk replicas are still on " + name + "; see `polarj ctl plans`";
+          },
+          1,
+          seconds);
+      System.out.printf("%s is drained; stop it, and remove it from the topology%n", name);
+    }
+  }
+
+  private static List<NodeView> disksOf(Host host, StorageAdmin storage) {
+    return storage.nodes().stream().filter(node -> host.ownsChunkServer(node.node())).toList();
+  }
+
+  private static void requireSpareHosts(Host host, List<NodeView> nodes) {
+    long others =
+        nodes.stream()
+            .filter(node -> !host.ownsChunkServer(node.node()) && node.state() == NodeState.UP)
+            .filter(node -> node.admin().equals(NodeAdmin.IN_SERVICE.name()))
+            .map(NodeView::failureDomain)
+            .distinct()
+            .count();
+    if (others < REPLICAS) {
+      throw new StartException(
+          "only %d other storage hosts are in service, and the data needs 3; add a host first".formatted(others));
+    }
+  }
+
+  private static void removeNode(String node, TopologyConnection topology, Duration drainTimeout) {
+    if (topology.view().topology().member(node).isEmpty()) {
+      return;
+    }
+    if (topology.view().topology().appointment().node().equals(node)) {
+      Member primary = topology.switchOver("", NODE_LIMIT.plus(drainTimeout));
+      System.out.printf("%s is now the primary%n", primary.name());
+    }
+    TopologyView view = topology.execute(TopologyAction.REMOVE, node, 0);
+    if (!view.states().containsKey(node)) {
+      topology.execute(TopologyAction.FORGET, node, 0); // Its host may never come back to do so.
+    }
+    topology.await(next -> next.topology().member(node).isEmpty(), NODE_LIMIT, node + " did not stop");
+    System.out.println("removed " + node);
+  }
+
+  /** Polls until there has been no problem for {@code stablePolls}, and prints each new one. */
+  private static void waitFor(Supplier<String> problem, int stablePolls, int seconds)
+      throws InterruptedException {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+    String shown = "";
+    for (int stable = 0; stable < stablePolls; TimeUnit.MILLISECONDS.sleep(POLL_MILLIS)) {
+      String now = problem.get();
+      stable = now.isEmpty() ? stable + 1 : 0;
+      if (!now.isEmpty() && System.nanoTime() - deadline > 0) {
+        throw new StartException("after " + seconds + " s, " + now);
+      }
+      if (!now.isEmpty() && !now.equals(shown)) {
+        System.out.println("waiting: " + now);
+        shown = now;
+      }
+    }
+  }
+}
