@@ -1,0 +1,92 @@
+package io.polarj.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.server.cluster.JavaCommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** A host of a {@link TestSite}: a network namespace on its bridge, and a data directory. */
+final class TestHost {
+  final int id;
+  final String name;
+  final String address;
+  final Path data;
+  private final Path output;
+  private Process up;
+
+  TestHost(int id, Path root) throws IOException, InterruptedException {
+    this.id = id;
+    name = "h" + id;
+    address = TestSite.SUBNET + id;
+    data = root.resolve(name);
+    output = root.resolve(name + ".out");
+    ip("netns add " + name);
+    ip("link add %1$s type veth peer name eth0 netns %1$s".formatted(name));
+    ip("link set " + name + " up");
+    ip("-n %s addr add %s/24 dev eth0".formatted(name, address));
+    ip("-n " + name + " link set eth0 up");
+    ip("-n " + name + " link set lo up");
+  }
+
+  static void ip(String arguments) throws IOException, InterruptedException {
+    Program.run(("ip " + arguments).split(" "));
+  }
+
+  String node() {
+    return "node-" + id;
+  }
+
+  /** The command is the same on every host, except for the directory. */
+  void start(Path topology) throws IOException, InterruptedException {
+    ip("link set " + name + " master " + TestSite.BRIDGE);
+    List<String> polarj =
+        JavaCommand.tool(List.of("up", "--topology", topology.toString(), "--data", data.toString()));
+    ProcessBuilder builder =
+        new ProcessBuilder(Stream.concat(Stream.of("ip", "netns", "exec", name), polarj.stream()).toList());
+    builder.environment().put("POLARJ_LOG_LEVEL", "INFO");
+    up = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+  }
+
+  void awaitReady() throws IOException {
+    TestSite.await(name + " is ready", () -> !up.isAlive() || output().contains("\nready;"));
+    assertThat(up.isAlive()).as(output()).isTrue();
+  }
+
+  String output() throws IOException {
+    return Files.exists(output) ? Files.readString(output) : "";
+  }
+
+  /** Stops the host as its service manager would. */
+  void stop() throws InterruptedException {
+    up.destroy();
+    assertThat(up.waitFor(TestSite.LIMIT.toSeconds(), TimeUnit.SECONDS)).as("%s stops", name).isTrue();
+  }
+
+  /** Unplugs the host first, so that its peers see no connection close. */
+  void lose() throws IOException, InterruptedException {
+    ip("link set " + name + " nomaster");
+    List<ProcessHandle> processes = Stream.concat(Stream.of(up.toHandle()), up.descendants()).toList();
+    processes.forEach(ProcessHandle::destroyForcibly);
+    up.waitFor();
+    // The sandbox's first process reaps no orphans, so their handles would never report an exit.
+    TestSite.await(name + " has no process", () -> Program.run("ip", "netns", "pids", name).isBlank());
+  }
+
+  /** Silently drops the packets to another address, by sending them to an unused MAC address. */
+  void block(String other) throws IOException, InterruptedException {
+    ip("-n %s neigh replace %s dev eth0 lladdr 02:00:00:00:00:00 nud permanent".formatted(name, other));
+  }
+
+  void unblock() throws IOException, InterruptedException {
+    ip("-n " + name + " neigh flush dev eth0 nud permanent");
+  }
+
+  Tool tool(String... line) {
+    return Tool.run(line, "--data", data.toString());
+  }
+}
