@@ -1,6 +1,5 @@
 package io.polarj.server;
 
-import io.polarj.server.command.HostCommand;
 import io.polarj.bench.BenchCommand;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.backup.command.BackupCommand;
@@ -8,6 +7,7 @@ import io.polarj.server.backup.command.RestoreCommand;
 import io.polarj.server.branch.BranchCommand;
 import io.polarj.server.command.CheckCommand;
 import io.polarj.server.command.DownCommand;
+import io.polarj.server.command.HostCommand;
 import io.polarj.server.command.ReaderCommand;
 import io.polarj.server.command.RoleCommand;
 import io.polarj.server.command.SettingsCommand;
@@ -50,7 +50,7 @@ import picocli.CommandLine.Command;
       StandbyCommand.class,
       SwitchoverCommand.class,
       ReaderCommand.class,
- HostCommand.class,
+      HostCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
       BranchCommand.class,

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.platform.net.tls.MutualTls;
-import io.polarj.server.config.Directories;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Directories;
 import io.polarj.server.security.ClusterSecurity;
 import java.io.IOException;
 import java.net.Socket;
@@ -66,7 +66,9 @@ final class HostLossTest implements Sandbox.Scenario {
     String database = site.postgres.createDatabase("polarctrl_" + id);
     site.writeTopology(
         "cluster.id = %s\nctrl.database = %s\n%s%s".formatted(id, database, Tool.SMALL, settings),
-        "", "bind = 0.0.0.0", "");
+        "",
+        "bind = 0.0.0.0",
+        "");
     site.start(site.hosts);
     site.log("cluster " + id + " is up");
   }
@@ -79,7 +81,8 @@ final class HostLossTest implements Sandbox.Scenario {
       remaining.remove(victim);
       site.makePrimary(victim);
       load.awaitEveryWriter();
-      fault.inject(victim, victim.name + (victim == active ? " (primary, active PolarCtrl)" : " (primary)"));
+      fault.inject(
+          victim, victim.name + (victim == active ? " (primary, active PolarCtrl)" : " (primary)"));
     }
   }
 
@@ -122,12 +125,15 @@ final class HostLossTest implements Sandbox.Scenario {
         commits = load.verify(sql);
       }
     }
-    site.log("%s: writes resumed after %d ms; all %d acknowledged commits are present".formatted(fault, outage.toMillis(), commits));
+    site.log(
+        "%s: writes resumed after %d ms; all %d acknowledged commits are present"
+            .formatted(fault, outage.toMillis(), commits));
   }
 
   private void strangersAreRefused(TestHost host) throws IOException {
     ClusterIdentity cluster = ClusterIdentity.read(host.data);
-    SSLContext anonymous = MutualTls.context(null, ClusterSecurity.tls(site.settings()).orElseThrow().trust());
+    SSLContext anonymous =
+        MutualTls.context(null, ClusterSecurity.tls(site.settings()).orElseThrow().trust());
     for (int port :
         List.of(
             cluster.localPolarCtrl().port(),
@@ -140,11 +146,21 @@ final class HostLossTest implements Sandbox.Scenario {
             .hasMessageMatching(".*(certificate_required|bad_certificate).*");
       }
     }
-    assertThatThrownBy(() -> SqlSession.open("jdbc:mariadb://%s:%d/?user=root".formatted(host.address, TestSite.PORT)))
+    assertThatThrownBy(() ->
+            SqlSession.open(
+                "jdbc:mariadb://%s:%d/?user=root".formatted(host.address, TestSite.PORT)))
         .hasMessageContaining("Access denied");
     String authority = host.data.resolve("security/ca.pem").toString();
     for (TestHost instance : site.hosts) {
-      assertThat(Tool.run("ctl", "nodes", "--ctrl", instance.address + ":" + cluster.adminPort(), "--ca", authority).err())
+      assertThat(
+              Tool.run(
+                      "ctl",
+                      "nodes",
+                      "--ctrl",
+                      instance.address + ":" + cluster.adminPort(),
+                      "--ca",
+                      authority)
+                  .err())
           .contains("token");
     }
     site.log("peers without a certificate, password or token are refused");
@@ -158,16 +174,26 @@ final class HostLossTest implements Sandbox.Scenario {
       sql.run("UPDATE bank.account SET balance = balance"); // waits for commits in doubt
       expected = sql.run(CHECKSUM);
       beforeDrop = Instant.now();
-      TestSite.await("the clock advances", () -> System.currentTimeMillis() > beforeDrop.toEpochMilli());
+      TestSite.await(
+          "the clock advances", () -> System.currentTimeMillis() > beforeDrop.toEpochMilli());
       sql.run("DROP TABLE bank.ledger");
     }
-    TestSite.await("the drop is archived", () -> founder.tool("backup", "list", "--ddl").out().contains("bank.ledger"));
+    TestSite.await(
+        "the drop is archived",
+        () -> founder.tool("backup", "list", "--ddl").out().contains("bank.ledger"));
     for (TestHost host : site.hosts) {
       host.lose();
       Directories.delete(host.data);
       site.install(host);
     }
-    founder.tool("restore", "--from", site.root.resolve("backups").toString(), "--until", beforeDrop.toString()).done();
+    founder
+        .tool(
+            "restore",
+            "--from",
+            site.root.resolve("backups").toString(),
+            "--until",
+            beforeDrop.toString())
+        .done();
     createCluster("2b", "");
     for (TestHost host : site.hosts) {
       try (SqlSession sql = SqlSession.open(site.url(host, TestSite.PORT + 1))) {

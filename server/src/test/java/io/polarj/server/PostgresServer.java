@@ -22,7 +22,15 @@ final class PostgresServer {
     run(directory, "initdb", "--no-sync", "--auth=trust", "--username=polarj", "--no-locale");
     Files.writeString(directory.resolve("pg_hba.conf"), "host all polarj samenet trust\n");
     String options = "-F -h " + address + " -c unix_socket_directories=''";
-    run(directory, "pg_ctl", "start", "-w", "-l", directory.resolve("server.log").toString(), "-o", options);
+    run(
+        directory,
+        "pg_ctl",
+        "start",
+        "-w",
+        "-l",
+        directory.resolve("server.log").toString(),
+        "-o",
+        options);
   }
 
   /** Creates a database and returns its URL. */
@@ -38,9 +46,19 @@ final class PostgresServer {
   }
 
   /** PostgreSQL refuses to run as root. */
-  private static void run(Path directory, String program, String... arguments) throws IOException, InterruptedException {
+  private static void run(Path directory, String program, String... arguments)
+      throws IOException, InterruptedException {
     List<String> prefix =
-        List.of("setpriv", "--reuid", NOBODY, "--regid", NOBODY, "--clear-groups", locate(program), "-D", directory.toString());
+        List.of(
+            "setpriv",
+            "--reuid",
+            NOBODY,
+            "--regid",
+            NOBODY,
+            "--clear-groups",
+            locate(program),
+            "-D",
+            directory.toString());
     Program.run(
         new ProcessBuilder(Stream.concat(prefix.stream(), Stream.of(arguments)).toList())
             .directory(directory.getRoot().toFile()));

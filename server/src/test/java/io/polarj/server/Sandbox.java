@@ -23,7 +23,8 @@ final class Sandbox {
 
   private Sandbox() {}
 
-  static void run(Class<? extends Scenario> scenario, Path root) throws IOException, InterruptedException {
+  static void run(Class<? extends Scenario> scenario, Path root)
+      throws IOException, InterruptedException {
     List<String> command = asRoot("unshare", "--net", "--pid", "--kill-child", "--mount-proc");
     command.addAll(
         JavaCommand.of(

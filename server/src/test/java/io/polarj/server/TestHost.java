@@ -45,9 +45,11 @@ final class TestHost {
   void start(Path topology) throws IOException, InterruptedException {
     ip("link set " + name + " master " + TestSite.BRIDGE);
     List<String> polarj =
-        JavaCommand.tool(List.of("up", "--topology", topology.toString(), "--data", data.toString()));
+        JavaCommand.tool(
+            List.of("up", "--topology", topology.toString(), "--data", data.toString()));
     ProcessBuilder builder =
-        new ProcessBuilder(Stream.concat(Stream.of("ip", "netns", "exec", name), polarj.stream()).toList());
+        new ProcessBuilder(
+            Stream.concat(Stream.of("ip", "netns", "exec", name), polarj.stream()).toList());
     builder.environment().put("POLARJ_LOG_LEVEL", "INFO");
     up = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
   }
@@ -64,22 +66,28 @@ final class TestHost {
   /** Stops the host as its service manager would. */
   void stop() throws InterruptedException {
     up.destroy();
-    assertThat(up.waitFor(TestSite.LIMIT.toSeconds(), TimeUnit.SECONDS)).as("%s stops", name).isTrue();
+    assertThat(up.waitFor(TestSite.LIMIT.toSeconds(), TimeUnit.SECONDS))
+        .as("%s stops", name)
+        .isTrue();
   }
 
   /** Unplugs the host first, so that its peers see no connection close. */
   void lose() throws IOException, InterruptedException {
     ip("link set " + name + " nomaster");
-    List<ProcessHandle> processes = Stream.concat(Stream.of(up.toHandle()), up.descendants()).toList();
+    List<ProcessHandle> processes =
+        Stream.concat(Stream.of(up.toHandle()), up.descendants()).toList();
     processes.forEach(ProcessHandle::destroyForcibly);
     up.waitFor();
     // The sandbox's first process reaps no orphans, so their handles would never report an exit.
-    TestSite.await(name + " has no process", () -> Program.run("ip", "netns", "pids", name).isBlank());
+    TestSite.await(
+        name + " has no process", () -> Program.run("ip", "netns", "pids", name).isBlank());
   }
 
   /** Silently drops the packets to another address, by sending them to an unused MAC address. */
   void block(String other) throws IOException, InterruptedException {
-    ip("-n %s neigh replace %s dev eth0 lladdr 02:00:00:00:00:00 nud permanent".formatted(name, other));
+    ip(
+        "-n %s neigh replace %s dev eth0 lladdr 02:00:00:00:00:00 nud permanent"
+            .formatted(name, other));
   }
 
   void unblock() throws IOException, InterruptedException {

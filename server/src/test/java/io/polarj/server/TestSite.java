@@ -47,7 +47,8 @@ final class TestSite {
   TestHost addHost() throws IOException, InterruptedException {
     TestHost host = new TestHost(hosts.size() + 1, root);
     hosts.add(host);
-    Tool.run("certs", "--dir", root.resolve("ca").toString(), host.name + "=" + host.address).done();
+    Tool.run("certs", "--dir", root.resolve("ca").toString(), host.name + "=" + host.address)
+        .done();
     install(host);
     return host;
   }
@@ -55,14 +56,21 @@ final class TestSite {
   /** Prepares an empty data directory with the host's certificates. */
   void install(TestHost host) throws IOException, InterruptedException {
     PrivateFiles.createDirectories(host.data);
-    Program.run("cp", "-a", root.resolve("ca").resolve(host.name).toString(), host.data.resolve("security").toString());
+    Program.run(
+        "cp",
+        "-a",
+        root.resolve("ca").resolve(host.name).toString(),
+        host.data.resolve("security").toString());
   }
 
   /** Writes the topology, with a section for each host that ends with its entry of {@code more}. */
   void writeTopology(String common, String... more) throws IOException {
-    StringBuilder text = new StringBuilder(common).append("\nreplica.buffer.pool.size = 16M\nloop.idle = block\n");
+    StringBuilder text =
+        new StringBuilder(common).append("\nreplica.buffer.pool.size = 16M\nloop.idle = block\n");
     for (TestHost host : hosts) {
-      text.append("[host %s]\nid = %d\naddress = %s\n%s\n".formatted(host.name, host.id, host.address, more[host.id - 1]));
+      text.append(
+          "[host %s]\nid = %d\naddress = %s\n%s\n"
+              .formatted(host.name, host.id, host.address, more[host.id - 1]));
     }
     PrivateFiles.write(topology, text.toString());
   }
@@ -104,7 +112,10 @@ final class TestSite {
             .orElseThrow()
             .path("address")
             .asText();
-    return hosts.stream().filter(host -> address.startsWith(host.address + ":")).findFirst().orElseThrow();
+    return hosts.stream()
+        .filter(host -> address.startsWith(host.address + ":"))
+        .findFirst()
+        .orElseThrow();
   }
 
   void makePrimary(TestHost host) {
@@ -118,7 +129,8 @@ final class TestSite {
   }
 
   String url(TestHost host, int port) {
-    return "jdbc:mariadb://%s:%d/?user=root&password=%s".formatted(host.address, port, settings().users().get("root"));
+    return "jdbc:mariadb://%s:%d/?user=root&password=%s"
+        .formatted(host.address, port, settings().users().get("root"));
   }
 
   Settings settings() {
@@ -130,21 +142,29 @@ final class TestSite {
   }
 
   void log(String message) {
-    System.out.printf("[%3d s] %s%n", Duration.ofNanos(System.nanoTime() - startNanos).toSeconds(), message);
+    System.out.printf(
+        "[%3d s] %s%n", Duration.ofNanos(System.nanoTime() - startNanos).toSeconds(), message);
   }
 
   /** Prints the end of every log, because the directory is deleted after a failure too. */
   void printLogs() throws IOException {
     try (Stream<Path> files = Files.walk(root, 3)) {
-      for (Path file : files.filter(path -> path.toString().matches(".*\\.(log|out)")).sorted().toList()) {
+      for (Path file :
+          files.filter(path -> path.toString().matches(".*\\.(log|out)")).sorted().toList()) {
         List<String> lines = Files.readAllLines(file);
         System.out.println("--- " + root.relativize(file));
-        lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()).forEach(System.out::println);
+        lines
+            .subList(Math.max(0, lines.size() - LOG_LINES), lines.size())
+            .forEach(System.out::println);
       }
     }
   }
 
   static void await(String what, Callable<Boolean> condition) {
-    Awaitility.await(what).atMost(LIMIT).pollInSameThread().pollInterval(Duration.ofMillis(50)).until(condition);
+    Awaitility.await(what)
+        .atMost(LIMIT)
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(50))
+        .until(condition);
   }
 }

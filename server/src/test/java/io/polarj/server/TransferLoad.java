@@ -66,10 +66,12 @@ final class TransferLoad {
     }
   }
 
-  private void transfer(int writer, Connection connection, Statement statement) throws SQLException {
+  private void transfer(int writer, Connection connection, Statement statement)
+      throws SQLException {
     long id = lastId.incrementAndGet();
     long began = System.nanoTime();
-    statement.execute("UPDATE bank.account SET balance = balance + " + id + " WHERE id = " + writer);
+    statement.execute(
+        "UPDATE bank.account SET balance = balance + " + id + " WHERE id = " + writer);
     statement.execute("INSERT INTO bank.ledger VALUES (" + id + ", " + writer + ")");
     inDoubt.add(id);
     connection.commit();
@@ -80,7 +82,8 @@ final class TransferLoad {
 
   /** Waits for a transaction that began after the instant, and returns the time to its commit. */
   Duration awaitCommitAfter(long nanos) {
-    TestSite.await("a commit", () -> commits.stream().anyMatch(commit -> commit.beganNanos() - nanos > 0));
+    TestSite.await(
+        "a commit", () -> commits.stream().anyMatch(commit -> commit.beganNanos() - nanos > 0));
     return Duration.ofNanos(
         commits.stream()
             .filter(commit -> commit.beganNanos() - nanos > 0)
@@ -94,14 +97,25 @@ final class TransferLoad {
     long now = System.nanoTime();
     TestSite.await(
         "every writer commits",
-        () -> commits.stream().filter(commit -> commit.beganNanos() - now > 0).map(Commit::writer).distinct().count() == urls.size());
+        () ->
+            commits.stream()
+                    .filter(commit -> commit.beganNanos() - now > 0)
+                    .map(Commit::writer)
+                    .distinct()
+                    .count()
+                == urls.size());
   }
 
   /** The longest time without any commit since the instant. */
   Duration longestGapAfter(long nanos) {
     long longest = 0;
     long previous = 0;
-    for (long end : commits.stream().mapToLong(commit -> commit.endedNanos() - nanos).filter(end -> end > 0).sorted().toArray()) {
+    for (long end :
+        commits.stream()
+            .mapToLong(commit -> commit.endedNanos() - nanos)
+            .filter(end -> end > 0)
+            .sorted()
+            .toArray()) {
       longest = Math.max(longest, end - previous);
       previous = end;
     }

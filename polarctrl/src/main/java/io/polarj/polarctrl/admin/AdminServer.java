@@ -1,6 +1,5 @@
 package io.polarj.polarctrl.admin;
 
-import java.net.URI;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
@@ -13,6 +12,7 @@ import io.polarj.polarctrl.state.Operator;
 import io.polarj.polarctrl.state.RefusedException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -157,9 +157,10 @@ public final class AdminServer implements AutoCloseable {
       return error(403, CtrlStatus.INVALID, refusal.get());
     }
     if (!ctrl.active()) {
- return standBy(exchange);
- }
- AdminExtension.Route route = routes.get(exchange.getRequestMethod() + " " + exchange.getRequestURI().getRawPath());
+      return standBy(exchange);
+    }
+    AdminExtension.Route route =
+        routes.get(exchange.getRequestMethod() + " " + exchange.getRequestURI().getRawPath());
     return switch (tokens.check(
         exchange.getRequestHeaders().getFirst("Authorization"), route != null)) {
       case ALLOWED -> dispatch(exchange, route);
@@ -183,7 +184,10 @@ public final class AdminServer implements AutoCloseable {
   private Answer standBy(HttpExchange exchange) throws IOException {
     String host = ctrl.activeHost().orElse(null);
     if (host == null) {
-      return error(503, CtrlStatus.ERROR, "this PolarCtrl instance is not active and knows no active one; retry, or check ctrl.database");
+      return error(
+          503,
+          CtrlStatus.ERROR,
+          "this PolarCtrl instance is not active and knows no active one; retry, or check ctrl.database");
     }
     URI request = exchange.getRequestURI();
     String query = request.getRawQuery() == null ? "" : "?" + request.getRawQuery();

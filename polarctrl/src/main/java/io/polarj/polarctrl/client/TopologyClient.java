@@ -30,7 +30,7 @@ public final class TopologyClient implements AutoCloseable {
   private TopologyView view;
   private long requests;
   private volatile boolean closed;
- private volatile Address answeredBy;
+  private volatile Address answeredBy;
 
   /** {@code clientId} must be random. The observer receives views in order. */
   public TopologyClient(
@@ -88,7 +88,7 @@ public final class TopologyClient implements AutoCloseable {
     }
     if (message instanceof TopologyView next && next.supersedes(view)) {
       view = next;
- answeredBy = from.remote();
+      answeredBy = from.remote();
       observer.accept(next);
     } else if (message instanceof CommandResult result && pending.containsKey(result.requestId())) {
       pending.remove(result.requestId()).refusal().complete(result.refusal());

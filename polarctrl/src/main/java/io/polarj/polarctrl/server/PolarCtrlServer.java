@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -36,7 +37,9 @@ import org.slf4j.LoggerFactory;
 public final class PolarCtrlServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PolarCtrlServer.class);
   private static final long TICK_NANOS = 100_000_000;
-  private static final long HEARD_NANOS = 1_500_000_000L;
+
+  /** Counted in ticks, so that a stalled instance does not take itself for isolated. */
+  private static final long HEARD_TICKS = 15;
 
   /** The time during which this server owns a store. */
   private record Term(CtrlStore store, ControlPlane plane, CompletableFuture<Void> ended) {}
@@ -45,9 +48,10 @@ public final class PolarCtrlServer implements AutoCloseable {
   private final Network network;
   private final CtrlSettings settings;
   private final TreeMap<Address, Link> nodes = new TreeMap<>();
-  private final Map<String, Long> hostsHeardNanos = new ConcurrentHashMap<>();
+  private final Map<String, Long> hostsHeardTick = new ConcurrentHashMap<>();
   private volatile Term term;
   private volatile String activeHost = "";
+  private final AtomicLong ticks = new AtomicLong();
   private Timer ticking;
   private boolean closed;
 
@@ -116,8 +120,10 @@ public final class PolarCtrlServer implements AutoCloseable {
 
   /** The number of hosts whose ChunkServers have just sent heartbeats. Thread-safe. */
   long storageHostsHeard() {
-    long now = loop.clock().nanoTime();
-    return hostsHeardNanos.values().stream().filter(heard -> now - heard < HEARD_NANOS).count();
+
+    return hostsHeardTick.values().stream()
+        .filter(heard -> ticks.get() - heard < HEARD_TICKS)
+        .count();
   }
 
   /**
@@ -162,7 +168,7 @@ public final class PolarCtrlServer implements AutoCloseable {
 
   private void onMessage(Link from, Message message) {
     if (message instanceof NodeHeartbeat beat) {
-      hostsHeardNanos.put(beat.address().host(), loop.clock().nanoTime());
+      hostsHeardTick.put(beat.address().host(), ticks.get());
     }
     if (!active()) {
       return;
@@ -189,6 +195,7 @@ public final class PolarCtrlServer implements AutoCloseable {
   }
 
   private void tick() {
+    ticks.incrementAndGet();
     try {
       if (term != null && term.store().successor() != null) {
         LOG.warn(

@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -33,11 +32,6 @@ import java.util.function.Supplier;
  * election, because a node that won it earlier would create an empty database.
  */
 final class Founding {
-  private static final long POLL_MILLIS = 200;
-
-  /** Ordinary waits are over before they are reported. */
-  private static final int QUIET_POLLS = 15;
-
   private final Path data;
   private final ClusterIdentity cluster;
   private final Hosts hosts;
@@ -99,8 +93,7 @@ final class Founding {
               loop, network, cluster.polarCtrl(), new SecureRandom().nextLong() >>> 1);
       waitFor(() -> missingStorage(new BlockingPolarCtrl(client)));
       progress.accept("volume");
-      VolumeAccess.findOrCreate(
-          client, cluster, true, settings.volumeBytes(), settings.chunkBytes());
+      waitFor(() -> missingVolume(client));
     }
     if (new RestoredDatabase(data).pending()) {
       ClusterStart.importRestored(data, cluster, settings, networks, progress);
@@ -132,21 +125,20 @@ final class Founding {
     return created || missing.isEmpty() ? "" : "the disks of " + String.join(", ", missing);
   }
 
-  /** Waits, without a limit, until nothing is missing. */
-  private void waitFor(Supplier<String> missing) {
-    String reported = "";
-    int polls = 0;
-    for (String now = missing.get(); !now.isEmpty(); now = missing.get()) {
-      if (++polls > QUIET_POLLS && !now.equals(reported)) {
-        progress.accept("paused: waiting for " + now);
-        reported = now;
-      }
-      try {
-        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new StartException("interrupted while waiting for " + now, e);
-      }
+  private String missingVolume(PolarCtrlClient client) {
+    try {
+      return VolumeAccess.findOrCreate(
+                      client, cluster, true, settings.volumeBytes(), settings.chunkBytes())
+                  .sizeBytes()
+              > 0
+          ? ""
+          : "the chunks of the volume";
+    } catch (StartException e) {
+      return "the volume (" + e.getMessage() + ")";
     }
+  }
+
+  private void waitFor(Supplier<String> missing) {
+    StartupWait.until(missing, progress);
   }
 }

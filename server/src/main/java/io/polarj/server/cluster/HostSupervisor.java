@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 final class HostSupervisor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HostSupervisor.class);
+  private static final Duration RELAUNCH_PAUSE = Duration.ofSeconds(5);
   private static final Duration HANDOVER_LIMIT = Duration.ofSeconds(15);
 
   private final ClusterIdentity cluster;
@@ -78,7 +80,7 @@ final class HostSupervisor implements AutoCloseable {
     IntStream.rangeClosed(ports.primary(), ports.readOnlyPrimary()).forEach(router::listen);
     if (host.runs(Host.Role.DATABASE)) {
       progress.accept(host.node());
-      launch();
+      StartupWait.until(this::tryLaunch, progress);
     }
     started = true;
     return List.of(
@@ -88,6 +90,21 @@ final class HostSupervisor implements AutoCloseable {
 
   private String endpoint(String name, int port, String note) {
     return "%-20s jdbc:mysql://%s:%d/   %s".formatted(name, settings.sqlHost(), port, note);
+  }
+
+  /** A node that cannot start must not end the host, whose storage the other nodes need. */
+  private String tryLaunch() {
+    try {
+      launch();
+      return "";
+    } catch (StartException e) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw e;
+      }
+      LOG.error("{}; it is started again", e.getMessage());
+      LockSupport.parkNanos(RELAUNCH_PAUSE.toNanos());
+      return host.node();
+    }
   }
 
   private void launch() {

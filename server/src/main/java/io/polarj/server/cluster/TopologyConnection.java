@@ -1,8 +1,8 @@
 package io.polarj.server.cluster;
 
-import io.polarj.platform.net.Address;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
 import io.polarj.polarctrl.client.TopologyClient;
 import io.polarj.polarctrl.topology.Member;

@@ -73,7 +73,10 @@ public final class CheckCommand implements Callable<Integer> {
         wrong += checkDisk(cluster.diskDirectory(directory.path(), node), node, settings);
       }
       if (cluster.multiHost()) {
-        System.out.println(wrong == 0 ? "this host's disks are valid; the volumes span hosts and are not checked" : wrong + " findings");
+        System.out.println(
+            wrong == 0
+                ? "this host's disks are valid; the volumes span hosts and are not checked"
+                : wrong + " findings");
         return wrong == 0 ? 0 : 1;
       }
       if (volume == null || volume.equals(ClusterIdentity.VOLUME)) {

@@ -75,7 +75,9 @@ public final class HostCommand {
     }
     ClusterView summary = storage.summary();
     int unhealthy = summary.chunks() - summary.healthy();
-    return unhealthy == 0 ? "" : unhealthy + " of " + summary.chunks() + " chunks lack a current copy";
+    return unhealthy == 0
+        ? ""
+        : unhealthy + " of " + summary.chunks() + " chunks lack a current copy";
   }
 
   private static String nodeProblem(TopologyView view) {
@@ -107,7 +109,8 @@ public final class HostCommand {
     Hosts hosts =
         RemoteCtrl.running(data.path())
             .hosts()
-            .orElseThrow(() -> new StartException("this cluster has only one host; see docs/HOSTS.md"));
+            .orElseThrow(
+                () -> new StartException("this cluster has only one host; see docs/HOSTS.md"));
     Host host = hosts.named(name);
     try (TopologyConnection topology = RemoteCtrl.topology(data.path());
         StorageAdmin storage = new StorageAdmin(data.path())) {
@@ -117,7 +120,9 @@ public final class HostCommand {
       waitFor(
           () -> {
             int left = disksOf(host, storage).stream().mapToInt(NodeView::replicas).sum();
-            return left == 0 ? "" : left + " chunk replicas are still on " + name + "; see `polarj ctl plans`";
+            return left == 0
+                ? ""
+                : left + " chunk replicas are still on " + name + "; see `polarj ctl plans`";
           },
           1,
           seconds);
@@ -139,7 +144,8 @@ public final class HostCommand {
             .count();
     if (others < REPLICAS) {
       throw new StartException(
-          "only %d other storage hosts are in service, and the data needs 3; add a host first".formatted(others));
+          "only %d other storage hosts are in service, and the data needs 3; add a host first"
+              .formatted(others));
     }
   }
 
@@ -155,7 +161,8 @@ public final class HostCommand {
     if (!view.states().containsKey(node)) {
       topology.execute(TopologyAction.FORGET, node, 0); // Its host may never come back to do so.
     }
-    topology.await(next -> next.topology().member(node).isEmpty(), NODE_LIMIT, node + " did not stop");
+    topology.await(
+        next -> next.topology().member(node).isEmpty(), NODE_LIMIT, node + " did not stop");
     System.out.println("removed " + node);
   }
 

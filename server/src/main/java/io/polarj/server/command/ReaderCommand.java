@@ -1,19 +1,19 @@
 package io.polarj.server.command;
 
-import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Host;
-import java.util.stream.Stream;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.MemberState;
 import io.polarj.polarctrl.topology.Topology;
 import io.polarj.polarctrl.topology.TopologyAction;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.server.cluster.TopologyConnection;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Host;
 import io.polarj.server.config.StartException;
 import io.polarj.server.node.NodeSpec;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -43,7 +43,10 @@ public final class ReaderCommand {
         String name =
             candidates(RemoteCtrl.running(data.path()))
                 .filter(candidate -> before.member(candidate).isEmpty())
-                .findFirst().orElseThrow(() -> new StartException("every host with the role database already has its node; add a host as described in docs/HOSTS.md"));
+                .findFirst()
+                .orElseThrow(() ->
+                    new StartException(
+                        "every host with the role database already has its node; add a host as described in docs/HOSTS.md"));
         topology.execute(TopologyAction.ADD, name, 0);
         Member added =
             topology
@@ -60,7 +63,8 @@ public final class ReaderCommand {
 
     /** A host of a multi-host cluster runs at most one node. */
     private static Stream<String> candidates(ClusterIdentity cluster) {
-      return cluster.hosts()
+      return cluster
+          .hosts()
           .map(hosts -> hosts.running(Host.Role.DATABASE).stream().map(Host::node))
           .orElseGet(() -> IntStream.iterate(1, number -> number + 1).mapToObj(NodeSpec::name));
     }

@@ -1,14 +1,9 @@
 package io.polarj.server.command;
 
-import io.polarj.server.config.ClusterIdentity;
-import io.polarj.platform.net.Address;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.util.TreeMap;
-import java.util.Map;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.protocol.NodeStatus;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
@@ -17,11 +12,16 @@ import io.polarj.polarctrl.protocol.StatusReply;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.config.ByteSize;
+import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.StartException;
 import io.polarj.server.node.NodeRow;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
 public final class StatusCommand implements Callable<Integer> {
   private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
 
- @Mixin private DataOption data;
+  @Mixin private DataOption data;
 
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
@@ -44,7 +44,9 @@ public final class StatusCommand implements Callable<Integer> {
   public Integer call() {
     if (!DataDirectory.inUse(data.path())) {
       System.out.println(
-          json ? toJson(false, List.of(), List.of(), Map.of()) : "stopped: nothing runs in " + data.path());
+          json
+              ? toJson(false, List.of(), List.of(), Map.of())
+              : "stopped: nothing runs in " + data.path());
       return 1;
     }
     try (RemoteCtrl remote = RemoteCtrl.open(data.path());
@@ -55,7 +57,9 @@ public final class StatusCommand implements Callable<Integer> {
       if (json) {
         System.out.println(toJson(true, nodes, status.nodes(), instances));
       } else {
-        instances.forEach((address, state) -> System.out.printf("polarctrl      %-22s %s%n", address, instances.size() == 1 ? "live" : state));
+        instances.forEach((address, state) ->
+            System.out.printf(
+                "polarctrl      %-22s %s%n", address, instances.size() == 1 ? "live" : state));
         status.nodes().forEach(StatusCommand::print);
         status.volumes().forEach(StatusCommand::print);
         status.services().stream()
@@ -77,7 +81,10 @@ public final class StatusCommand implements Callable<Integer> {
   /** A standby answers no request, so only its open port shows that it is running. */
   private static Map<Address, String> instances(ClusterIdentity cluster, Address active) {
     Map<Address, String> states = new TreeMap<>(Map.of(active, "active"));
-    cluster.polarCtrlInstances().forEach(instance -> states.computeIfAbsent(instance, _ -> listens(instance) ? "standby" : "down"));
+    cluster
+        .polarCtrlInstances()
+        .forEach(instance ->
+            states.computeIfAbsent(instance, _ -> listens(instance) ? "standby" : "down"));
     return states;
   }
 
@@ -95,7 +102,10 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   private static String toJson(
-      boolean running, List<NodeRow> nodes, List<NodeStatus> chunkServers, Map<Address, String> instances) {
+      boolean running,
+      List<NodeRow> nodes,
+      List<NodeStatus> chunkServers,
+      Map<Address, String> instances) {
     ObjectNode root = JsonNodeFactory.instance.objectNode();
     ArrayNode list =
         root.put("running", running).put("writable", writable(nodes)).putArray("nodes");
@@ -111,14 +121,16 @@ public final class StatusCommand implements Callable<Integer> {
           .put("free_bytes", server.freeBlocks() << 16);
     }
     ArrayNode controllers = root.putArray("polarctrl");
-    instances.forEach((address, state) -> controllers.addObject().put("address", address.toString()).put("state", state));
+    instances.forEach((address, state) ->
+        controllers.addObject().put("address", address.toString()).put("state", state));
     return root.toPrettyString();
   }
 
   private static void print(NodeStatus node) {
     System.out.printf(
         "chunkserver %-2d %-22s %s, disk %s %s, %s of %s free, %d chunks, leads %d%n",
-        node.node(), node.address(),
+        node.node(),
+        node.address(),
         node.live() ? "live" : "DOWN",
         node.disk(),
         node.diskMessage(),

@@ -1,8 +1,8 @@
 package io.polarj.server.config;
 
-import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.Address;
+import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;

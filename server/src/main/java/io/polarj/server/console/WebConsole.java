@@ -58,8 +58,10 @@ public final class WebConsole implements AdminExtension {
     }
     String host = settings.get(Keys.CTRL_HTTP_HOST);
     boolean local = cluster.polarCtrlInstances().contains(cluster.localPolarCtrl());
-    String shown = !cluster.multiHost() ? host : local ? cluster.host() : cluster.polarCtrl().host();
-    String line = "console              " + AdminPort.url(shown, cluster.adminPort(), settings) + "/";
+    String shown =
+        !cluster.multiHost() ? host : local ? cluster.host() : cluster.polarCtrl().host();
+    String line =
+        "console              " + AdminPort.url(shown, cluster.adminPort(), settings) + "/";
     if (AdminPort.isOpen(host, settings)) {
       return line
           + "   (disabled until ctrl.http.token is set)\nwarning: "

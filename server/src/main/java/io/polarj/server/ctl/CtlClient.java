@@ -1,20 +1,20 @@
 package io.polarj.server.ctl;
 
-import java.util.concurrent.TimeUnit;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.ConnectException;
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
 /** PolarCtrl's admin API as the tools use it; every failure is one sentence for the user. */
@@ -23,9 +23,9 @@ public final class CtlClient implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(15);
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
   private static final int REDIRECT = 307;
- private static final int NOT_ACTIVE = 503;
- private static final long RETRY_MILLIS = 200;
- static final String UNREACHABLE_ADVICE =
+  private static final int NOT_ACTIVE = 503;
+  private static final long RETRY_MILLIS = 200;
+  static final String UNREACHABLE_ADVICE =
       "reads and writes continue without it. Is the cluster up, and its setting ctrl.http.host"
           + " not off? Give another address with --ctrl HOST:PORT, and add --ca if the cluster"
           + " has certificates";
@@ -63,7 +63,7 @@ public final class CtlClient implements AutoCloseable {
     this.http = builder.build();
     this.token = credentials.token();
     this.instances = instances;
- this.base = scheme + instances.getFirst();
+    this.base = scheme + instances.getFirst();
     this.advice = advice;
   }
 
@@ -78,7 +78,9 @@ public final class CtlClient implements AutoCloseable {
   JsonNode post(String path, Object body) {
     try {
       String text = JSON.writeValueAsString(body);
-      return json(path, HttpRequest.newBuilder()
+      return json(
+          path,
+          HttpRequest.newBuilder()
               .header("Content-Type", "application/json")
               .POST(HttpRequest.BodyPublishers.ofString(text)));
     } catch (IOException e) {
@@ -95,7 +97,7 @@ public final class CtlClient implements AutoCloseable {
   }
 
   private JsonNode json(String path, HttpRequest.Builder request) {
- HttpResponse<String> response = send(path, request);
+    HttpResponse<String> response = send(path, request);
     try {
       return JSON.readTree(response.body());
     } catch (IOException e) {
@@ -132,8 +134,11 @@ public final class CtlClient implements AutoCloseable {
     return response;
   }
 
-  /** Follows redirects and outlasts a takeover. A change is never sent twice to an active server. */
-  private HttpResponse<String> sendToActive(String path, HttpRequest.Builder builder) throws IOException, InterruptedException {
+  /**
+   * Follows redirects and outlasts a takeover. A change is never sent twice to an active server.
+   */
+  private HttpResponse<String> sendToActive(String path, HttpRequest.Builder builder)
+      throws IOException, InterruptedException {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     for (int attempt = 1; ; attempt++) {
       HttpRequest request = builder.uri(uri(path)).build();
@@ -144,7 +149,12 @@ public final class CtlClient implements AutoCloseable {
         if (late || (response.statusCode() != REDIRECT && response.statusCode() != NOT_ACTIVE)) {
           return response;
         }
-        next = response.headers().firstValue("Location").map(to -> URI.create(to).getAuthority()).orElse(next);
+        next =
+            response
+                .headers()
+                .firstValue("Location")
+                .map(to -> URI.create(to).getAuthority())
+                .orElse(next);
       } catch (IOException e) {
         boolean unsent = e instanceof ConnectException || e instanceof HttpConnectTimeoutException;
         if (late || instances.size() == 1 || !(unsent || request.method().equals("GET"))) {

@@ -1,14 +1,14 @@
 package io.polarj.server.ctl;
 
-import io.polarj.server.security.AdminPort;
-import java.util.Comparator;
-import java.net.URI;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.security.AdminPort;
+import java.net.URI;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -78,7 +78,9 @@ final class CtlTarget {
       return new CtlClient(
           cluster.polarCtrlInstances().stream()
               .sorted(Comparator.comparing(instance -> !instance.equals(cluster.localPolarCtrl())))
-              .map(instance -> URI.create(AdminPort.url(instance.host(), cluster.adminPort(), settings)).getAuthority())
+              .map(instance ->
+                  URI.create(AdminPort.url(instance.host(), cluster.adminPort(), settings))
+                      .getAuthority())
               .toList(),
           AdminCredentials.of(settings),
           "start a host with the role polarctrl");

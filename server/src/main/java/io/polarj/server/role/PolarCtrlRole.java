@@ -160,7 +160,10 @@ public final class PolarCtrlRole implements Role {
               settings.get(Keys.CTRL_HTTP_TOKEN),
               console,
               ClusterSecurity.tls(settings).map(MutualTls::context)));
-      api = ", admin " + AdminPort.url(host, cluster.adminPort(), settings);
+      api =
+          ", admin "
+              + AdminPort.url(
+                  cluster.multiHost() ? cluster.host() : host, cluster.adminPort(), settings);
     } catch (IOException e) {
       throw new StartException(
           "polarctrl: the admin API can't listen at "

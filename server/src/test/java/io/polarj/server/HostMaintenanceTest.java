@@ -1,0 +1,125 @@
+package io.polarj.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.ctl.CtlClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An operator's planned changes to a multi-host cluster, under verified load. */
+@Tag("system")
+final class HostMaintenanceTest implements Sandbox.Scenario {
+  private TestSite site;
+  private TransferLoad load;
+  private String common;
+
+  @Test
+  void hostsAreRestartedAddedAndDrainedOnline(@TempDir Path root) throws Exception {
+    Sandbox.run(HostMaintenanceTest.class, root);
+  }
+
+  @Override
+  public void run(Path root) throws Exception {
+    site = new TestSite(root);
+    try {
+      for (int i = 0; i < 3; i++) {
+        site.addHost();
+      }
+      common =
+          "cluster.id = 3c\nctrl.database = "
+              + site.postgres.createDatabase("polarctrl")
+              + "\n"
+              + Tool.SMALL;
+      site.writeTopology(common, "", "", "");
+      site.start(site.hosts);
+      load = new TransferLoad(site);
+      toolsWorkOnEveryHost();
+      rollingRestart();
+      replace(site.hosts.getFirst());
+      load.stop();
+    } catch (Exception | AssertionError e) {
+      site.printLogs();
+      throw e;
+    }
+  }
+
+  private void toolsWorkOnEveryHost() throws SQLException {
+    for (TestHost host : site.hosts) {
+      assertThat(host.tool("status").done().out()).contains("active", "standby", "node-3");
+      assertThat(host.tool("ctl", "nodes").done().out()).contains("101", "201", "301");
+      assertThat(host.tool("sql", "-N", "-e", "SELECT @@read_only").done().out()).isEqualTo("0\n");
+      try (SqlSession sql = SqlSession.open(site.url(host, TestSite.PORT) + "&sslMode=trust")) {
+        String large = "x".repeat(4 << 20);
+        assertThat(sql.run("SELECT '" + large + "' AS large").equals(large)).isTrue();
+      }
+      String admin = host.address + ":" + ClusterIdentity.read(host.data).adminPort();
+      try (CtlClient console = CtlClient.of(admin, site.settings())) {
+        JsonNode database = console.get("/v1/database");
+        assertThat(database.path("nodes").path(0).path("address").asText())
+            .endsWith(":" + TestSite.PORT);
+        assertThat(database.path("nodes")).hasSize(3);
+      }
+    }
+    assertThat(site.hosts.getFirst().tool("host", "drain", "h2").err())
+        .contains("add a host first");
+    assertThat(site.hosts.getFirst().tool("reader", "add").err()).contains("add a host");
+  }
+
+  private void rollingRestart() throws Exception {
+    long startNanos = System.nanoTime();
+    for (TestHost host : site.hosts) {
+      site.makePrimary(host);
+      host.stop();
+      assertThat(host.output()).doesNotContain("without a switchover", "did not stop");
+      load.awaitEveryWriter();
+      site.start(List.of(host));
+    }
+    verify("rolling restart", startNanos);
+  }
+
+  /** The old hosts keep their copies of the topology, which lack the new one. */
+  private void replace(TestHost old) throws Exception {
+    long startNanos = System.nanoTime();
+    TestHost added = site.addHost();
+    Path disk = Files.createDirectory(site.root.resolve("disk"));
+    site.writeTopology(common, "", "", "", "roles = storage, database\ndisk.2 = " + disk);
+    site.start(List.of(added));
+    assertThat(disk.resolve("chunkserver-402/disk.img")).exists();
+
+    site.makePrimary(old);
+    assertThat(added.tool("host", "drain", old.name).done().out()).contains("is drained");
+    assertThat(replicasOn(101, added)).isZero();
+    assertThat(replicasOn(402, added)).isEqualTo(4);
+    old.stop();
+    site.awaitHealthy(added);
+    site.makePrimary(added);
+    verify("h1 replaced by h4", startNanos);
+  }
+
+  private static int replicasOn(int node, TestHost via) throws IOException {
+    return new ObjectMapper()
+        .readTree(via.tool("ctl", "nodes", "--json").done().out())
+        .valueStream()
+        .filter(row -> row.path("node").asInt() == node)
+        .mapToInt(row -> row.path("replicas").asInt())
+        .sum();
+  }
+
+  private void verify(String step, long startNanos) throws Exception {
+    load.awaitEveryWriter();
+    try (SqlSession sql = site.sql(site.hosts.get(1))) {
+      site.log(
+          "%s: the longest pause of writes was %d ms; all %d acknowledged commits are present"
+              .formatted(step, load.longestGapAfter(startNanos).toMillis(), load.verify(sql)));
+    }
+  }
+}
