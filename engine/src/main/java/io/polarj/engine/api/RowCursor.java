@@ -1,6 +1,7 @@
 package io.polarj.engine.api;
 
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Rows of a scan in index order (or its reverse). One thread at a time. */
 public interface RowCursor extends AutoCloseable {
@@ -20,6 +21,15 @@ public interface RowCursor extends AutoCloseable {
    * do so.
    */
   default void readSemiConsistently(Predicate<Row> matches) {}
+
+  /**
+   * Removes the next few megabytes of rows from this cursor. The result opens cursors over those
+   * rows, with the same snapshot, any number of times and on any thread; see {@link
+   * Transaction#beginParallelReads}. Returns null at the end, or if the scan cannot be divided.
+   */
+  default Supplier<RowCursor> splitOff() {
+    return null;
+  }
 
   @Override
   void close();

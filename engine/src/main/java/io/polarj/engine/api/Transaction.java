@@ -76,6 +76,16 @@ public interface Transaction {
   /** Ends a lock wait of this transaction with {@code EngineException.Interrupted}. */
   void interrupt();
 
+  /**
+   * Until {@link #endParallelReads}, other threads may make plain reads with the open snapshot.
+   * Calls can nest. A transaction that is pre-empted meanwhile fails all reads, but keeps its locks
+   * and snapshot until the end.
+   */
+  default void beginParallelReads() {}
+
+  /** Called after the other threads have stopped. Throws if the transaction was pre-empted. */
+  default void endParallelReads() {}
+
   /** LSN of the commit record after a commit that wrote something, else 0. */
   long commitLsn();
 }

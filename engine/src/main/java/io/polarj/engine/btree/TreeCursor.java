@@ -7,6 +7,7 @@ import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
 import java.util.Arrays;
+import java.util.function.Supplier;
 
 /**
  * Walks over records in key order or its reverse. It copies a leaf at a time under the shared latch
@@ -18,6 +19,8 @@ import java.util.Arrays;
 public final class TreeCursor {
   /** Long values are read with their leaf's copy, up to about this many bytes at once. */
   private static final int LONG_VALUE_BYTES = 1 << 20;
+
+  private static final int PART_LEAVES = 128;
 
   private final TreeContext tree;
   private final TreeSearch search;
@@ -55,6 +58,42 @@ public final class TreeCursor {
       copyLeaf();
     }
     return remaining > 0;
+  }
+
+  /**
+   * Skips the records of about {@value #PART_LEAVES} leaves, and returns a source of cursors over
+   * them. A part is a key range, so later splits and merges do not change its records. Returns null
+   * at the end and for a reverse cursor.
+   */
+  public Supplier<TreeCursor> splitOff() {
+    if (reverse || ended) {
+      return null;
+    }
+    // A key followed by a zero byte is the lowest one above it.
+    byte[] from = remaining > 0 ? Arrays.copyOf(key(), key().length + 1) : position;
+    byte[] boundary = partBoundary(from);
+    ended = boundary == null || (high != null && atOrAfter(boundary, high));
+    remaining = 0;
+    position = boundary;
+    byte[] to = ended ? high : boundary;
+    return () -> new TreeCursor(tree, search, from, to, false);
+  }
+
+  /** A separator above {@code from} in the parent of its leaf, or null for the last leaf. */
+  private byte[] partBoundary(byte[] from) {
+    byte[][] separator = new byte[1][];
+    LeafPrefetch readSeparator =
+        (_, _, parent, child) -> {
+          int last = Math.min(child + PART_LEAVES, NodeLayout.count(parent) - 1);
+          separator[0] = last > child ? NodeLayout.key(parent, last) : null;
+        };
+    Mtr mtr = tree.mtrs().read();
+    try {
+      Leaf leaf = search.leafFrom(mtr, from, Latch.SHARED, readSeparator);
+      return separator[0] != null ? separator[0] : leaf.high();
+    } finally {
+      mtr.commit();
+    }
   }
 
   /** The current record's key, a copy. */

@@ -6,6 +6,7 @@ import io.polarj.engine.btree.TreeCursor;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.trx.EngineTransaction;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 
 /**
  * A plain scan: the rows as one snapshot sees them. A secondary entry whose writer the snapshot
@@ -55,6 +56,24 @@ final class SnapshotCursor implements RowCursor {
     }
     try {
       return nextVisible();
+    } catch (EngineException e) {
+      throw reader.explained(e, index, snapshot);
+    }
+  }
+
+  @Override
+  public Supplier<RowCursor> splitOff() {
+    if (closed) {
+      return null;
+    }
+    transaction.requireActive();
+    try {
+      Supplier<TreeCursor> part = cursor.splitOff();
+      return part == null
+          ? null
+          : () ->
+              new SnapshotCursor(
+                  table, index, reader, transaction, part.get(), snapshot, indexOnly, reads);
     } catch (EngineException e) {
       throw reader.explained(e, index, snapshot);
     }

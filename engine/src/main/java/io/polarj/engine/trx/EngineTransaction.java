@@ -40,6 +40,10 @@ public final class EngineTransaction implements Transaction {
   private boolean readNewest;
   private long commitLsn;
   private int statements;
+
+  /** Written by the owner only, and positive for as long as another thread reads it. */
+  private int parallelReads;
+
   private DeferredWrites deferred;
   private boolean writingDeferred;
   private Set<Long> observedTables = Set.of();
@@ -324,8 +328,22 @@ public final class EngineTransaction implements Transaction {
     requireOpen();
     String revocation = owner.metadata().revocation();
     if (revocation != null) {
-      rollBackAsVictim();
+      if (parallelReads == 0) {
+        rollBackAsVictim();
+      }
       throw new EngineException.Preempted(revocation);
+    }
+  }
+
+  @Override
+  public void beginParallelReads() {
+    parallelReads++;
+  }
+
+  @Override
+  public void endParallelReads() {
+    if (--parallelReads == 0 && open.get()) {
+      requireActive();
     }
   }
 

@@ -16,8 +16,11 @@ import java.util.concurrent.atomic.AtomicLong;
  * operating system therefore frees its blocks when it is closed or the process dies.
  */
 public final class SpillSpace {
+  private static final long FREE_SPACE_CHECK_BYTES = 4 << 20;
+
   private final Path directory;
   private final long limitBytes;
+  private final long keepFreeBytes;
   private final AtomicLong usedBytes = new AtomicLong();
   private final AtomicLong writtenBytes = new AtomicLong();
   private final AtomicLong createdFiles = new AtomicLong();
@@ -25,6 +28,12 @@ public final class SpillSpace {
 
   /** The directory is created with the first file. */
   public SpillSpace(Path directory, long limitBytes) {
+    this(directory, limitBytes, 0);
+  }
+
+  /** Writes fail once the disk has less than {@code keepFreeBytes} left for its other users. */
+  public SpillSpace(Path directory, long limitBytes, long keepFreeBytes) {
+    this.keepFreeBytes = keepFreeBytes;
     this.directory = directory;
     this.limitBytes = limitBytes;
   }
@@ -87,6 +96,16 @@ public final class SpillSpace {
   }
 
   void reserve(long bytes) {
+    boolean checkDue = writtenBytes.addAndGet(bytes) % FREE_SPACE_CHECK_BYTES < bytes;
+    if (checkDue
+        && keepFreeBytes > 0
+        && directory.toFile().getUsableSpace() - bytes < keepFreeBytes) {
+      throw new SpillException(
+          "the disk of %s has less than %d MiB free; free some space or change spill.directory"
+              .formatted(directory, keepFreeBytes >> 20),
+          true,
+          null);
+    }
     if (usedBytes.addAndGet(bytes) > limitBytes) {
       usedBytes.addAndGet(-bytes);
       throw new SpillException(
@@ -95,7 +114,6 @@ public final class SpillSpace {
           true,
           null);
     }
-    writtenBytes.addAndGet(bytes);
   }
 
   void closed(long reservedBytes) {

@@ -65,6 +65,14 @@ class SpillFileTest {
   }
 
   @Test
+  void writesStopBeforeTheDiskIsFull() {
+    try (SpillFile file = new SpillSpace(directory, Long.MAX_VALUE, 1L << 60).newFile()) {
+      assertThatThrownBy(() -> file.writeBytes(new byte[5 << 20]))
+          .hasMessageContaining("free some space or change spill.directory");
+    }
+  }
+
+  @Test
   void unusableDirectoryIsNamed() throws IOException {
     Path notADirectory = Files.createFile(directory.resolve("file"));
     try (SpillFile file = new SpillSpace(notADirectory, Long.MAX_VALUE).newFile()) {

@@ -10,6 +10,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** A table on a replica: every row is given out under the lease. Writes fail in the engine. */
 final class LeasedTable implements Table {
@@ -51,19 +52,26 @@ final class LeasedTable implements Table {
       boolean indexOnly,
       ReadMode mode) {
     LeasedTransaction own = leased(transaction);
-    RowCursor cursor =
-        own.read(() -> inner.scan(own.inner(), index, range, reverse, indexOnly, mode));
-    return new RowCursor() {
-      @Override
-      public Row next() {
-        return own.read(cursor::next);
-      }
+    return new LeasedCursor(
+        own, own.read(() -> inner.scan(own.inner(), index, range, reverse, indexOnly, mode)));
+  }
 
-      @Override
-      public void close() {
-        cursor.close();
-      }
-    };
+  private record LeasedCursor(LeasedTransaction transaction, RowCursor inner) implements RowCursor {
+    @Override
+    public Row next() {
+      return transaction.read(inner::next);
+    }
+
+    @Override
+    public Supplier<RowCursor> splitOff() {
+      Supplier<RowCursor> part = transaction.read(inner::splitOff);
+      return part == null ? null : () -> new LeasedCursor(transaction, part.get());
+    }
+
+    @Override
+    public void close() {
+      inner.close();
+    }
   }
 
   @Override

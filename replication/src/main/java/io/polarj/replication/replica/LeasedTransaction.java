@@ -19,7 +19,7 @@ final class LeasedTransaction implements Transaction {
   private final long readerGeneration;
   private final Transaction inner;
   private final AtomicBoolean held = new AtomicBoolean(true);
-  private long generation;
+  private volatile long generation;
 
   /** The instance was acquired for it. */
   LeasedTransaction(
@@ -146,6 +146,19 @@ final class LeasedTransaction implements Transaction {
     if (held.compareAndSet(true, false)) {
       instance.release();
     }
+  }
+
+  @Override
+  public void beginParallelReads() {
+    inner.beginParallelReads();
+  }
+
+  @Override
+  public void endParallelReads() {
+    read(() -> {
+      inner.endParallelReads();
+      return null;
+    });
   }
 
   @Override

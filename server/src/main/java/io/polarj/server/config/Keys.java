@@ -100,6 +100,28 @@ public final class Keys {
           "How long a transaction waits for a row lock: the default of"
               + " innodb_lock_wait_timeout.");
 
+  public static final Setting<String> SPILL_DIRECTORY =
+      declare(
+          "spill.directory",
+          ValueType.directoryOrEmpty(),
+          "",
+          "Local directory for the temporary files of queries and DDL. If empty, tmp/ in the data"
+              + " directory.");
+  public static final Setting<Long> SPILL_LIMIT =
+      declare(
+          "spill.limit",
+          size(),
+          "0",
+          "Total size of the temporary files of a database node's queries and DDL. 0 means no"
+              + " limit.");
+  public static final Setting<Integer> PARALLEL_DEGREE =
+      declare(
+          "parallel.degree",
+          integer(0, 64),
+          "0",
+          "Threads that one scan may use: the default of polarj_parallel_degree. 0 means one per"
+              + " core, up to 8.");
+
   public static final Setting<Boolean> SLOW_QUERY_LOG =
       declare(
           "slow.query.log",

@@ -50,6 +50,13 @@ public record ValueType<T>(String allowed, Function<String, T> parser, Predicate
         text -> text.equals("off") || new File(text).isAbsolute());
   }
 
+  static ValueType<String> directoryOrEmpty() {
+    return new ValueType<>(
+        "the absolute path of a directory",
+        text -> text,
+        text -> text.isEmpty() || new File(text).isAbsolute());
+  }
+
   static ValueType<String> jdbcUrl() {
     Predicate<String> isUrl = text -> lowerCase(text).startsWith("jdbc:");
     return new ValueType<>("a JDBC URL", text -> checked(text, isUrl.or(String::isEmpty)), isUrl);

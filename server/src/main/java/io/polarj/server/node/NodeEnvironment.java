@@ -2,8 +2,10 @@ package io.polarj.server.node;
 
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
+import io.polarj.platform.spill.SpillSpace;
 import io.polarj.replication.ReplicationSettings;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.role.Networks;
 import java.nio.file.Path;
@@ -20,7 +22,30 @@ public record NodeEnvironment(
     Settings settings,
     Networks networks,
     ThreadLoop loop,
-    NodeSpec spec) {
+    NodeSpec spec,
+    SpillSpace spillSpace) {
+  /** Temporary files leave this much of the data directory's disk to the ChunkServers. */
+  private static final long KEEP_FREE_BYTES = 256 << 20;
+
+  NodeEnvironment(
+      Path dataDirectory,
+      ClusterIdentity cluster,
+      Settings settings,
+      Networks networks,
+      ThreadLoop loop,
+      NodeSpec spec) {
+    this(dataDirectory, cluster, settings, networks, loop, spec, spill(dataDirectory, settings));
+  }
+
+  private static SpillSpace spill(Path dataDirectory, Settings settings) {
+    String directory = settings.get(Keys.SPILL_DIRECTORY);
+    long limit =
+        settings.get(Keys.SPILL_LIMIT) == 0 ? Long.MAX_VALUE : settings.get(Keys.SPILL_LIMIT);
+    return directory.isEmpty()
+        ? new SpillSpace(dataDirectory.resolve("tmp"), limit, KEEP_FREE_BYTES)
+        : new SpillSpace(Path.of(directory), limit);
+  }
+
   Address sqlAddress() {
     return new Address(settings.sqlHost(), spec.port());
   }

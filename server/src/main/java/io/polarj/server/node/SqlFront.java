@@ -20,6 +20,7 @@ import io.polarj.sql.protocol.auth.Accounts;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.session.SessionServices;
+import io.polarj.sql.spill.MemoryPool;
 import io.polarj.sql.variable.GlobalVariables;
 import io.polarj.sql.variable.ReplicationVariables;
 import io.polarj.sql.variable.Variables;
@@ -66,6 +67,9 @@ final class SqlFront {
     globals.define("polarj_purge_replica_policy", settings.get(Keys.PURGE_REPLICA_POLICY));
     globals.define(
         "polarj_purge_replica_timeout", settings.get(Keys.PURGE_REPLICA_TIMEOUT).toSeconds());
+    if (settings.get(Keys.PARALLEL_DEGREE) > 0) {
+      globals.define("polarj_parallel_degree", (long) settings.get(Keys.PARALLEL_DEGREE));
+    }
     globals.define("slow_query_log", settings.get(Keys.SLOW_QUERY_LOG));
     globals.define("long_query_time", settings.get(Keys.SLOW_QUERY_TIME).toNanos() / 1e9);
     globals.define(
@@ -96,6 +100,7 @@ final class SqlFront {
       StandbyEndpoint standbys,
       Address writesGoTo) {
     if (engine instanceof PrimaryEngine primary) {
+      primary.spillSpace(node.spillSpace());
       primary.purgeHorizon().waitLimit(() -> ReplicationVariables.purgeWaitLimit(globals.values()));
       primary.statisticsRefresher().start(() -> Variables.refreshesStatistics(globals.values()));
     }
@@ -134,7 +139,7 @@ final class SqlFront {
     return new MySqlServer(
         new ServerContext(
             new SessionServices(engine, globals, sessions, SystemClock.INSTANCE, startedMillis),
-            new SqlEngine(engine, info),
+            new SqlEngine(engine, info, MemoryPool.HEAP, node.spillSpace()),
             accounts,
             node.settings().get(Keys.AUTHENTICATION),
             tls));

@@ -338,6 +338,7 @@ public final class SqlEngine {
   private void run(StatementPlan plan, Execution execution, ResultSink sink) {
     if (plan.reads() && !plan.writes()) {
       execution.session().limitTime();
+      execution.allowParallelScans();
     }
     StoredPrograms programs = execution.session().programs();
     if (programs != null) {

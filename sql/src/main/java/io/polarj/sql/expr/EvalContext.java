@@ -24,6 +24,19 @@ public class EvalContext {
     this.session = session;
   }
 
+  /** For a worker: copies the outer rows of {@code parent}, and forks its memory. */
+  protected final void inherit(EvalContext parent) {
+    outerRows = parent.outerRows.clone();
+    memory = parent.memory().fork(session);
+  }
+
+  protected final Object[] parameters() {
+    return parameters;
+  }
+
+  /** Called before using state that spans rows. It fails on a worker of a parallel scan. */
+  protected void requireSessionThread() {}
+
   public Object parameter(int index) {
     return parameters[index];
   }

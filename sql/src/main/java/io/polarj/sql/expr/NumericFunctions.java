@@ -240,6 +240,7 @@ final class NumericFunctions {
     boolean constant = RexCompiler.constantForStatement(call.getOperands().getFirst());
     Expr seed = Coercion.BITS.apply(call.getOperands().getFirst(), operands.getFirst());
     return (row, context) -> {
+      context.requireSessionThread();
       Supplier<SeededRandom> start =
           () -> new SeededRandom(seed.eval(row, context) instanceof Long given ? given : 0);
       return (constant ? context.state(seed, SeededRandom.class, start) : start.get()).next();

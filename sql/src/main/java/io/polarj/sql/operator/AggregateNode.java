@@ -18,7 +18,11 @@ public record AggregateNode(
   @Override
   public RowSource open(Execution execution) {
     GroupTable groups = new GroupTable(this, execution);
-    try (RowSource rows = input.open(execution)) {
+    RowSource parallel =
+        calls.stream().allMatch(call -> call.aggregation().mergeable())
+            ? ParallelScan.tryOpen(input, execution, groups::preaggregate)
+            : null;
+    try (RowSource rows = parallel != null ? parallel : input.open(execution)) {
       groups.addAll(rows);
     }
     return groups.results();

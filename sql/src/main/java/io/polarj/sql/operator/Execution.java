@@ -7,10 +7,12 @@ import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.fulltext.FullTextSearch;
 import io.polarj.sql.fulltext.SearchContext;
 import io.polarj.sql.fulltext.SearchRequest;
+import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.session.SessionContext;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -22,9 +24,15 @@ public final class Execution extends EvalContext implements SearchContext {
   public static final Object[] NO_ROW = new Object[0];
 
   private static final int INTERRUPT_CHECK_MASK = 0xff;
+  private static final StatusCounter[] COUNTERS = StatusCounter.values();
 
   private final Transaction transaction;
   private final Table[] tables;
+
+  /** The rows that a worker has counted, by counter. Null on the session's thread. */
+  private final long[] workerCounts;
+
+  private boolean parallelScans;
   private Object[] slots = NO_ROW;
   private int ticks;
   private Map<SearchRequest, FullTextSearch> searches;
@@ -34,6 +42,53 @@ public final class Execution extends EvalContext implements SearchContext {
     super(parameters, session);
     this.transaction = transaction;
     this.tables = tables;
+    this.workerCounts = null;
+  }
+
+  private Execution(Execution parent, SessionContext workerSession) {
+    super(parent.parameters(), workerSession);
+    inherit(parent);
+    this.transaction = parent.transaction;
+    this.tables = parent.tables;
+    this.workerCounts = new long[COUNTERS.length];
+  }
+
+  /** For a statement that changes no rows, since workers read through its transaction. */
+  public void allowParallelScans() {
+    parallelScans = true;
+  }
+
+  boolean allowsParallelScans() {
+    return parallelScans;
+  }
+
+  /** The execution of one part of a parallel scan. The caller closes its memory. */
+  Execution fork(BooleanSupplier cancelled) {
+    return new Execution(this, WorkerSession.of(session(), cancelled));
+  }
+
+  @Override
+  protected void requireSessionThread() {
+    if (workerCounts != null) {
+      throw new WorkerSession.NeedsSessionThread("state of the statement");
+    }
+  }
+
+  @SuppressWarnings("EnumOrdinal") // The index is never stored.
+  void count(StatusCounter counter) {
+    if (workerCounts == null) {
+      session().count(counter);
+    } else {
+      workerCounts[counter.ordinal()]++;
+    }
+  }
+
+  void addCounts(Execution worker) {
+    for (int i = 0; i < COUNTERS.length; i++) {
+      for (long n = worker.workerCounts[i]; n > 0; n--) {
+        session().count(COUNTERS[i]);
+      }
+    }
   }
 
   @Override
@@ -55,6 +110,7 @@ public final class Execution extends EvalContext implements SearchContext {
   }
 
   Object slot(int number) {
+    requireSessionThread();
     return number < slots.length ? slots[number] : null;
   }
 
@@ -67,6 +123,7 @@ public final class Execution extends EvalContext implements SearchContext {
 
   @Override
   public FullTextSearch search(SearchRequest request) {
+    requireSessionThread();
     if (searches == null) {
       searches = new HashMap<>();
     }

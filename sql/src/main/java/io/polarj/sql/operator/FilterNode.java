@@ -4,10 +4,10 @@ import io.polarj.sql.expr.Expr;
 import java.util.List;
 
 /** Rows for which a condition holds. */
-public record FilterNode(PlanNode input, Expr condition, double estimatedRows) implements PlanNode {
+public record FilterNode(PlanNode input, Expr condition, double estimatedRows)
+    implements RowWiseNode {
   @Override
-  public RowSource open(Execution execution) {
-    RowSource rows = input.open(execution);
+  public RowSource over(RowSource rows, Execution execution) {
     return new RowSource() {
       @Override
       public Object[] next() {

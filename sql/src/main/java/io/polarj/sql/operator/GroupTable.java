@@ -82,12 +82,62 @@ final class GroupTable {
       return false;
     }
     Grouping.Group group = grouping.begin(first, node.groupFields().length);
-    if (!reservation.tryGrow(group.heapBytes() + stateBytes)) {
+    if (!reservation.tryGrow(heapBytes(group))) {
       grouping.discard(group);
       return false;
     }
     groups.add(group);
     return true;
+  }
+
+  /** Groups one part of a parallel scan. It runs on a worker, and reads only constant fields. */
+  ParallelScan.Result preaggregate(RowSource rows, Execution worker) {
+    Grouping partial = new Grouping(node.groupFields(), node.calls(), worker);
+    if (node.groupFields().length == 0) {
+      Grouping.Group all = partial.begin(Execution.NO_ROW, 0);
+      for (Object[] row = rows.next(); row != null; row = rows.next()) {
+        partial.add(all, row);
+      }
+      return () -> {
+        grouping.merge(groups.getFirst(), all);
+        return RowSource.EMPTY;
+      };
+    }
+    KeyTable partialKeys = new KeyTable(worker.memory());
+    Reservation memory = worker.memory().newReservation();
+    List<Grouping.Group> partialGroups = new ArrayList<>();
+    for (Object[] row = rows.next(); row != null; row = rows.next()) {
+      int number = partialKeys.intern(ValueOrder.key(row, node.groupFields(), node.orders()));
+      if (number == partialGroups.size()) {
+        partialGroups.add(partial.begin(row, node.groupFields().length));
+        ParallelScan.reserve(memory, heapBytes(partialGroups.getLast()));
+      }
+      partial.add(partialGroups.get(number), row);
+    }
+    return () -> tryMerge(partialKeys, partialGroups) ? RowSource.EMPTY : null;
+  }
+
+  /** Partial groups cannot spill, so they are merged only if all of them fit. */
+  private boolean tryMerge(KeyTable partialKeys, List<Grouping.Group> partialGroups) {
+    if (deferred != null
+        || !reservation.tryGrow(partialGroups.stream().mapToLong(this::heapBytes).sum())) {
+      return false;
+    }
+    for (int i = 0; i < partialGroups.size(); i++) {
+      Grouping.Group later = partialGroups.get(i);
+      int number = keys.intern(partialKeys.key(i));
+      if (number == groups.size()) {
+        groups.add(grouping.adopt(later));
+      } else {
+        grouping.merge(groups.get(number), later);
+        reservation.shrink(heapBytes(later));
+      }
+    }
+    return true;
+  }
+
+  private long heapBytes(Grouping.Group group) {
+    return group.heapBytes() + stateBytes;
   }
 
   /** Ends the input. Closing the source releases the table. */

@@ -24,7 +24,17 @@ public record HashJoinNode(
     implements PlanNode {
   @Override
   public RowSource open(Execution execution) {
-    return new Join(execution);
+    RowSource parallel = ParallelScan.tryOpen(this, execution, ParallelScan::buffer);
+    if (parallel != null) {
+      return parallel;
+    }
+    HashTable table = new HashTable();
+    return new Join(left.open(execution), table, execution, table::release);
+  }
+
+  /** The probe side as a stage. Workers can share its hash table if that stays in memory. */
+  Stage newStage() {
+    return new HashTable();
   }
 
   /** Null when a part is NULL: such a row equals none. */
@@ -54,30 +64,64 @@ public record HashJoinNode(
     return List.of(left, right);
   }
 
+  private final class HashTable implements Stage {
+    private RowMultimap rows;
+
+    /** Built for the first left row, on the session's thread. */
+    RowMultimap rows(Execution execution) {
+      if (rows == null) {
+        rows = build(execution);
+      }
+      return rows;
+    }
+
+    @Override
+    public RowSource over(RowSource leftRows, Execution execution) {
+      return new Join(leftRows, this, execution, () -> {});
+    }
+
+    @Override
+    public boolean shareable() {
+      return rows != null && rows.inMemory();
+    }
+
+    @Override
+    public void release() {
+      if (rows != null) {
+        rows.close();
+      }
+    }
+  }
+
+  private RowMultimap build(Execution execution) {
+    RowMultimap table = new RowMultimap(execution.memory());
+    try (RowSource rows = right.open(execution)) {
+      for (Object[] row = rows.next(); row != null; row = rows.next()) {
+        execution.tick();
+        Object key = key(row, rightKeys, orders, execution);
+        if (key != null) {
+          table.add(key, segments.extract(row));
+        }
+      }
+    }
+    return table;
+  }
+
   private final class Join implements RowSource {
-    private final Execution execution;
     private final RowSource probe;
+    private final HashTable shared;
+    private final Execution execution;
+    private final Runnable onClose;
     private RowMultimap table;
     private Object[] leftRow;
     private int candidate = RowMultimap.END;
     private boolean matched = true;
 
-    Join(Execution execution) {
+    Join(RowSource probe, HashTable shared, Execution execution, Runnable onClose) {
+      this.probe = probe;
+      this.shared = shared;
       this.execution = execution;
-      this.probe = left.open(execution);
-    }
-
-    private void build() {
-      table = new RowMultimap(execution.memory());
-      try (RowSource rows = right.open(execution)) {
-        for (Object[] row = rows.next(); row != null; row = rows.next()) {
-          execution.tick();
-          Object key = key(row, rightKeys, orders, execution);
-          if (key != null) {
-            table.add(key, segments.extract(row));
-          }
-        }
-      }
+      this.onClose = onClose;
     }
 
     @Override
@@ -101,9 +145,7 @@ public record HashJoinNode(
           matched = true;
           return null;
         }
-        if (table == null) {
-          build();
-        }
+        table = shared.rows(execution);
         matched = false;
         Object key = key(leftRow, leftKeys, orders, execution);
         candidate = key == null ? RowMultimap.END : table.first(key);
@@ -113,9 +155,7 @@ public record HashJoinNode(
     @Override
     public void close() {
       probe.close();
-      if (table != null) {
-        table.close();
-      }
+      onClose.run();
     }
   }
 }

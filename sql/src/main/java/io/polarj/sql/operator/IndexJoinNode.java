@@ -10,10 +10,9 @@ import java.util.List;
  */
 public record IndexJoinNode(
     PlanNode input, TableAccess access, Expr condition, boolean outer, double estimatedRows)
-    implements PlanNode {
+    implements RowWiseNode {
   @Override
-  public RowSource open(Execution execution) {
-    RowSource left = input.open(execution);
+  public RowSource over(RowSource left, Execution execution) {
     return new RowSource() {
       private Object[] leftRow;
       private RowSource right = RowSource.EMPTY;

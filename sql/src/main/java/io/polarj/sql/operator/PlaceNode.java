@@ -3,10 +3,9 @@ package io.polarj.sql.operator;
 import java.util.List;
 
 /** Puts rows into a wider row at an offset: an input of a join takes its place. */
-public record PlaceNode(PlanNode input, int width, int offset) implements PlanNode {
+public record PlaceNode(PlanNode input, int width, int offset) implements RowWiseNode {
   @Override
-  public RowSource open(Execution execution) {
-    RowSource rows = input.open(execution);
+  public RowSource over(RowSource rows, Execution execution) {
     return new RowSource() {
       @Override
       public Object[] next() {

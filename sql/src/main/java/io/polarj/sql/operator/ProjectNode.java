@@ -7,10 +7,9 @@ import java.util.List;
  * Computes a row of each row. A field that is only handed on has its number in {@code from}, an
  * expression has -1 there.
  */
-public record ProjectNode(PlanNode input, int[] from, Expr[] expressions) implements PlanNode {
+public record ProjectNode(PlanNode input, int[] from, Expr[] expressions) implements RowWiseNode {
   @Override
-  public RowSource open(Execution execution) {
-    RowSource rows = input.open(execution);
+  public RowSource over(RowSource rows, Execution execution) {
     return new RowSource() {
       @Override
       public Object[] next() {

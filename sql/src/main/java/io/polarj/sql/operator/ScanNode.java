@@ -4,7 +4,8 @@ package io.polarj.sql.operator;
 public record ScanNode(TableAccess access) implements PlanNode {
   @Override
   public RowSource open(Execution execution) {
-    return access.open(execution, Execution.NO_ROW);
+    RowSource parallel = ParallelScan.tryOpen(this, execution, ParallelScan::buffer);
+    return parallel != null ? parallel : access.open(execution, Execution.NO_ROW);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.polarj.sql.operator;
 
+import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.spill.HeapSize;
 import io.polarj.sql.spill.Reservation;
 import io.polarj.sql.spill.RowSorter;
@@ -39,6 +40,7 @@ public record SortNode(PlanNode input, RowOrder order, Limits limits) implements
       public Object[] next() {
         while (position < kept && sorted.hasNext()) {
           execution.tick();
+          execution.count(StatusCounter.SORT_ROWS);
           Object[] row = sorted.next();
           if (position++ >= offset) {
             return row;

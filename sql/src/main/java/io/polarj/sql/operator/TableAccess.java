@@ -12,6 +12,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.monitor.StatusCounter;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * A way to a table's rows: an index, what of it is read, in which direction and under which locks,
@@ -38,15 +39,23 @@ public record TableAccess(
 
   /** Rows that match, for an outer row of a join; the outer row's values are kept in them. */
   RowSource open(Execution execution, Object[] outer) {
-    if (point) {
-      return new Single(get(execution, outer));
-    }
+    return point ? new Single(get(execution, outer)) : scan(execution, outer);
+  }
+
+  Scan scan(Execution execution, Object[] outer) {
     if (keys == null) {
-      execution.session().count(StatusCounter.SELECT_SCAN);
+      execution.count(StatusCounter.SELECT_SCAN);
       return new Scan(execution, outer, KeyRanges.of(List.of(KeyRange.ALL)));
     }
-    execution.session().count(StatusCounter.HANDLER_READ_KEY);
+    execution.count(StatusCounter.HANDLER_READ_KEY);
     return new Scan(execution, outer, keys.open(outer, execution, reverse));
+  }
+
+  /** Reads a part that {@link Scan#splitOff} has returned. */
+  RowSource part(Execution execution, RowCursor cursor) {
+    Scan scan = new Scan(execution, Execution.NO_ROW, KeyRanges.of(List.of()));
+    scan.cursor = cursor;
+    return scan;
   }
 
   /** The only row of a point access, or null. */
@@ -56,7 +65,7 @@ public record TableAccess(
       return null;
     }
     int locks = locks(execution);
-    execution.session().count(StatusCounter.HANDLER_READ_KEY);
+    execution.count(StatusCounter.HANDLER_READ_KEY);
     Row row = lookUp(execution, key);
     return row == null ? null : read(row, outer, execution, locks);
   }
@@ -79,7 +88,7 @@ public record TableAccess(
 
   /** {@code locks}: how many there were before the row was locked. */
   private Object[] read(Row row, Object[] outer, Execution execution, int locks) {
-    execution.session().count(StatusCounter.POLARJ_ROWS_EXAMINED);
+    execution.count(StatusCounter.POLARJ_ROWS_EXAMINED);
     // Locks that subqueries of the condition take are not this row's.
     int locksWithRow = locks(execution);
     Object[] values = matching(row, outer, execution);
@@ -149,13 +158,15 @@ public record TableAccess(
   }
 
   /** Cursor after cursor over the ranges. */
-  private final class Scan implements RowSource {
+  final class Scan implements RowSource {
     private final Execution execution;
     private final Object[] outer;
     private final KeyRanges ranges;
     private final Table source;
     private final Savepoint opened;
     private RowCursor cursor;
+    private long pauseInterval = Long.MAX_VALUE;
+    private long rowsSincePause;
 
     Scan(Execution execution, Object[] outer, KeyRanges ranges) {
       this.execution = execution;
@@ -163,6 +174,21 @@ public record TableAccess(
       this.ranges = ranges;
       this.source = execution.table(table);
       this.opened = updates ? execution.transaction().savepoint() : null;
+    }
+
+    /** Makes {@link #next} also return null after this many stored rows of one range. */
+    void pauseEvery(long rows) {
+      pauseInterval = rows;
+    }
+
+    /** After {@link #next} has returned null: whether it can continue. */
+    boolean paused() {
+      return cursor != null;
+    }
+
+    /** See {@link RowCursor#splitOff}. Only while the scan is paused. */
+    Supplier<RowCursor> splitOff() {
+      return cursor.splitOff();
     }
 
     private RowCursor open(KeyRange range) {
@@ -180,10 +206,15 @@ public record TableAccess(
             return null;
           }
           cursor = open(range);
+          rowsSincePause = 0;
           if (updates) {
             cursor.skipRowsWrittenSince(opened);
             cursor.readSemiConsistently(committed -> matching(committed, outer, execution) != null);
           }
+        }
+        if (rowsSincePause++ == pauseInterval) {
+          rowsSincePause = 0;
+          return null;
         }
         int locks = locks(execution);
         Row row = cursor.next();
@@ -193,12 +224,10 @@ public record TableAccess(
           continue;
         }
         execution.tick();
-        execution
-            .session()
-            .count(
-                keys == null && index.primary()
-                    ? StatusCounter.HANDLER_READ_RND_NEXT
-                    : StatusCounter.HANDLER_READ_NEXT);
+        execution.count(
+            keys == null && index.primary()
+                ? StatusCounter.HANDLER_READ_RND_NEXT
+                : StatusCounter.HANDLER_READ_NEXT);
         Object[] values = read(row, outer, execution, locks);
         if (values != null) {
           return values;

@@ -10,7 +10,7 @@ import java.util.List;
  * The elements of a {@link SpillList} on disk. A few readers and a small cache serve callers that
  * move through the list at several places, as the edges of window frames do.
  */
-final class ListFile<T> implements StatementMemory.Spilled {
+final class ListFile<T> implements StatementMemory.Resource {
   private static final int MAX_READERS = 4;
   private static final int CACHE_SLOTS = 16;
   private static final int MAX_CACHED_BYTES = 1 << 10;
@@ -72,7 +72,7 @@ final class ListFile<T> implements StatementMemory.Spilled {
 
   @Override
   public void close() {
-    memory.endSpill(this);
+    memory.unregister(this);
     buffers.release();
     try (positions) {
       file.close();

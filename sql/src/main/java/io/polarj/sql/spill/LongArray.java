@@ -4,7 +4,7 @@ import io.polarj.platform.spill.MappedLongs;
 import java.util.Arrays;
 
 /** An array of longs that starts as zeros, grows on demand and spills to a mapped file. */
-public final class LongArray implements AutoCloseable, StatementMemory.Spilled {
+public final class LongArray implements AutoCloseable, StatementMemory.Resource {
   private static final long[] EMPTY = {};
   private static final int MIN_LENGTH = 16;
 
@@ -65,7 +65,7 @@ public final class LongArray implements AutoCloseable, StatementMemory.Spilled {
     length = 0;
     reservation.release();
     if (file != null) {
-      memory.endSpill(this);
+      memory.unregister(this);
       MappedLongs open = file;
       file = null;
       open.close();

@@ -8,7 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 
 /** A stable sort of rows that writes a sorted run whenever its memory runs out. */
-public final class RowSorter implements AutoCloseable, StatementMemory.Spilled {
+public final class RowSorter implements AutoCloseable, StatementMemory.Resource {
   /** Enough to merge eight runs of small rows at once. */
   private static final long MIN_MERGE_BYTES = 9L * SpillFile.BUFFER_BYTES;
 
@@ -55,6 +55,7 @@ public final class RowSorter implements AutoCloseable, StatementMemory.Spilled {
       bytes = Math.max(MIN_MERGE_BYTES, bytes / 2);
     }
     Iterator<Object[]> merged = runs.merge(bytes);
+    memory.countMerge();
     reservation.release();
     reservation.grow(runs.mergeBytes());
     return merged;
@@ -92,7 +93,7 @@ public final class RowSorter implements AutoCloseable, StatementMemory.Spilled {
     rows = List.of();
     reservation.release();
     if (runs != null) {
-      memory.endSpill(this);
+      memory.unregister(this);
       SortedRuns<Object[]> open = runs;
       runs = null;
       open.close();

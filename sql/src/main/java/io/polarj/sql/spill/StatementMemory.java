@@ -1,6 +1,7 @@
 package io.polarj.sql.spill;
 
 import io.polarj.platform.spill.SpillSpace;
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.variable.QueryVariables;
@@ -23,8 +24,8 @@ public final class StatementMemory implements AutoCloseable {
   /** A cursor can stay open for long, so it keeps little in memory. */
   private static final long CURSOR_BYTES = 1 << 20;
 
-  /** A collection that has temporary files. */
-  interface Spilled {
+  /** Something that must not outlive the statement, such as a temporary file. */
+  public interface Resource {
     void close();
   }
 
@@ -32,7 +33,7 @@ public final class StatementMemory implements AutoCloseable {
   private final SpillSpace space;
   private final SessionContext session;
   private final long bufferLimitBytes;
-  private Set<Spilled> spilled;
+  private Set<Resource> resources;
   private long takenBytes;
   private long usedBytes;
   private long spills;
@@ -62,9 +63,9 @@ public final class StatementMemory implements AutoCloseable {
     return new StatementMemory(new MemoryPool(Long.MAX_VALUE), null, session, Long.MAX_VALUE);
   }
 
-  /** A separate account with the same limits, for another thread. */
+  /** A separate account for a parallel worker. A collection that would spill fails instead. */
   public StatementMemory fork(SessionContext workerSession) {
-    return new StatementMemory(pool, space, workerSession, bufferLimitBytes);
+    return new StatementMemory(pool, null, workerSession, bufferLimitBytes);
   }
 
   public Reservation newReservation() {
@@ -119,19 +120,31 @@ public final class StatementMemory implements AutoCloseable {
     }
   }
 
-  /** Registers a collection that is about to create files. */
-  SpillSpace beginSpill(Spilled collection) {
-    if (spilled == null) {
-      spilled = new HashSet<>();
+  /** Closes the resource at the end of the statement, unless it is unregistered before. */
+  public void register(Resource resource) {
+    if (resources == null) {
+      resources = new HashSet<>();
     }
-    spilled.add(collection);
-    spills++;
+    resources.add(resource);
+  }
+
+  public void unregister(Resource resource) {
+    resources.remove(resource);
+  }
+
+  /** Registers a collection that is about to create files. */
+  SpillSpace beginSpill(Resource collection) {
+    if (space == null) {
+      throw SqlError.OUT_OF_SORTMEMORY.with();
+    }
     session.count(StatusCounter.POLARJ_SPILLS);
+    register(collection);
+    spills++;
     return space;
   }
 
-  void endSpill(Spilled collection) {
-    spilled.remove(collection);
+  void countMerge() {
+    session.count(StatusCounter.SORT_MERGE_PASSES);
   }
 
   void checkInterrupted() {
@@ -140,16 +153,24 @@ public final class StatementMemory implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      if (spilled != null) {
-        List.copyOf(spilled).forEach(Spilled::close);
+    RuntimeException failure = null;
+    for (Resource resource : resources == null ? List.<Resource>of() : List.copyOf(resources)) {
+      try {
+        resource.close();
+      } catch (RuntimeException e) {
+        if (failure != null) {
+          e.addSuppressed(failure);
+        }
+        failure = e;
       }
-    } finally {
-      if (takenBytes > 0) {
-        pool.release(takenBytes);
-      }
-      takenBytes = 0;
-      closed = true;
+    }
+    if (takenBytes > 0) {
+      pool.release(takenBytes);
+    }
+    takenBytes = 0;
+    closed = true;
+    if (failure != null) {
+      throw failure;
     }
   }
 }

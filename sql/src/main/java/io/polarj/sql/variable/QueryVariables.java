@@ -11,7 +11,15 @@ public final class QueryVariables {
   public static final SystemVariable<Long> WORK_MEMORY =
       implemented("polarj_work_memory", BOTH, VariableTypes.UNSIGNED, 256L << 20);
 
-  static final List<SystemVariable<?>> ALL = List.of(WORK_MEMORY);
+  /** The threads that one scan may use, including the session's own. */
+  public static final SystemVariable<Long> PARALLEL_DEGREE =
+      implemented(
+          "polarj_parallel_degree",
+          BOTH,
+          VariableTypes.integer(1, 64),
+          (long) Math.min(8, Runtime.getRuntime().availableProcessors()));
+
+  static final List<SystemVariable<?>> ALL = List.of(WORK_MEMORY, PARALLEL_DEGREE);
 
   private QueryVariables() {}
 }

@@ -5,6 +5,7 @@ import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.clock.SystemClock;
+import io.polarj.platform.spill.SpillSpace;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.protocol.auth.Accounts;
@@ -12,6 +13,7 @@ import io.polarj.sql.protocol.auth.AuthPlugin;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.session.SessionServices;
+import io.polarj.sql.spill.MemoryPool;
 import io.polarj.sql.variable.GlobalVariables;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,6 +35,17 @@ public final class ServerFixture implements AutoCloseable {
 
   private ServerFixture(Path directory, AuthPlugin plugin, SslContext tls, int port)
       throws IOException {
+    this(directory, plugin, tls, port, MemoryPool.HEAP, SpillSpace.inSystemDirectory());
+  }
+
+  private ServerFixture(
+      Path directory,
+      AuthPlugin plugin,
+      SslContext tls,
+      int port,
+      MemoryPool pool,
+      SpillSpace space)
+      throws IOException {
     engine =
         PrimaryEngine.create(
             new LocalFileSystem(directory, false),
@@ -49,7 +62,7 @@ public final class ServerFixture implements AutoCloseable {
         new MySqlServer(
             new ServerContext(
                 services,
-                new SqlEngine(engine, new Info(sessions)),
+                new SqlEngine(engine, new Info(sessions), pool, space),
                 Accounts.of(Map.of("root", "", "ann", PASSWORD)),
                 plugin,
                 tls));
@@ -60,6 +73,11 @@ public final class ServerFixture implements AutoCloseable {
 
   public static ServerFixture start(Path directory) throws IOException {
     return new ServerFixture(directory, AuthPlugin.NATIVE, null, 0);
+  }
+
+  public static ServerFixture start(Path directory, MemoryPool pool, SpillSpace space)
+      throws IOException {
+    return new ServerFixture(directory, AuthPlugin.NATIVE, null, 0, pool, space);
   }
 
   static ServerFixture start(Path directory, AuthPlugin plugin, SslContext tls) throws IOException {

@@ -1,0 +1,12 @@
+package io.polarj.sql.operator;
+
+/** An operator that is a stateless {@link Stage}, and so can run in a parallel scan. */
+interface RowWiseNode extends PlanNode, Stage {
+  PlanNode input();
+
+  @Override
+  default RowSource open(Execution execution) {
+    RowSource parallel = ParallelScan.tryOpen(this, execution, ParallelScan::buffer);
+    return parallel != null ? parallel : over(input().open(execution), execution);
+  }
+}
