@@ -11,6 +11,7 @@ import io.polarj.engine.page.PageId;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import java.util.function.ObjIntConsumer;
 
@@ -88,6 +89,19 @@ public final class BTree {
       return NodeLayout.overflow(leaf, NodeLayout.record(leaf, slot))
           ? new OverflowChain(tree).read(mtr, stored, pageNo -> {})
           : stored;
+    } finally {
+      mtr.commit();
+    }
+  }
+
+  /**
+   * Applies the action to the page id of the key's leaf, which is not read. The leaf's parent is
+   * latched meanwhile. Returns null if the root is the only leaf.
+   */
+  public <T> T withLeafId(byte[] key, LongFunction<T> action) {
+    Mtr mtr = tree.mtrs().read();
+    try {
+      return search.withLeafId(mtr, key, action);
     } finally {
       mtr.commit();
     }

@@ -8,6 +8,7 @@ import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongFunction;
 
 /**
  * Descends a tree, coupling page latches. A search for a leaf takes the shared tree latch itself.
@@ -120,6 +121,22 @@ final class TreeSearch {
     mtr.release(node);
     check(page, level - 1);
     return page;
+  }
+
+  /** See {@link BTree#withLeafId}. */
+  <T> T withLeafId(Mtr mtr, byte[] key, LongFunction<T> action) {
+    long stamp = tree.latch().readLock();
+    try {
+      PageRef node = root(mtr, 1, Latch.SHARED);
+      while (NodeLayout.level(node) > 1) {
+        node = down(mtr, node, childSlot(node, key, Goal.KEY), Latch.SHARED);
+      }
+      return NodeLayout.level(node) == 0
+          ? null
+          : action.apply(tree.page(NodeLayout.child(node, childSlot(node, key, Goal.KEY))));
+    } finally {
+      tree.latch().unlockRead(stamp);
+    }
   }
 
   /** The key's leaf and its parent, exclusively latched. Null if the root is a leaf. */

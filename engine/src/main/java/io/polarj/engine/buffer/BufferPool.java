@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
@@ -45,6 +46,7 @@ public final class BufferPool implements AutoCloseable {
   private final ReadAhead readAhead;
   private final LongAdder requests = new LongAdder();
   private volatile PageWriter writer;
+  private volatile Consumer<Frame> evictionListener = _ -> {};
 
   /**
    * {@code recoveryLsn}: on a primary, where the pending redo begins (its pages become dirty as of
@@ -70,6 +72,11 @@ public final class BufferPool implements AutoCloseable {
   /** The listener receives the LSN of each page read from storage, before the page can be used. */
   public void onRead(LongConsumer listener) {
     loader.readListener = listener;
+  }
+
+  /** The listener sees each evicted page just before it stops being cached. It must not block. */
+  public void onEviction(Consumer<Frame> listener) {
+    evictionListener = listener;
   }
 
   /** Lets dirty pages be written; without one they stay. */
@@ -252,7 +259,13 @@ public final class BufferPool implements AutoCloseable {
     readAhead.close();
   }
 
-  boolean probablyCached(long pageId) {
+  /** Whether the page is in the pool or being loaded. */
+  public boolean isCached(long pageId) {
+    return table.findSurely(pageId) != null;
+  }
+
+  /** The same without a lock. It can miss a page while other pages are loaded or evicted. */
+  public boolean probablyCached(long pageId) {
     return table.find(pageId) != null;
   }
 
@@ -371,6 +384,7 @@ public final class BufferPool implements AutoCloseable {
       if (frame != null) {
         long pageId = frame.pageId;
         if (pageId != PageId.NONE) {
+          evictionListener.accept(frame);
           table.remove(frame, pageId);
           frame.pageId = PageId.NONE;
         }

@@ -2,6 +2,7 @@ package io.polarj.engine.buffer;
 
 import io.polarj.engine.page.PageId;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.locks.StampedLock;
@@ -62,6 +63,11 @@ public final class Frame {
 
   public MemorySegment readOnlyMemory() {
     return readOnly;
+  }
+
+  /** A private copy of the latched page, outside the pool. */
+  public Frame copy() {
+    return new Frame(MemorySegment.ofArray(memory.toArray(ValueLayout.JAVA_LONG)));
   }
 
   public StampedLock latch() {

@@ -98,7 +98,7 @@ final class RedoSegment {
   }
 
   private static int bucket(long pageId) {
-    return BUCKETS + Integer.BYTES * (int) (pageId * 0x9E3779B97F4A7C15L >>> (64 - BUCKET_BITS));
+    return BUCKETS + Integer.BYTES * (int) ((pageId * 0x9E3779B97F4A7C15L) >>> (64 - BUCKET_BITS));
   }
 
   /** The end LSN of the newest change in the chain that initializes the page, or 0. */

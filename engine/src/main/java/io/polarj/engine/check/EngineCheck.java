@@ -2,6 +2,7 @@ package io.polarj.engine.check;
 
 import io.polarj.engine.btree.TreeCheck;
 import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.changebuffer.ChangeBuffer;
 import io.polarj.engine.dictionary.CatalogView;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
@@ -46,6 +47,7 @@ public final class EngineCheck {
   private final Transactions transactions;
   private final TableRegistry tables;
   private final MtrSource mtrs;
+  private final ChangeBuffer changeBuffer;
   private final Map<String, Integer> unreachable = new TreeMap<>();
   private final List<String> findings = new ArrayList<>();
 
@@ -54,16 +56,23 @@ public final class EngineCheck {
       Dictionary dictionary,
       Transactions transactions,
       TableRegistry tables,
-      MtrSource mtrs) {
+      MtrSource mtrs,
+      ChangeBuffer changeBuffer) {
     this.fileSystem = fileSystem;
     this.dictionary = dictionary;
     this.transactions = transactions;
     this.tables = tables;
     this.mtrs = mtrs;
+    this.changeBuffer = changeBuffer;
   }
 
   public List<String> run() {
+    return changeBuffer.paused(this::checkAll);
+  }
+
+  private List<String> checkAll() {
     step("dictionary", this::dictionary);
+    step("change buffer", () -> findings.addAll(changeBuffer.checkLeaves()));
     step("undo", () -> findings.addAll(transactions.segments().check()));
     step(Tablespaces.path(Tablespaces.DICTIONARY), () -> pages(Tablespaces.DICTIONARY));
     step(Tablespaces.path(Tablespaces.UNDO), () -> pages(Tablespaces.UNDO));
@@ -89,8 +98,8 @@ public final class EngineCheck {
   }
 
   /**
-   * After {@link #run}: pages by file that are neither used nor free. A crash between the
-   * allocation of a page and its use leaves them; they are lost room, nothing is wrong with them.
+   * After {@link #run}: pages by file that are neither used nor free. They are leaked by a crash
+   * and not yet reclaimed, which is not damage.
    */
   public Map<String, Integer> unreachablePages() {
     return unreachable;
@@ -107,7 +116,7 @@ public final class EngineCheck {
     int lost = map.unreachable(used);
     if (lost > 0) {
       unreachable.put(Tablespaces.path(spaceId), lost);
-      LOG.info("{}: unreachable pages: {}", Tablespaces.path(spaceId), lost);
+      LOG.info("{}: {} leaked pages have not been reclaimed yet", Tablespaces.path(spaceId), lost);
     }
   }
 
@@ -121,11 +130,11 @@ public final class EngineCheck {
   }
 
   private void dictionary() {
-    TreeCheck.Report report = dictionary.tree().check();
-    report.findings().forEach(finding -> findings.add("dictionary: " + finding));
-    if (report.sound()) {
-      TreeSet<Integer> used = new TreeSet<>(report.pages());
-      used.addAll(report.overflowPages());
+    TreeSet<Integer> used = new TreeSet<>();
+    boolean sound = collect("dictionary", dictionary.tree().check(), used);
+    sound &=
+        changeBuffer.checkTree().map(tree -> collect("change buffer", tree, used)).orElse(true);
+    if (sound) {
       space(Tablespaces.DICTIONARY, used);
     }
     dictionary.requireComplete();
@@ -144,6 +153,14 @@ public final class EngineCheck {
                 + table.def().name());
       }
     }
+  }
+
+  /** Adds the tree's findings and pages. Returns whether it is sound. */
+  private boolean collect(String name, TreeCheck.Report tree, Set<Integer> used) {
+    tree.findings().forEach(finding -> findings.add(name + ": " + finding));
+    used.addAll(tree.pages());
+    used.addAll(tree.overflowPages());
+    return tree.sound();
   }
 
   /** The checksums of a file's pages. A page that was never written is all zeros. */

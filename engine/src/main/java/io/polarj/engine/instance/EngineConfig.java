@@ -15,6 +15,7 @@ import java.nio.file.Path;
  * @param lockWaitSeconds how long a transaction waits for a lock if it does not say otherwise
  * @param pendingRedoBytes memory for the pending redo of a replica or of recovery
  * @param spillDirectory where pending redo beyond that memory is kept
+ * @param changeBufferBytes size limit of the change buffer; 0 turns it off
  */
 public record EngineConfig(
     long bufferPoolBytes,
@@ -24,7 +25,8 @@ public record EngineConfig(
     int dirtyPercent,
     int lockWaitSeconds,
     long pendingRedoBytes,
-    Path spillDirectory) {
+    Path spillDirectory,
+    long changeBufferBytes) {
   public EngineConfig {
     require(bufferPoolBytes >= 1 << 20, "bufferPoolBytes", bufferPoolBytes, "at least 1 MiB");
     require(
@@ -49,6 +51,7 @@ public record EngineConfig(
         lockWaitSeconds,
         "1 to 2^30");
     require(pendingRedoBytes >= 4 << 20, "pendingRedoBytes", pendingRedoBytes, "at least 4 MiB");
+    require(changeBufferBytes >= 0, "changeBufferBytes", changeBufferBytes, "at least 0");
   }
 
   public EngineConfig(
@@ -66,7 +69,8 @@ public record EngineConfig(
         dirtyPercent,
         lockWaitSeconds,
         KernelSettings.DEFAULT_PENDING_REDO_BYTES,
-        SpillSpace.inSystemDirectory().directory());
+        SpillSpace.inSystemDirectory().directory(),
+        0);
   }
 
   private static void require(boolean ok, String name, long value, String allowed) {
@@ -93,7 +97,8 @@ public record EngineConfig(
         dirtyPercent,
         lockWaitSeconds,
         pendingRedoBytes,
-        spillDirectory);
+        spillDirectory,
+        changeBufferBytes);
   }
 
   public EngineConfig withLockWaitSeconds(int seconds) {
@@ -105,7 +110,8 @@ public record EngineConfig(
         dirtyPercent,
         seconds,
         pendingRedoBytes,
-        spillDirectory);
+        spillDirectory,
+        changeBufferBytes);
   }
 
   public EngineConfig withPendingRedo(long bytes, Path directory) {
@@ -117,7 +123,21 @@ public record EngineConfig(
         dirtyPercent,
         lockWaitSeconds,
         bytes,
-        directory);
+        directory,
+        changeBufferBytes);
+  }
+
+  public EngineConfig withChangeBufferBytes(long bytes) {
+    return new EngineConfig(
+        bufferPoolBytes,
+        redoFileBytes,
+        logBufferBytes,
+        maxCheckpointAgeBytes,
+        dirtyPercent,
+        lockWaitSeconds,
+        pendingRedoBytes,
+        spillDirectory,
+        bytes);
   }
 
   KernelSettings kernel() {

@@ -21,6 +21,7 @@ import io.polarj.engine.api.XaBranches;
 import io.polarj.engine.btree.BTree;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.changebuffer.ChangeBuffer;
 import io.polarj.engine.check.EngineCheck;
 import io.polarj.engine.codec.RowLayout;
 import io.polarj.engine.dictionary.CatalogCache;
@@ -95,6 +96,7 @@ public final class PrimaryEngine implements Engine {
   private final PreparedTransactions prepared;
   private final StatisticsStore statistics;
   private final StatisticsRefresher refresher;
+  private final PageMaintenance maintenance;
   private final Bounds bounds;
   private volatile boolean closed;
 
@@ -199,6 +201,7 @@ public final class PrimaryEngine implements Engine {
     this.bounds = bounds;
     dictionary = new Dictionary(dictionaryTree(kernel), kernel.recoveredLsn());
     dictionary.requireComplete();
+    maintenance = new PageMaintenance(kernel, config);
     UndoLog undo = new UndoLog(Tablespaces.UNDO, kernel);
     List<UndoSegments.Recovered> found = new ArrayList<>(1);
     UndoSegments segments = UndoSegments.open(undo, FIRST_PAGE, found);
@@ -209,6 +212,7 @@ public final class PrimaryEngine implements Engine {
     tables =
         new TableRegistry(
             transactions, kernel, kernel.treeLatches(), this::autoIncrement, dictionary::has, true);
+    tables.changeBuffer(maintenance.changeBuffer);
     RowHistory history = new RowHistory(this::tableById, table);
     transactions.rowChanges(history);
     purge = new Purge(transactions, history);
@@ -248,6 +252,7 @@ public final class PrimaryEngine implements Engine {
     purge.afterRound(definition::removeDroppedFiles);
     losers.start();
     purge.start();
+    maintenance.start(catalog.view(), transactions.rowLocks());
   }
 
   private TransactionTable transactionTable(UndoSegments.Recovered found, long recoveredNextId) {
@@ -522,6 +527,7 @@ public final class PrimaryEngine implements Engine {
     counters.put("Innodb_rows_updated", rows.updated().sum());
     counters.put("Innodb_rows_deleted", rows.deleted().sum());
     counters.putAll(transactions.rowLocks().counters());
+    counters.putAll(maintenance.counters());
     counters.put("Innodb_history_list_length", (long) transactions.segments().historyLength());
     counters.put("Innodb_buffer_pool_pages_flushed", kernel.pagesWritten());
     counters.put("Innodb_log_writes", kernel.logWrites());
@@ -602,6 +608,10 @@ public final class PrimaryEngine implements Engine {
     return kernel;
   }
 
+  public ChangeBuffer changeBuffer() {
+    return maintenance.changeBuffer;
+  }
+
   Transactions transactions() {
     return transactions;
   }
@@ -628,17 +638,18 @@ public final class PrimaryEngine implements Engine {
   }
 
   /**
-   * Pages by file that a crash left neither used nor free; found by a {@link #check} of everything,
-   * under the same condition.
+   * Pages by file that are neither used nor free once reclaiming has ended; found by a {@link
+   * #check} of everything, under the same condition.
    */
   public Map<String, Integer> unreachablePages() {
+    maintenance.reclaimer.await();
     EngineCheck check = engineCheck();
     purge.paused(check::run);
     return check.unreachablePages();
   }
 
   private EngineCheck engineCheck() {
-    return new EngineCheck(fileSystem, dictionary, transactions, tables, kernel);
+    return new EngineCheck(fileSystem, dictionary, transactions, tables, kernel, changeBuffer());
   }
 
   /** Purges what can be purged now, without waiting for the background thread. */
@@ -666,6 +677,7 @@ public final class PrimaryEngine implements Engine {
     losers.close();
     purge.close();
     try {
+      maintenance.close();
       if (kernel.healthy()) {
         tables.settle();
       }
@@ -704,6 +716,7 @@ public final class PrimaryEngine implements Engine {
     losers.stop();
     purge.stop();
     refresher.stop();
+    maintenance.abandon();
     kernel.abandon();
     refresher.close();
     losers.close();

@@ -12,6 +12,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.btree.BTree;
 import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.changebuffer.ReplicaChangeBuffer;
 import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.CatalogView;
 import io.polarj.engine.dictionary.Dictionary;
@@ -56,6 +57,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   private static final int PRUNE_EVERY = 64;
 
   private final ReplicaKernel kernel;
+  private final ReplicaChangeBuffer changeBuffer;
   private final TransactionTable table;
   private final Transactions transactions;
   private final Dictionary dictionary;
@@ -96,6 +98,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     this.config = config;
     table = new TransactionTable(1, List.of(), 0);
     kernel = ReplicaKernel.open(fileSystem, config.kernel(), this::logical);
+    changeBuffer = new ReplicaChangeBuffer(kernel);
     onStandby = kernel.onStandby();
     // A volume's first checkpoint has no state: nothing had run.
     stateKnown = kernel.startCheckpoint().payload().length == 0;
@@ -151,6 +154,8 @@ public final class ReplicaEngine implements ReadOnlyEngine {
       changedDdlLocks = DdlLock.decode(payload);
     } else if (type == LogicalType.STATISTICS.code()) {
       analyzedTables.add(LogicalPayload.field(payload, 0));
+    } else if (type == LogicalType.CHANGE_BUFFER.code()) {
+      changeBuffer.open((int) LogicalPayload.field(payload, 0));
     } else if (type == LogicalType.TIMELINE.code()) {
       changedDdlLocks = List.of();
     }
@@ -217,6 +222,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
       abortReaders();
     }
     futurePageReadsAtServe = futurePageReads;
+    changeBuffer.openExisting();
     loadCatalog();
     statistics.reloadAll();
     ready = true;
@@ -362,6 +368,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   @Override
   public EngineStatus status() {
     Map<String, Long> counters = new LinkedHashMap<>(kernel.pool().counters());
+    counters.putAll(changeBuffer.counters());
     counters.put("Innodb_rows_read", tables.counts().read().sum());
     counters.put("Innodb_rows_inserted", 0L);
     counters.put("Innodb_rows_updated", 0L);

@@ -11,9 +11,9 @@ import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.MtrSource;
+import io.polarj.engine.mtr.PageHooks;
 import io.polarj.engine.mtr.PageMtr;
 import io.polarj.engine.mtr.TreeLatches;
-import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
@@ -31,6 +31,8 @@ import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
@@ -46,8 +48,6 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Kernel.class);
   private static final long THROTTLE_NANOS = 1_000_000_000L;
   private static final long ROOM_WAIT_NANOS = 5_000_000_000L;
-  private static final long FIRST_RETRY_NANOS = 100_000_000L;
-  private static final long LONGEST_RETRY_NANOS = 30_000_000_000L;
 
   private final KernelSettings settings;
   private final Tablespaces tablespaces;
@@ -60,6 +60,8 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   private final Checkpointer checkpointer;
   private final SpaceAllocator allocator;
   private final TreeLatches treeLatches = new TreeLatches();
+  private final PageHooks hooks = new PageHooks();
+  private final ReadWriteLock dropping = new ReentrantReadWriteLock();
   private final long recoveredLsn;
   private final Thread recoverer;
   private volatile boolean closed;
@@ -169,7 +171,11 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
             environment.retention(),
             checkpoint);
     logRecord(LogicalType.TIMELINE, checkpoint.timelines().current().id());
-    recoverer = Thread.ofPlatform().daemon().name("page-recovery").unstarted(this::recoverPages);
+    recoverer =
+        Thread.ofPlatform()
+            .daemon()
+            .name("page-recovery")
+            .unstarted(new PageRecovery(pool, pending, this::closing, () -> closed));
   }
 
   private long logRecord(LogicalType type, long value) {
@@ -202,42 +208,6 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     checkpointer.start();
   }
 
-  /** The checkpoint waits for every page, so one that can not be read now is tried again. */
-  private void recoverPages() {
-    touchPending();
-    try {
-      pool.loadInherited(this::closing);
-    } catch (EngineException e) {
-      LOG.warn("warming the buffer pool ended early: {}", e.toString());
-    }
-    long pause = FIRST_RETRY_NANOS;
-    while (!pending.isEmpty() && !closing()) {
-      LockSupport.parkNanos(this, pause);
-      pause = Math.min(2 * pause, LONGEST_RETRY_NANOS);
-      touchPending();
-    }
-  }
-
-  private void touchPending() {
-    for (long pageId = pending.nextPage(0);
-        pageId != PageId.NONE && !closed;
-        pageId = pending.nextPage(pageId + 1)) {
-      try {
-        pool.unfix(pool.fix(pageId));
-      } catch (RuntimeException e) {
-        if (!closed) {
-          LOG.error(
-              "page {} cannot be recovered now; redo is kept until it is: {}",
-              PageId.toString(pageId),
-              e.toString());
-        }
-      }
-    }
-    if (pending.isEmpty()) {
-      pending.close();
-    }
-  }
-
   /** A mini-transaction that may change pages; waits while the checkpoint is too far behind. */
   @Override
   public Mtr begin() {
@@ -248,11 +218,22 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   /** A mini-transaction that only reads. */
   @Override
   public Mtr read() {
-    return new PageMtr(pool, null, allocator);
+    return new PageMtr(pool, null, allocator, hooks);
+  }
+
+  /**
+   * Mini-transactions that never wait for the checkpoint, for callers that hold up other threads.
+   */
+  public MtrSource nested() {
+    return this::innerMtr;
+  }
+
+  public PageHooks hooks() {
+    return hooks;
   }
 
   private PageMtr innerMtr() {
-    return new PageMtr(pool, log, allocator);
+    return new PageMtr(pool, log, allocator, hooks);
   }
 
   /**
@@ -394,8 +375,33 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
    * and nobody may begin to use it; ids are never used again.
    */
   public void dropSpace(int spaceId) {
-    log.waitDurable(logRecord(LogicalType.FILE_DROP, spaceId));
-    pool.dropSpace(spaceId, true);
+    dropping.writeLock().lock();
+    try {
+      log.waitDurable(logRecord(LogicalType.FILE_DROP, spaceId));
+      pool.dropSpace(spaceId, true);
+    } finally {
+      dropping.writeLock().unlock();
+    }
+  }
+
+  /** Runs a short step of background work if the tablespace exists, and keeps it meanwhile. */
+  public boolean unlessDropped(int spaceId, Runnable step) {
+    dropping.readLock().lock();
+    try {
+      boolean exists = tablespaces.exists(spaceId);
+      if (exists) {
+        step.run();
+      }
+      return exists;
+    } finally {
+      dropping.readLock().unlock();
+    }
+  }
+
+  /** Frees a page that is neither in use nor on the free list. */
+  public void reclaim(long pageId) {
+    throttle();
+    allocator.reclaim(pageId);
   }
 
   @Override
@@ -470,11 +476,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
 
   private void joinRecoverer() {
     LockSupport.unpark(recoverer);
-    try {
-      recoverer.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Threads.joinUninterruptibly(recoverer);
   }
 
   private void stop() {

@@ -9,6 +9,7 @@ import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.MtrSource;
+import io.polarj.engine.mtr.PageHooks;
 import io.polarj.engine.mtr.PageMtr;
 import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.page.PageLayout;
@@ -40,6 +41,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
   private final PendingRedo pending;
   private final BufferPool pool;
   private final TreeLatches treeLatches = new TreeLatches();
+  private final PageHooks hooks = new PageHooks();
   private final RedoReader reader;
   private final GroupApplier applier;
   private final Checkpoint start;
@@ -210,7 +212,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
 
   @Override
   public Mtr read() {
-    return new PageMtr(pool, null, null);
+    return new PageMtr(pool, null, null, hooks);
   }
 
   @Override
@@ -226,6 +228,10 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
   @Override
   public BufferPool pool() {
     return pool;
+  }
+
+  public PageHooks hooks() {
+    return hooks;
   }
 
   /** Nobody may hold a page any more. */

@@ -256,6 +256,11 @@ public final class RowLocks implements LeafListener {
     return new RowLockMonitor(graph, pages, writers.values());
   }
 
+  /** Whether the leaf has explicit locks or waiters. */
+  public boolean hasLocks(long pageId) {
+    return pages.containsKey(pageId);
+  }
+
   /** The number of leaves with explicit locks. */
   public int size() {
     return pages.size();

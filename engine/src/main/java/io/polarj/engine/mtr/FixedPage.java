@@ -12,6 +12,10 @@ final class FixedPage implements PageRef {
   final long pageId;
   final Latch latch;
   private final long stamp;
+
+  /** The frame whose bytes the holder sees: {@link #frame}, or a shadow page. */
+  private final Frame content;
+
   private final MemorySegment memory;
   OpBuffer ops;
   int[] stamps;
@@ -19,11 +23,30 @@ final class FixedPage implements PageRef {
   boolean held = true;
 
   FixedPage(Frame frame, long pageId, Latch latch, long stamp) {
+    this(frame, frame, pageId, latch, stamp);
+  }
+
+  private FixedPage(Frame frame, Frame content, long pageId, Latch latch, long stamp) {
+    this.content = content;
     this.frame = frame;
     this.pageId = pageId;
     this.latch = latch;
     this.stamp = stamp;
-    this.memory = frame.memory();
+    this.memory = content.memory();
+  }
+
+  /** A page that another owner keeps fixed and latched. */
+  static FixedPage borrowed(Frame frame, long pageId, Latch latch) {
+    return new FixedPage(frame, pageId, latch, 0);
+  }
+
+  boolean isBorrowed() {
+    return stamp == 0;
+  }
+
+  /** The same latch, with reads going to the shadow page. */
+  FixedPage showing(Frame shadow) {
+    return new FixedPage(frame, shadow, pageId, latch, stamp);
   }
 
   MemorySegment writable() {
@@ -56,7 +79,7 @@ final class FixedPage implements PageRef {
 
   @Override
   public MemorySegment memory() {
-    return frame.readOnlyMemory();
+    return content.readOnlyMemory();
   }
 
   @Override

@@ -25,7 +25,9 @@ public enum LogicalType {
   /** All exclusive metadata locks that the primary holds for DDL; see {@code DdlLock}. */
   DDL_LOCKS(10),
   /** u64 table id: its stored statistics were replaced or removed. */
-  STATISTICS(11);
+  STATISTICS(11),
+  /** u64 page number: the change buffer was created with this root. */
+  CHANGE_BUFFER(12);
 
   private static final LogicalType[] ALL = values();
 

@@ -22,22 +22,27 @@ import java.util.List;
  * that can become durable has its pages on the flush list, and nobody sees a page without its LSN.
  *
  * <p>Pages are allocated and freed in mini-transactions of their own ({@link PageAllocator}), so
- * that no one holds a tablespace's header while waiting for other latches; a crash in between
- * leaves a page that nobody uses.
+ * that no one holds a tablespace's header while waiting for other latches; a crash in between leaks
+ * a page until it is reclaimed.
  */
 public final class PageMtr implements Mtr {
   private final BufferPool pool;
   private final LogWriter log; // null: reading only
   private final PageAllocator allocator;
+  private final PageHooks hooks;
   private final List<FixedPage> pages = new ArrayList<>(6);
   private OpBuffer sections;
   private List<FixedPage> freed;
   private boolean ended;
 
-  public PageMtr(BufferPool pool, LogWriter log, PageAllocator allocator) {
+  /** It changes a shadow page and is never committed. */
+  private boolean unlogged;
+
+  public PageMtr(BufferPool pool, LogWriter log, PageAllocator allocator, PageHooks hooks) {
     this.pool = pool;
     this.log = log;
     this.allocator = allocator;
+    this.hooks = hooks;
   }
 
   @Override
@@ -68,16 +73,57 @@ public final class PageMtr implements Mtr {
 
   private FixedPage hold(Frame frame, long pageId, Latch latch) {
     long stamp = latch == Latch.SHARED ? frame.latch().readLock() : frame.latch().writeLock();
+    FixedPage page = new FixedPage(frame, pageId, latch, stamp);
     try {
       pool.mustBeSound(frame);
-    } catch (RuntimeException e) {
+      DeferredChanges deferred = hooks.latched(page);
+      if (deferred != null && latch == Latch.SHARED) {
+        page = page.showing(shadow(page, deferred));
+      } else if (deferred != null) {
+        merge(page, deferred);
+      }
+    } catch (RuntimeException | Error e) {
       frame.latch().unlock(stamp);
       pool.unfix(frame);
       throw e;
     }
-    FixedPage page = new FixedPage(frame, pageId, latch, stamp);
     pages.add(page);
     return page;
+  }
+
+  /** Commits the changes as a group of their own, under the latch that the caller holds. */
+  private void merge(FixedPage page, DeferredChanges deferred) {
+    PageMtr merging = new PageMtr(pool, log, allocator, hooks);
+    try {
+      deferred.applyTo(merging, merging.borrow(page.frame, page.pageId));
+      merging.commit();
+    } finally {
+      merging.close();
+    }
+  }
+
+  /**
+   * Applies the changes to a private copy, without redo. Its LSN lies between those of the page
+   * before and after the merge, so equal LSNs still mean equal content.
+   */
+  private Frame shadow(FixedPage page, DeferredChanges deferred) {
+    Frame copy = page.frame.copy();
+    PageMtr scratch = new PageMtr(pool, null, null, hooks);
+    scratch.unlogged = true;
+    deferred.applyTo(scratch, scratch.borrow(copy, page.pageId));
+    PageBytes.setLsn(copy.memory(), page.lsn() + deferred.count());
+    return copy;
+  }
+
+  private FixedPage borrow(Frame frame, long pageId) {
+    FixedPage page = FixedPage.borrowed(frame, pageId, Latch.EXCLUSIVE);
+    pages.add(page);
+    return page;
+  }
+
+  @Override
+  public boolean needsRead(long pageId) {
+    return !pool.probablyCached(pageId);
   }
 
   @Override
@@ -139,7 +185,7 @@ public final class PageMtr implements Mtr {
   }
 
   private void mustWrite() {
-    if (log == null) {
+    if (log == null && !unlogged) {
       throw new IllegalStateException("a reading mini-transaction cannot change anything");
     }
     if (ended) {
@@ -303,8 +349,10 @@ public final class PageMtr implements Mtr {
     ended = true;
     for (int i = pages.size() - 1; i >= 0; i--) {
       FixedPage page = pages.get(i);
-      page.unlatch();
-      pool.unfix(page.frame);
+      if (!page.isBorrowed()) {
+        page.unlatch();
+        pool.unfix(page.frame);
+      }
     }
   }
 

@@ -62,6 +62,17 @@ public final class PageSet {
     return PageId.NONE;
   }
 
+  /** The lowest id that is at least {@code from} and not in the set. */
+  public long nextAbsent(long from) {
+    for (long at = from; ; at = (at | IN_CHUNK) + 1) {
+      BitSet chunk = chunks.get(at >>> CHUNK_BITS);
+      int found = chunk == null ? bit(at) : chunk.nextClearBit(bit(at));
+      if (found <= IN_CHUNK) {
+        return at - bit(at) + found;
+      }
+    }
+  }
+
   public long size() {
     return size;
   }

@@ -84,14 +84,29 @@ public final class SpaceAllocator implements PageAllocator {
     PageMtr mtr = mtrs.get();
     try {
       PageRef header = header(mtr, PageId.space(pageId), Latch.EXCLUSIVE);
-      PageRef page = mtr.fix(pageId, Latch.EXCLUSIVE);
-      mtr.putInt(page, PageLayout.NEXT, header.getInt(FIRST_FREE));
-      mtr.putInt(header, FIRST_FREE, PageId.pageNo(pageId));
-      mtr.putInt(header, FREE_PAGES, header.getInt(FREE_PAGES) + 1);
+      link(mtr, header, mtr.fix(pageId, Latch.EXCLUSIVE));
       mtr.commit();
     } finally {
       mtr.close();
     }
+  }
+
+  /** Frees a leaked page without reading it: it may never have been written. */
+  public void reclaim(long pageId) {
+    PageMtr mtr = mtrs.get();
+    try {
+      PageRef header = header(mtr, PageId.space(pageId), Latch.EXCLUSIVE);
+      link(mtr, header, mtr.initialize(pageId, PageType.FREE));
+      mtr.commit();
+    } finally {
+      mtr.close();
+    }
+  }
+
+  private static void link(Mtr mtr, PageRef header, PageRef page) {
+    mtr.putInt(page, PageLayout.NEXT, header.getInt(FIRST_FREE));
+    mtr.putInt(header, FIRST_FREE, PageId.pageNo(page.pageId()));
+    mtr.putInt(header, FREE_PAGES, header.getInt(FREE_PAGES) + 1);
   }
 
   static PageRef header(Mtr mtr, int spaceId, Latch latch) {

@@ -48,6 +48,15 @@ public record SpaceMap(int highWater, TreeSet<Integer> free) {
     }
   }
 
+  public static int highWater(PageRef header) {
+    return header.getInt(SpaceAllocator.HIGH_WATER);
+  }
+
+  /** The head of the free list, or {@code NO_PAGE}. */
+  public static int firstFree(PageRef header) {
+    return header.getInt(SpaceAllocator.FIRST_FREE);
+  }
+
   /** Pages that are neither free nor among those in use: a crash lost track of them. */
   public int unreachable(Set<Integer> used) {
     int known = free.size() + used.size();

@@ -2,6 +2,8 @@ package io.polarj.engine.table;
 
 import io.polarj.engine.api.Row;
 import io.polarj.engine.btree.BTree;
+import io.polarj.engine.btree.LeafChange;
+import io.polarj.engine.changebuffer.ChangeBuffer;
 import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.lock.LockTarget;
 import io.polarj.engine.lock.LockedIndex;
@@ -14,10 +16,25 @@ import java.util.Objects;
 
 /**
  * An index of a table and the tree that holds it. {@code builtLsn}: snapshots below it can not be
- * read through it. Immutable; any thread.
+ * read through it. {@code buffer} is null on a replica. Immutable; any thread.
  */
-public record IndexTree(IndexDef def, KeyCodec codec, BTree tree, long builtLsn)
+public record IndexTree(
+    IndexDef def, KeyCodec codec, BTree tree, long builtLsn, ChangeBuffer buffer)
     implements LockedIndex {
+  public IndexTree(IndexDef def, KeyCodec codec, BTree tree, long builtLsn) {
+    this(def, codec, tree, builtLsn, null);
+  }
+
+  /** Whether changes should be offered to the change buffer. A unique index reads its leaves. */
+  boolean buffersChanges() {
+    return buffer != null && !def.unique() && !def.primary() && buffer.accepting();
+  }
+
+  /** Returns false if the caller must make the change itself. */
+  boolean offer(LeafChange.Kind kind, byte[] key, byte[] entry) {
+    return buffersChanges() && buffer.offer(tree, new LeafChange(kind, key, entry));
+  }
+
   long id() {
     return def.id();
   }

@@ -2,6 +2,7 @@ package io.polarj.engine.table;
 
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.Savepoint;
+import io.polarj.engine.btree.LeafChange;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.trx.EngineTransaction;
 import java.util.function.Function;
@@ -144,11 +145,23 @@ final class RowWriter {
 
   void writeEntries(
       EngineTransaction transaction, EntryChange change, Object[] row, LockMode onDuplicate) {
+    IndexTree index = change.index();
     for (byte[] key : change.removed()) {
-      RecordWrite.entry(transaction, change.index(), key, Version.DELETED).run();
+      if (!buffer(transaction, index, key, Version.DELETED)) {
+        RecordWrite.entry(transaction, index, key, Version.DELETED).run();
+      }
     }
     for (byte[] key : change.added()) {
-      unique.addEntry(transaction, change.index(), row, key, onDuplicate);
+      if (!buffer(transaction, index, key, 0)) {
+        unique.addEntry(transaction, index, row, key, onDuplicate);
+      }
     }
+  }
+
+  /** The transaction has locked the row, so no other one can still be changing its entries. */
+  private static boolean buffer(
+      EngineTransaction transaction, IndexTree index, byte[] key, int flags) {
+    return index.buffersChanges()
+        && index.offer(LeafChange.Kind.PUT, key, Version.entry(transaction.id(), flags));
   }
 }

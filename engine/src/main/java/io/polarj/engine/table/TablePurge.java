@@ -1,6 +1,7 @@
 package io.polarj.engine.table;
 
 import io.polarj.engine.api.Row;
+import io.polarj.engine.btree.LeafChange;
 import io.polarj.engine.trx.RowChanges;
 import io.polarj.engine.trx.UndoRecord;
 import io.polarj.engine.trx.UndoRecord.IndexEntry;
@@ -22,7 +23,8 @@ final class TablePurge {
   private static final int STEP_KEYS = 1024;
 
   private static final long MAX_ENTRY_BYTES = 8 << 20;
-  private static final int ENTRY_OVERHEAD_BYTES = 24;
+  private static final int ENTRY_OVERHEAD_BYTES = 48;
+  private static final long UNKNOWN_TRX = 0;
 
   /** A delete-marked version, identified by its header. */
   private record MarkedRow(byte[] key, long trxId, long rollPointer) {
@@ -33,6 +35,9 @@ final class TablePurge {
     }
   }
 
+  /** An entry that may be removable, and the transaction that marked it. */
+  private record MarkedEntry(byte[] key, long trxId) {}
+
   /** Works on the positions from {@code from} up to, not including, {@code to}. */
   private interface Step {
     void run(int from, int to);
@@ -41,7 +46,7 @@ final class TablePurge {
   private final TableData table;
   private final LongPredicate purgeable;
   private final BooleanSupplier yields;
-  private final Map<IndexTree, List<byte[]>> entries = new IdentityHashMap<>(4);
+  private final Map<IndexTree, List<MarkedEntry>> entries = new IdentityHashMap<>(4);
   private final List<byte[]> rowKeys = new ArrayList<>();
   private long entryBytes;
   private boolean yielded;
@@ -86,36 +91,40 @@ final class TablePurge {
 
   private void collect(UndoRecord record, boolean undone) {
     if (undone) {
-      record.added().forEach(this::addEntry);
+      record.added().forEach(entry -> addEntry(entry, record.trxId()));
     }
     switch (record.kind()) {
       case INSERT, DELETE -> rowKeys.add(record.key());
-      case PATCH -> record.removed().forEach(this::addEntry);
+      case PATCH -> record.removed().forEach(entry -> addEntry(entry, record.trxId()));
       case UPDATE -> {
-        addEntries(table.rows().row(record.before(), 0), record.key());
-        if ((record.previousFlags() & Version.DELETED) != 0) {
+        boolean reinserted = (record.previousFlags() & Version.DELETED) != 0;
+        addEntries(
+            table.rows().row(record.before(), 0),
+            record.key(),
+            reinserted ? UNKNOWN_TRX : record.trxId());
+        if (reinserted) {
           rowKeys.add(record.key());
         }
       }
     }
   }
 
-  private void addEntry(IndexEntry entry) {
+  private void addEntry(IndexEntry entry, long trxId) {
     IndexTree index = table.secondary(entry.indexId());
     if (index != null) {
-      addEntry(index, entry.key());
+      addEntry(index, entry.key(), trxId);
     }
   }
 
-  private void addEntry(IndexTree index, byte[] key) {
-    entries.computeIfAbsent(index, _ -> new ArrayList<>()).add(key);
+  private void addEntry(IndexTree index, byte[] key, long trxId) {
+    entries.computeIfAbsent(index, _ -> new ArrayList<>()).add(new MarkedEntry(key, trxId));
     entryBytes += ENTRY_OVERHEAD_BYTES + key.length;
   }
 
-  private void addEntries(Row row, byte[] rowKey) {
+  private void addEntries(Row row, byte[] rowKey, long trxId) {
     long rowId = table.rowId(rowKey);
     for (IndexTree index : table.secondaries()) {
-      index.codec().entries(row::get, rowId).forEach(key -> addEntry(index, key));
+      index.codec().entries(row::get, rowId).forEach(key -> addEntry(index, key, trxId));
     }
   }
 
@@ -136,7 +145,7 @@ final class TablePurge {
   private void addRow(byte[] key, byte[] version, List<MarkedRow> rows) {
     if (Version.deleted(Version.checked(version)) && purgeable.test(Version.trx(version))) {
       rows.add(new MarkedRow(key, Version.trx(version), Version.pointer(version)));
-      addEntries(table.rows().row(version, Version.HEADER), key);
+      addEntries(table.rows().row(version, Version.HEADER), key, Version.trx(version));
     }
   }
 
@@ -147,15 +156,28 @@ final class TablePurge {
   }
 
   private void removeEntries() {
-    entries.forEach((index, keys) -> {
-      keys.sort(Arrays::compareUnsigned);
-      inSteps(
-          keys.size(),
-          (from, to) ->
-              index.tree().removeAll(keys.subList(from, to), (_, entry) -> removable(entry)));
+    entries.forEach((index, marked) -> {
+      marked.sort((a, b) -> Arrays.compareUnsigned(a.key, b.key));
+      inSteps(marked.size(), (from, to) -> remove(index, marked.subList(from, to)));
     });
     entries.clear();
     entryBytes = 0;
+  }
+
+  /** A buffered removal skips a mark by another transaction, whose own undo leads to that entry. */
+  private void remove(IndexTree index, List<MarkedEntry> marked) {
+    List<byte[]> keys = new ArrayList<>(marked.size());
+    for (MarkedEntry entry : marked) {
+      if (entry.trxId == UNKNOWN_TRX
+          || !index.buffersChanges()
+          || !index.offer(
+              LeafChange.Kind.REMOVE_IF_EQUAL,
+              entry.key,
+              Version.entry(entry.trxId, Version.DELETED))) {
+        keys.add(entry.key);
+      }
+    }
+    index.tree().removeAll(keys, (_, entry) -> removable(entry));
   }
 
   private boolean removable(byte[] entry) {

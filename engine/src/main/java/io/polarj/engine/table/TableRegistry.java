@@ -1,6 +1,7 @@
 package io.polarj.engine.table;
 
 import io.polarj.engine.btree.BTree;
+import io.polarj.engine.changebuffer.ChangeBuffer;
 import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.mtr.MtrSource;
@@ -26,6 +27,7 @@ public final class TableRegistry {
   private final Definitions definitions;
   private final boolean counted;
   private final EngineTable.RowCounts counts = EngineTable.RowCounts.zero();
+  private volatile ChangeBuffer changeBuffer;
 
   /**
    * {@code autoIncrements}: makes the counter of a table id; {@code counted}: whether rows are
@@ -44,6 +46,11 @@ public final class TableRegistry {
     this.autoIncrements = autoIncrements;
     this.definitions = definitions;
     this.counted = counted;
+  }
+
+  /** Call it before any table is opened. */
+  public void changeBuffer(ChangeBuffer buffer) {
+    changeBuffer = buffer;
   }
 
   public EngineTable.RowCounts counts() {
@@ -97,7 +104,7 @@ public final class TableRegistry {
             where.rootPageNo(),
             where.indexId(),
             transactions.rowLocks());
-    return new IndexTree(index, new KeyCodec(def, index), tree, where.builtLsn());
+    return new IndexTree(index, new KeyCodec(def, index), tree, where.builtLsn(), changeBuffer);
   }
 
   /** The opened table of that id, or null. */

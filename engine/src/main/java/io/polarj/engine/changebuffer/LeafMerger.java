@@ -1,0 +1,145 @@
+package io.polarj.engine.changebuffer;
+
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.kernel.Threads;
+import io.polarj.engine.page.PageId;
+import java.util.NavigableSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread that empties the change buffer. It first takes the leaves that have been loaded
+ * anyway. While the buffer is nearly full or idle, it also sweeps the others in file order, so that
+ * each leaf collects changes for a whole sweep and adjacent leaves share their I/O.
+ */
+final class LeafMerger {
+  private static final Logger LOG = LoggerFactory.getLogger(LeafMerger.class);
+  private static final int BATCH = 64;
+  private static final long POLL_NANOS = 20_000_000L;
+  private static final long RETRY_NANOS = 1_000_000_000L;
+  private static final long IDLE_NANOS = 10_000_000_000L;
+
+  private final ChangeBuffer buffer;
+  private final NavigableSet<Long> loaded = new ConcurrentSkipListSet<>();
+
+  /** Fair, so that a pause begins after the current round. */
+  private final ReentrantLock round = new ReentrantLock(true);
+
+  private final Thread thread =
+      Thread.ofPlatform().daemon().name("change-merger").unstarted(this::run);
+  private volatile boolean stopped;
+
+  // Guarded by the lock.
+  private long sweepFrom;
+  private long lastChanges;
+  private long lastChangeNanos = System.nanoTime();
+
+  LeafMerger(ChangeBuffer buffer) {
+    this.buffer = buffer;
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  /** The leaf is in the buffer pool. */
+  void schedule(long pageId) {
+    loaded.add(pageId);
+  }
+
+  private void run() {
+    Kernel kernel = buffer.kernel();
+    while (!stopped && !kernel.closing()) {
+      try {
+        if (kernel.lacksRoom() || !paused(this::mergeSome)) {
+          LockSupport.parkNanos(this, POLL_NANOS);
+        }
+      } catch (EngineException e) {
+        if (!stopped && !kernel.closing()) {
+          LOG.error("buffered changes cannot be merged now and are kept: {}", e.getMessage());
+          LockSupport.parkNanos(this, RETRY_NANOS);
+        }
+      }
+    }
+  }
+
+  /** Returns whether more work may be due at once. */
+  private boolean mergeSome() {
+    int merged = 0;
+    for (Long pageId; merged < BATCH && (pageId = loaded.pollFirst()) != null; merged++) {
+      merge(pageId);
+    }
+    return (sweepIsDue() && sweep()) || merged == BATCH;
+  }
+
+  private boolean sweepIsDue() {
+    long now = System.nanoTime();
+    long changes = buffer.bufferedChanges();
+    if (changes != lastChanges) {
+      lastChanges = changes;
+      lastChangeNanos = now;
+    }
+    return buffer.needsMerging() || now - lastChangeNanos > IDLE_NANOS;
+  }
+
+  /** Merges the next leaves in file order. Returns false at the end of a pass. */
+  private boolean sweep() {
+    Kernel kernel = buffer.kernel();
+    long[] pageIds =
+        LongStream.iterate(
+                buffer.nextPage(sweepFrom), id -> id != PageId.NONE, id -> buffer.nextPage(id + 1))
+            .limit(Math.clamp(kernel.pool().prefetchLimit(), 1, BATCH))
+            .toArray();
+    if (pageIds.length == 0) {
+      sweepFrom = 0;
+      buffer.passCompleted();
+      return false;
+    }
+    kernel
+        .pool()
+        .prefetch(
+            LongStream.of(pageIds).filter(id -> kernel.spaceExists(PageId.space(id))).toArray());
+    for (long pageId : pageIds) {
+      sweepFrom = pageId + 1; // A leaf that cannot be read does not hold up the others.
+      merge(pageId);
+    }
+    return true;
+  }
+
+  private void merge(long pageId) {
+    buffer.merge(pageId);
+    loaded.remove(pageId); // The merge itself has scheduled the leaf.
+  }
+
+  void mergeAll() {
+    paused(() -> {
+      sweepFrom = 0;
+      boolean more = true;
+      while (more) {
+        more = sweep();
+      }
+      return null;
+    });
+  }
+
+  <T> T paused(Supplier<T> action) {
+    round.lock();
+    try {
+      return action.get();
+    } finally {
+      round.unlock();
+    }
+  }
+
+  void stop() {
+    stopped = true;
+    LockSupport.unpark(thread);
+    Threads.joinUninterruptibly(thread);
+  }
+}

@@ -1,0 +1,64 @@
+package io.polarj.engine.instance;
+
+import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.changebuffer.ChangeBuffer;
+import io.polarj.engine.dictionary.CatalogView;
+import io.polarj.engine.dictionary.StoredTable;
+import io.polarj.engine.dictionary.StoredTable.StoredIndex;
+import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.lock.RowLocks;
+import io.polarj.engine.reclaim.PageReclaimer;
+import io.polarj.engine.space.DatabaseHeader;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Starts and stops the primary's background work on pages: the change buffer and the reclaimer. */
+final class PageMaintenance {
+  final PageReclaimer reclaimer;
+  final ChangeBuffer changeBuffer;
+  private final Kernel kernel;
+  private final int changeBufferRoot;
+
+  /** Must be created before any page is changed and any table is read. */
+  PageMaintenance(Kernel kernel, EngineConfig config) {
+    this.kernel = kernel;
+    changeBufferRoot = DatabaseHeader.CHANGE_BUFFER_ROOT.read(kernel);
+    reclaimer = new PageReclaimer(kernel);
+    changeBuffer = new ChangeBuffer(kernel, config.changeBufferBytes());
+  }
+
+  /** No DDL statement has run since the start. Every stored structure must have its root here. */
+  void start(CatalogView catalog, RowLocks rowLocks) {
+    Map<Integer, List<Integer>> roots = new TreeMap<>();
+    // A change buffer root of 0 is the header, which is a root anyway.
+    roots.put(Tablespaces.DICTIONARY, List.of(PrimaryEngine.FIRST_PAGE, changeBufferRoot));
+    roots.put(Tablespaces.UNDO, List.of(PrimaryEngine.FIRST_PAGE));
+    for (StoredTable table : catalog.byId().values()) {
+      roots.put(table.spaceId(), table.indexes().stream().map(StoredIndex::rootPageNo).toList());
+    }
+    reclaimer.start(roots);
+    changeBuffer.start(rowLocks::hasLocks);
+  }
+
+  Map<String, Long> counters() {
+    Map<String, Long> counters = new TreeMap<>(changeBuffer.counters());
+    counters.put("Polarj_reclaimed_pages", reclaimer.reclaimedPages());
+    return counters;
+  }
+
+  /** Call it after purge, rollbacks and DDL have ended, and before the kernel closes. */
+  void close() {
+    reclaimer.stop();
+    changeBuffer.stop();
+    if (kernel.healthy()) {
+      reclaimer.recordCleanShutdown();
+    }
+  }
+
+  /** Stops the log first, which ends every wait for it. */
+  void abandon() {
+    kernel.log().fail(new IllegalStateException("the engine was stopped"));
+    close();
+  }
+}

@@ -1,0 +1,35 @@
+package io.polarj.engine.space;
+
+import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.mtr.Latch;
+import io.polarj.engine.mtr.Mtr;
+import io.polarj.engine.mtr.MtrSource;
+import io.polarj.engine.page.PageLayout;
+
+/** The u32 fields that page 0 of the dictionary's tablespace holds for the whole database. */
+public enum DatabaseHeader {
+  /** 1 from a clean shutdown without leaked pages until the next start, and otherwise 0. */
+  NO_LEAKS(PageLayout.BODY + 16),
+  /** The root page of the change buffer in this tablespace, or 0. */
+  CHANGE_BUFFER_ROOT(PageLayout.BODY + 20);
+
+  private final int offset;
+
+  DatabaseHeader(int offset) {
+    this.offset = offset;
+  }
+
+  public int read(MtrSource mtrs) {
+    Mtr mtr = mtrs.read();
+    try {
+      return SpaceAllocator.header(mtr, Tablespaces.DICTIONARY, Latch.SHARED).getInt(offset);
+    } finally {
+      mtr.commit();
+    }
+  }
+
+  /** The mini-transaction must allocate no page afterwards: it now holds the header. */
+  public void write(Mtr mtr, int value) {
+    mtr.putInt(SpaceAllocator.header(mtr, Tablespaces.DICTIONARY, Latch.EXCLUSIVE), offset, value);
+  }
+}
