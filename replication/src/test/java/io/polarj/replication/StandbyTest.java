@@ -7,11 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.ReadMode;
+import io.polarj.engine.api.Table;
+import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.replay.StandbyKernel;
+import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TypeKind;
 import io.polarj.pfs.file.FileStat;
 import io.polarj.platform.net.Address;
 import io.polarj.replication.shipping.LogPosition;
@@ -28,8 +35,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -146,6 +155,49 @@ class StandbyTest {
     standby.promote();
     Accounts.run(
         standby.primary, t -> assertThat(Accounts.n(standby.primary, t, 1)).isEqualTo(BALANCE + 5));
+  }
+
+  @Test
+  void onlineRebuildAndInstantColumnReachTheStandbyAndSurvivePromotion() throws Exception {
+    standby.follow(source);
+    TableDef table = source.primary.catalog().table(Accounts.SCHEMA, Accounts.TABLE);
+    AtomicBoolean copying = new AtomicBoolean();
+    UnaryOperator<Object[]> writeDuringCopy =
+        row -> {
+          if (!copying.getAndSet(true)) {
+            CompletableFuture.runAsync(() -> write(source, 20), Thread::startVirtualThread).join();
+            assertBalanced(
+                assertDoesNotThrow(() -> standby.readerAt(source.primary.durableCommitLsn())));
+          }
+          return row;
+        };
+    alter(new TableChange(ObjectName.of(table), table, writeDuringCopy));
+    TableDef rebuilt = source.primary.catalog().table(Accounts.SCHEMA, Accounts.TABLE);
+    List<ColumnDef> columns = new ArrayList<>(rebuilt.columns());
+    columns.set(2, ColumnDef.of("added", ColumnType.of(TypeKind.INT), false));
+    TableChange.Columns replaced = new TableChange.Columns(List.of(0, 1, -1), Map.of(2, 7L));
+    alter(new TableChange(ObjectName.of(table), rebuilt.withColumns(columns), null, replaced));
+    assertAltered(standby.readerAt(source.primary.durableCommitLsn()));
+    source.crash();
+    standby.promote();
+    assertAltered(standby.primary);
+    assertThat(standby.primary.check()).isEmpty();
+  }
+
+  private void alter(TableChange change) {
+    source.primary.alterTables(List.of(change), TableChange.Verifier.NONE, 60);
+  }
+
+  private void assertAltered(Engine engine) {
+    assertBalanced(engine);
+    Accounts.run(
+        engine,
+        t -> {
+          Table table = Accounts.open(engine, t);
+          Object[] last = {nextId.get()};
+          assertThat(table.get(t, table.def().primary(), last, ReadMode.SNAPSHOT).toArray())
+              .containsExactly(nextId.get(), 1L, 7L);
+        });
   }
 
   @Test

@@ -44,6 +44,31 @@ final class UpgradeTest {
   }
 
   @Test
+  void releasedRowsAndUndoAreReadThroughNewRowVersions() throws Exception {
+    Program.run("tar", "-xzf", FIXTURE + "/868dc57e.tar.gz", "-C", data.toString());
+    String added = "SELECT COUNT(*), SUM(x) FROM visit; SELECT SUM(x), SUM(stock) FROM item";
+    try (var cluster = EmbeddedPolarJ.start(data, 1)) {
+      query(
+          cluster.port(),
+          """
+          ALTER TABLE visit ADD x INT DEFAULT 2 FIRST, DROP note, ALGORITHM=INSTANT;
+          ALTER TABLE town ADD x TEXT AFTER name, MODIFY n INT FIRST, ALGORITHM=INSTANT;
+          ALTER TABLE item ADD x INT NOT NULL DEFAULT 5 AFTER id, ALGORITHM=INSTANT;
+          BEGIN; UPDATE item SET x = 0, manual = NULL; DELETE FROM town; ROLLBACK;
+          UPDATE visit SET x = 3 WHERE n < 10;
+          CREATE INDEX x ON visit (x) LOCK=NONE
+          """);
+      assertRows(cluster.port() + 1);
+      assertThat(query(cluster.port() + 1, added)).isEqualTo("500 1010 15 13");
+    }
+    try (var cluster = EmbeddedPolarJ.start(data)) {
+      assertRows(cluster.port());
+      assertThat(query(cluster.port(), added)).isEqualTo("500 1010 15 13");
+    }
+    Tool.run("check", "--data", data.toString()).done();
+  }
+
+  @Test
   void outdatedIndexesWorkUntilARebuildSucceeds() throws Exception {
     Program.run("tar", "-xzf", FIXTURE + "/868dc57e.tar.gz", "-C", data.toString());
     assertThat(Tool.run("check", "--data", data.toString()).done().out())
