@@ -17,8 +17,18 @@ final class FlushList {
     sentinel.flushPrevious = sentinel;
   }
 
-  /** The pages, exclusively latched, were changed by a group that begins at that LSN. */
-  synchronized void dirtied(Frame frame, long startLsn) {
+  /**
+   * Records that a group that begins at the LSN changed the exclusively latched page. A page that
+   * is already listed needs no monitor: the latch keeps a flush from beginning, and {@link
+   * #endFlush} clears {@code flushing} last.
+   */
+  void dirtied(Frame frame, long startLsn) {
+    if (frame.flushing || frame.oldestLsn == 0) {
+      list(frame, startLsn);
+    }
+  }
+
+  private synchronized void list(Frame frame, long startLsn) {
     if (frame.oldestLsn == 0) {
       insert(frame, startLsn);
     } else if (frame.flushing && frame.nextOldestLsn == 0) {
@@ -65,7 +75,6 @@ final class FlushList {
 
   /** Ends a flush: the frozen copy is durable, or ({@code written} false) was given up. */
   synchronized void endFlush(Frame frame, boolean written) {
-    frame.flushing = false;
     if (written) {
       long next = frame.nextOldestLsn;
       unlink(frame);
@@ -74,6 +83,7 @@ final class FlushList {
       }
     }
     frame.nextOldestLsn = 0;
+    frame.flushing = false;
     notifyAll();
   }
 

@@ -44,11 +44,11 @@ public final class Frame {
   volatile long tick;
   volatile long firstUseNanos;
 
-  // Guarded by the FlushList's lock; oldestLsn may be read without.
+  // Guarded by the FlushList's lock; the volatile fields may be read without it.
   Frame flushPrevious;
   Frame flushNext;
   volatile long oldestLsn;
-  boolean flushing;
+  volatile boolean flushing;
   long nextOldestLsn;
 
   Frame(MemorySegment memory) {
