@@ -1,6 +1,7 @@
 package io.polarj.engine.mtr;
 
 import io.polarj.engine.page.PageType;
+import java.util.function.LongConsumer;
 
 /**
  * A mini-transaction: a group of page changes that recovery and replicas see whole or not at all
@@ -75,6 +76,19 @@ public interface Mtr {
    * LSN, or 0 when nothing was changed. Not durable yet.
    */
   long commit();
+
+  /**
+   * Commits a group that has changes. The LSN is reserved and passed to {@code reserved} under the
+   * monitor {@code order}, so the callers that share a monitor observe their LSNs in order. The
+   * group need not be in the log buffer at that point.
+   */
+  default long commit(Object order, LongConsumer reserved) {
+    synchronized (order) {
+      long endLsn = commit();
+      reserved.accept(endLsn);
+      return endLsn;
+    }
+  }
 
   /**
    * For a {@code finally}: does nothing after {@link #commit}. Without one it lets go of the pages;

@@ -14,6 +14,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /**
  * A mini-transaction over the buffer pool. Operations change the page at once and are encoded per
@@ -292,6 +293,12 @@ public final class PageMtr implements Mtr {
 
   @Override
   public long commit() {
+    return commit(null, null);
+  }
+
+  /** Holds the monitor only for the reservation. Without a monitor, nothing is notified. */
+  @Override
+  public long commit(Object order, LongConsumer reserved) {
     if (ended) {
       throw new IllegalStateException("the mini-transaction has ended already");
     }
@@ -299,7 +306,7 @@ public final class PageMtr implements Mtr {
     try {
       OpBuffer group = log == null ? null : assemble();
       if (group != null) {
-        endLsn = write(group);
+        endLsn = write(group, order, reserved);
       }
     } catch (RuntimeException | Error e) {
       fail(e);
@@ -376,10 +383,21 @@ public final class PageMtr implements Mtr {
     return sections;
   }
 
-  private long write(OpBuffer group) {
+  private long reserve(int length, Object order, LongConsumer reserved) {
+    if (order == null) {
+      return log.reserve(length);
+    }
+    synchronized (order) {
+      long position = log.reserve(length);
+      reserved.accept(RedoFormat.lsn(position + length));
+      return position;
+    }
+  }
+
+  private long write(OpBuffer group, Object order, LongConsumer reserved) {
     int length = group.length();
     io.polarj.engine.redo.RedoGroup.seal(group.bytes(), length);
-    long position = log.reserve(length);
+    long position = reserve(length, order, reserved);
     long startLsn = RedoFormat.lsn(position);
     long endLsn = RedoFormat.lsn(position + length);
     for (FixedPage page : pages) {

@@ -20,15 +20,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the transactions of an engine share. Any thread.
+ * The state that the transactions of an engine share. Thread-safe.
  *
- * <p>The end of a transaction: its END record goes to the undo stream in an mtr that also carries
- * the TRX_COMMIT record; the commit of that mtr (which reserves its LSN) and the entry in the
- * transaction table are one critical section, so ends become visible in LSN order. Locks are given
- * back right after it, before the record is durable: whoever builds on the change commits at a
- * higher LSN, so is acknowledged only after this one is durable too. Snapshots are taken at the
- * durable LSN at most, so plain reads see durable commits alone. Latch order: undo pages before the
- * critical section; inside it nothing is latched or waited for.
+ * <p>A transaction ends with one mtr that holds its END undo record and TRX_COMMIT. Reserving that
+ * mtr's LSN and entering it in the transaction table form one short critical section, so commits
+ * become visible in LSN order. The redo is copied outside it. Locks are released before the commit
+ * is durable: a dependent transaction commits at a higher LSN, so it cannot be acknowledged first.
+ * Snapshots never exceed the durable LSN, so consistent reads see only durable commits. Undo pages
+ * are latched before the critical section.
  */
 public final class Transactions {
   private static final Logger LOG = LoggerFactory.getLogger(Transactions.class);
@@ -193,11 +192,7 @@ public final class Transactions {
           LogicalPayload.of(trxId, System.currentTimeMillis()));
       // A reader of the segment's groups that sees this commit must find its group (RowLog).
       synchronized (segment) {
-        synchronized (endOrder) {
-          lsn = mtr.commit();
-          durableEnds.add(lsn, log.durableLsn());
-          table.end(trxId, lsn);
-        }
+        lsn = mtr.commit(endOrder, endLsn -> publishEnd(trxId, endLsn));
         segment.add(
             new UndoSegment.Group(
                 trxId, lsn, undone, lease.start(), segment.end(), lease.records()));
@@ -208,6 +203,11 @@ public final class Transactions {
     segments.release(segment);
     (rolledBack ? rollbacks : commits).increment();
     return lsn;
+  }
+
+  private void publishEnd(long trxId, long lsn) {
+    durableEnds.add(lsn, log.durableLsn());
+    table.end(trxId, lsn);
   }
 
   void signalEnd() {
