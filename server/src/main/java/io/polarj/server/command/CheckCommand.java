@@ -104,7 +104,7 @@ public final class CheckCommand implements Callable<Integer> {
   private static int checkRestored(Path path) {
     try (DataDirectory _ = DataDirectory.open(path);
         FileSystem files = new RestoredDatabase(path).open();
-        PrimaryEngine engine = PrimaryEngine.open(files, Settings.read(path).primaryEngine())) {
+        PrimaryEngine engine = PrimaryEngine.open(files, Settings.read(path).primaryEngine(path))) {
       engine.awaitRollbackOfLosers();
       int wrong = print(engine.check());
       System.out.println(

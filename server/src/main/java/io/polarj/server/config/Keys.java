@@ -91,6 +91,20 @@ public final class Keys {
           "128M",
           "Redo since the last checkpoint at which writers wait. Page flushing targets half"
               + " of it.");
+  public static final Setting<Long> REDO_PENDING_MEMORY =
+      declare(
+          "redo.pending.memory",
+          size("4M"),
+          "160M",
+          "Memory outside the heap for the redo since the last checkpoint, on each replica and during"
+              + " recovery. More redo goes to files in spill.directory.");
+  public static final Setting<Long> CHANGE_BUFFER_SIZE =
+      declare(
+          "change.buffer.size",
+          size(),
+          "0",
+          "Limit on the deferred changes of uncached non-unique secondary index pages. 0 turns the"
+              + " change buffer off.");
   public static final Setting<Duration> LOCK_WAIT_TIMEOUT =
       declare(
           "lock.wait.timeout",
@@ -105,8 +119,8 @@ public final class Keys {
           "spill.directory",
           ValueType.directoryOrEmpty(),
           "",
-          "Local directory for the temporary files of queries and DDL. If empty, tmp/ in the data"
-              + " directory.");
+          "Local directory for the temporary files of queries, DDL and pending redo. If empty, tmp/"
+              + " in the data directory.");
   public static final Setting<Long> SPILL_LIMIT =
       declare(
           "spill.limit",

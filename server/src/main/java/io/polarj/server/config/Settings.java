@@ -1,5 +1,6 @@
 package io.polarj.server.config;
 
+import io.polarj.platform.spill.SpillSpace;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.pfs.polarswitch.SwitchSettings;
 import io.polarj.pfs.polarswitch.ring.DaemonSettings;
@@ -280,22 +281,39 @@ public final class Settings {
     return get(Keys.MAX_CONNECTIONS);
   }
 
+  /** For an engine without a data directory, which spills below the system's temporary one. */
   public EngineConfig primaryEngine() {
-    return engine(Keys.BUFFER_POOL_SIZE);
+    return primaryEngine(SpillSpace.inSystemDirectory().directory());
   }
 
   public EngineConfig replicaEngine() {
-    return engine(Keys.REPLICA_BUFFER_POOL_SIZE);
+    return replicaEngine(SpillSpace.inSystemDirectory().directory());
   }
 
-  private EngineConfig engine(Setting<Long> poolSize) {
+  public EngineConfig primaryEngine(Path dataDirectory) {
+    return engine(Keys.BUFFER_POOL_SIZE, dataDirectory);
+  }
+
+  public EngineConfig replicaEngine(Path dataDirectory) {
+    return engine(Keys.REPLICA_BUFFER_POOL_SIZE, dataDirectory);
+  }
+
+  private EngineConfig engine(Setting<Long> poolSize, Path dataDirectory) {
     return new EngineConfig(
         get(poolSize),
         get(Keys.REDO_FILE_SIZE),
         16 << 20,
         get(Keys.REDO_AGE_MAX),
         75,
-        Math.toIntExact(get(Keys.LOCK_WAIT_TIMEOUT).toSeconds()));
+        Math.toIntExact(get(Keys.LOCK_WAIT_TIMEOUT).toSeconds()),
+        get(Keys.REDO_PENDING_MEMORY),
+        spillDirectory(dataDirectory),
+        get(Keys.CHANGE_BUFFER_SIZE));
+  }
+
+  public Path spillDirectory(Path dataDirectory) {
+    String directory = get(Keys.SPILL_DIRECTORY);
+    return directory.isEmpty() ? dataDirectory.resolve("tmp") : Path.of(directory);
   }
 
   /** User names and their passwords. */

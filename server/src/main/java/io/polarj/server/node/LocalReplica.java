@@ -61,7 +61,7 @@ public final class LocalReplica {
             () -> primary == null ? null : primary.replicationAddress(),
             new ReplicaLink.Identity(
                 new SecureRandom().nextLong() >>> 1, name, node.sqlAddress().toString()),
-            node.settings().replicaEngine(),
+            node.settings().replicaEngine(node.dataDirectory()),
             node.replication());
     replica.waitForLease(node.settings().get(Keys.FAILOVER_READ_WAIT));
     hasServed = false;

@@ -38,12 +38,12 @@ public record NodeEnvironment(
   }
 
   private static SpillSpace spill(Path dataDirectory, Settings settings) {
-    String directory = settings.get(Keys.SPILL_DIRECTORY);
+    Path directory = settings.spillDirectory(dataDirectory);
     long limit =
         settings.get(Keys.SPILL_LIMIT) == 0 ? Long.MAX_VALUE : settings.get(Keys.SPILL_LIMIT);
-    return directory.isEmpty()
-        ? new SpillSpace(dataDirectory.resolve("tmp"), limit, KEEP_FREE_BYTES)
-        : new SpillSpace(Path.of(directory), limit);
+    return settings.get(Keys.SPILL_DIRECTORY).isEmpty()
+        ? new SpillSpace(directory, limit, KEEP_FREE_BYTES)
+        : new SpillSpace(directory, limit);
   }
 
   Address sqlAddress() {

@@ -63,7 +63,7 @@ final class PrimaryService implements WriterService {
 
   private static PrimaryEngine openEngine(WriterContext context, boolean fresh) {
     FileSystem volume = context.access().fileSystem();
-    EngineConfig config = context.node().settings().primaryEngine();
+    EngineConfig config = context.node().settings().primaryEngine(context.node().dataDirectory());
     try {
       return fresh
           ? PrimaryEngine.create(volume, config)
