@@ -1,5 +1,6 @@
 package io.polarj.engine;
 
+import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.ReadMode;
@@ -8,6 +9,7 @@ import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.buffer.Eviction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.instance.EngineConfig;
@@ -34,9 +36,10 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * A command: {@code CrashCampaign --seeds a..b [--minutes m]}. Each seed is an engine that loses
  * its power three times under writers on many threads, definitions and (odd seeds) a replica with
- * readers; after each loss everything is compared with what was acknowledged and checked. The
- * threads are real, so a seed draws the same work but not the same interleaving. Ends with status 1
- * at the first finding.
+ * readers; after each loss everything is compared with what was acknowledged and checked, and no
+ * page may stay leaked. Most starts use the change buffer, and the writers evict pages to feed it.
+ * The threads are real, so a seed draws the same work but not the same interleaving. Ends with
+ * status 1 at the first finding.
  */
 public final class CrashCampaign {
   private static final EngineConfig CONFIG =
@@ -45,6 +48,13 @@ public final class CrashCampaign {
   private static final int LIVES = 3;
   private static final long KEYS = 60;
   private static final String SCHEMA = "c";
+  private static final int INDEXES = 4;
+  private static final List<String> COUNTERS =
+      List.of(
+          "Polarj_change_buffer_changes",
+          "Polarj_change_buffer_merged_changes",
+          "Polarj_change_buffer_shadow_pages",
+          "Polarj_reclaimed_pages");
 
   /** What a worker's keys must be: after its last acknowledged commit, or with the one after it. */
   private static final class Outcome<T> {
@@ -57,8 +67,10 @@ public final class CrashCampaign {
   private final Outcome<String> tables = new Outcome<>();
   private final AtomicLong commits;
   private final AtomicLong scans;
+  private final Map<String, Long> totals;
 
-  private CrashCampaign(long seed, AtomicLong commits, AtomicLong scans) {
+  private CrashCampaign(long seed, AtomicLong commits, AtomicLong scans, Map<String, Long> totals) {
+    this.totals = totals;
     this.seed = seed;
     this.commits = commits;
     this.scans = scans;
@@ -85,17 +97,19 @@ public final class CrashCampaign {
     }
     AtomicLong commits = new AtomicLong();
     AtomicLong scans = new AtomicLong();
+    Map<String, Long> totals = new TreeMap<>();
     long begin = System.nanoTime();
     long seed = from;
     for (; seed <= to && System.nanoTime() - begin < minutes * 60_000_000_000L; seed++) {
       try {
-        new CrashCampaign(seed, commits, scans).run();
+        new CrashCampaign(seed, commits, scans, totals).run();
       } catch (Throwable e) {
         System.out.println("seed " + seed + " FAILED");
         e.printStackTrace(System.out);
         System.exit(1);
       }
     }
+    totals.forEach((name, total) -> System.out.println(name + " " + total));
     System.out.printf(
         "seeds %d..%d, %d crashes, %d commits, %d replica reads, %d s: nothing found%n",
         from,
@@ -111,12 +125,33 @@ public final class CrashCampaign {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
     PrimaryEngine first = PrimaryEngine.create(fileSystem, CONFIG);
     first.createSchema(SCHEMA);
-    first.createTable(definition("t"));
+    TableDef table = definition("t");
+    List<IndexDef> indexes = new ArrayList<>(table.indexes());
+    // Its long keys fill several leaves, so their changes can be buffered.
+    indexes.add(
+        new IndexDef(
+            0, "wide", false, false, List.of(new IndexColumn(1, 0), new IndexColumn(2, 0))));
+    first.createTable(table.withIndexes(indexes));
     first.close();
     for (int life = 0; life < LIVES; life++) {
       live(fileSystem, random);
       fileSystem = fileSystem.afterPowerLoss(random);
-      verify(fileSystem, "life " + life);
+      verify(fileSystem, config(random), "life " + life);
+    }
+  }
+
+  private static EngineConfig config(Random random) {
+    return CONFIG.withChangeBufferBytes(
+        List.of(0, 16 << 10, 1 << 20, 1 << 20).get(random.nextInt(4)));
+  }
+
+  /** Adds up the counters that show what the campaign has exercised. */
+  private void count(Engine engine, String role) {
+    Map<String, Long> counters = engine.status().counters();
+    for (String name : COUNTERS) {
+      if (counters.containsKey(name)) {
+        totals.merge(role + " " + name, counters.get(name), Long::sum);
+      }
     }
   }
 
@@ -153,7 +188,7 @@ public final class CrashCampaign {
     AtomicBoolean over = new AtomicBoolean();
     PrimaryEngine engine;
     try {
-      engine = PrimaryEngine.open(fileSystem, CONFIG);
+      engine = PrimaryEngine.open(fileSystem, config(random));
     } catch (EngineException.StorageFailure e) {
       return; // The power went during recovery.
     }
@@ -184,8 +219,10 @@ public final class CrashCampaign {
     for (Thread thread : watchers) {
       thread.join();
     }
+    count(engine, "primary");
     engine.abandon();
     if (replica != null) {
+      count(replica, "replica");
       replica.close();
     }
     if (!failures.isEmpty()) {
@@ -211,11 +248,19 @@ public final class CrashCampaign {
     return engine.begin(IsolationLevel.REPEATABLE_READ, false);
   }
 
+  /** Without gap locks, the workers' disjoint keys never conflict. */
+  private static Transaction beginWriting(PrimaryEngine engine) {
+    return engine.begin(IsolationLevel.READ_COMMITTED, false);
+  }
+
   private void write(PrimaryEngine engine, int worker, Random random, AtomicBoolean over) {
     Outcome<Long> outcome = rows.get(worker);
     for (int i = 0; i < 200 && !over.get(); i++) {
+      if (random.nextInt(8) == 0) {
+        Eviction.evictAll(engine.kernel().pool());
+      }
       TreeMap<Long, Long> next = new TreeMap<>(outcome.acknowledged);
-      Transaction transaction = begin(engine);
+      Transaction transaction = beginWriting(engine);
       Table table = engine.openTable(transaction, SCHEMA, "t");
       for (int j = random.nextInt(5); j >= 0; j--) {
         if (random.nextInt(5) == 0) {
@@ -237,7 +282,7 @@ public final class CrashCampaign {
     }
     if (!over.get()) {
       // Left open: a loser.
-      Transaction open = begin(engine);
+      Transaction open = beginWriting(engine);
       Table table = engine.openTable(open, SCHEMA, "t");
       change(table, open, worker, random, new TreeMap<>(outcome.acknowledged));
     }
@@ -344,7 +389,7 @@ public final class CrashCampaign {
       try {
         Table table = replica.openTable(transaction, SCHEMA, "t");
         TreeMap<Long, Long> found = contents(table, transaction, 0);
-        for (int index = 1; index < 3; index++) {
+        for (int index = 1; index < INDEXES; index++) {
           require(
               contents(table, transaction, index).equals(found), "index %d of a replica", index);
         }
@@ -385,13 +430,13 @@ public final class CrashCampaign {
     return contents;
   }
 
-  private void verify(FaultyFileSystem fileSystem, String where) {
-    PrimaryEngine engine = PrimaryEngine.open(fileSystem, CONFIG);
+  private void verify(FaultyFileSystem fileSystem, EngineConfig config, String where) {
+    PrimaryEngine engine = PrimaryEngine.open(fileSystem, config);
     try {
       Transaction transaction = begin(engine);
       Table table = engine.openTable(transaction, SCHEMA, "t");
       TreeMap<Long, Long> found = contents(table, transaction, 0);
-      for (int index = 1; index < 3; index++) {
+      for (int index = 1; index < INDEXES; index++) {
         require(contents(table, transaction, index).equals(found), "%s: index %d", where, index);
       }
       transaction.rollback();
@@ -415,6 +460,9 @@ public final class CrashCampaign {
       requireSound(engine, where);
       engine.purgeNow();
       requireSound(engine, where + " purged");
+      Map<String, Integer> leaked = engine.unreachablePages();
+      require(leaked.isEmpty(), "%s: leaked pages %s", where, leaked);
+      count(engine, "recovered");
     } finally {
       engine.close();
     }

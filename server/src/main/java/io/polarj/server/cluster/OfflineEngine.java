@@ -74,7 +74,8 @@ public final class OfflineEngine {
       if (!PrimaryEngine.exists(access.fileSystem())) {
         return List.of();
       }
-      PrimaryEngine engine = PrimaryEngine.openHeld(access.fileSystem(), settings.primaryEngine(data));
+      PrimaryEngine engine =
+          PrimaryEngine.openHeld(access.fileSystem(), settings.primaryEngine(data));
       running.push(engine);
       engine.flushBound(FlushBound.NONE);
       engine.purgeBound(() -> Long.MAX_VALUE);

@@ -1,11 +1,11 @@
 package io.polarj.server.config;
 
-import io.polarj.platform.spill.SpillSpace;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.pfs.polarswitch.SwitchSettings;
 import io.polarj.pfs.polarswitch.ring.DaemonSettings;
 import io.polarj.platform.disk.DeviceMode;
 import io.polarj.platform.loop.IdleMode;
+import io.polarj.platform.spill.SpillSpace;
 import io.polarj.polarctrl.state.MoveSettings;
 import io.polarj.storage.raft.RaftSettings;
 import io.polarj.storage.repair.ScrubSettings;
