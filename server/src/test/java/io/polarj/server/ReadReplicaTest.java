@@ -142,6 +142,30 @@ class ReadReplicaTest {
   }
 
   @Test
+  void replicaScansInParallelSpillsAndCanBePreemptedMeanwhile() throws Exception {
+    primary.run(
+        "INSERT INTO a WITH RECURSIVE r (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM r"
+            + " WHERE n < 120) SELECT x.n * 120 + y.n - 119, 1 FROM r x, r y");
+    reader.run("SET polarj_parallel_degree = 3, polarj_work_memory = 10000");
+    assertThat(reader.run("SELECT SUM(v) FROM a")).isEqualTo("14401");
+    assertThat(reader.run("SHOW STATUS LIKE 'Polarj_parallel_parts'")).isNotEqualTo("0");
+    assertThat(reader.run("SELECT COUNT(DISTINCT id) FROM a")).isEqualTo("14401");
+    assertThat(directory.resolve("tmp")).isEmptyDirectory();
+
+    SqlSession gate = onReplica();
+    gate.run("DO GET_LOCK('gate', 0)");
+    var scan =
+        reader.start(
+            "SELECT SUM(IF(id = 9000, GET_LOCK('reached', 0) + GET_LOCK('gate', 600), 0)) FROM a");
+    await().until(() -> gate.run("SELECT IS_USED_LOCK('reached')"), id -> id != null);
+    primary.run("SET polarj_ddl_replica_timeout = 0, polarj_ddl_replica_policy = 'preempt'");
+    primary.run("ALTER TABLE a ADD w INT DEFAULT 7");
+    gate.run("SELECT v FROM b", "DO RELEASE_LOCK('gate')");
+    assertThatThrownBy(scan::join).rootCause().hasMessageContaining("pre-empted");
+    assertThat(reader.run("SELECT MAX(w) FROM a")).isEqualTo("7");
+  }
+
+  @Test
   void killEndsTheWaitForReplicas() throws Exception {
     reader.run("BEGIN", READ_A);
     var drop = onPrimary().start("DROP TABLE a");
