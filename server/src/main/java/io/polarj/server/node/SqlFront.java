@@ -1,7 +1,6 @@
 package io.polarj.server.node;
 
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.platform.clock.SystemClock;
@@ -9,7 +8,7 @@ import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
-import io.polarj.server.config.StartException;
+import io.polarj.server.security.SqlTls;
 import io.polarj.sql.exec.ReplicationSource;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
@@ -24,11 +23,9 @@ import io.polarj.sql.spill.MemoryPool;
 import io.polarj.sql.variable.GlobalVariables;
 import io.polarj.sql.variable.ReplicationVariables;
 import io.polarj.sql.variable.Variables;
-import java.io.File;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLException;
 
 /**
  * The SQL state that a node keeps across role changes: accounts, global variables and the process
@@ -42,6 +39,7 @@ final class SqlFront {
   private final long startedMillis = SystemClock.INSTANCE.wallMillis();
   private final Accounts accounts;
   private final SslContext tls;
+  private final SslContext standbyTls;
   private Member primary;
   private volatile long primaryChangedMillis;
 
@@ -49,7 +47,8 @@ final class SqlFront {
     this.node = node;
     Settings settings = node.settings();
     accounts = Accounts.of(settings.users());
-    tls = tls(settings);
+    tls = SqlTls.forClients(settings);
+    standbyTls = SqlTls.forStandbys(settings);
     globals.define("port", (long) node.spec().port());
     globals.define("server_id", node.serverId(node.spec().number()));
     globals.define("server_uuid", node.serverUuid(node.spec().number()));
@@ -122,6 +121,11 @@ final class SqlFront {
           }
 
           @Override
+          public boolean standbysNeedCertificate() {
+            return standbyTls != null;
+          }
+
+          @Override
           public boolean primaryChangedSince(long millis) {
             return primaryChangedMillis > millis;
           }
@@ -142,20 +146,7 @@ final class SqlFront {
             new SqlEngine(engine, info, MemoryPool.HEAP, node.spillSpace()),
             accounts,
             node.settings().get(Keys.AUTHENTICATION),
-            tls));
-  }
-
-  private static SslContext tls(Settings settings) {
-    String certificate = settings.get(Keys.TLS_CERTIFICATE);
-    if (certificate.isEmpty()) {
-      return null;
-    }
-    try {
-      return SslContextBuilder.forServer(
-              new File(certificate), new File(settings.get(Keys.TLS_KEY)))
-          .build();
-    } catch (SSLException | IllegalArgumentException e) {
-      throw new StartException("settings tls.certificate and tls.key: " + e.getMessage(), e);
-    }
+            tls,
+            standbyTls));
   }
 }

@@ -18,9 +18,8 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.function.Predicate;
-import org.mariadb.jdbc.Configuration;
+import javax.net.ssl.SSLException;
 import org.mariadb.jdbc.Driver;
-import org.mariadb.jdbc.HostAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,12 +32,13 @@ public final class SiteClient implements SourceConnection {
   private static final int ACCESS_DENIED = 1045;
   private static final int UNKNOWN_DATABASE = 1049;
   private static final int WRONG_DATABASE_NAME = 1102;
+  private static final int PRIVILEGE_MISSING = 1227;
   private static final long POLL_MILLIS = 100;
 
   private final Address address;
   private final String user;
   private final String password;
-  private final String certificate;
+  private final SiteTls tls;
   private final Duration timeout;
   private final StandbyChannel channel;
   private Connection connection;
@@ -47,14 +47,14 @@ public final class SiteClient implements SourceConnection {
       Address address,
       String user,
       String password,
-      String certificate,
+      SiteTls tls,
       Duration timeout,
       StandbyChannel channel) {
     this.channel = channel;
     this.address = address;
     this.user = user;
     this.password = password;
-    this.certificate = certificate;
+    this.tls = tls;
     this.timeout = timeout;
   }
 
@@ -70,7 +70,7 @@ public final class SiteClient implements SourceConnection {
         address,
         user,
         password.isEmpty() ? settings.users().getOrDefault(user, "") : password,
-        settings.get(Keys.STANDBY_TLS_CA),
+        new SiteTls(settings.get(Keys.STANDBY_TLS_CA), settings.get(Keys.SECURITY_DIRECTORY)),
         settings.get(Keys.STANDBY_TIMEOUT),
         channel);
   }
@@ -82,11 +82,12 @@ public final class SiteClient implements SourceConnection {
 
   /** A client of the cluster that runs in a data directory. */
   public static SiteClient local(Path data) {
+    Settings settings = Settings.read(data);
     return new SiteClient(
         DataDirectory.readSqlAddress(data),
         "root",
-        Settings.read(data).users().get("root"),
-        "",
+        settings.users().get("root"),
+        new SiteTls("", settings.get(Keys.SECURITY_DIRECTORY)),
         Duration.ofMinutes(5),
         StandbyChannel.CONTROL);
   }
@@ -167,6 +168,15 @@ public final class SiteClient implements SourceConnection {
       return new Rejected(
           message + "; set standby.user and standby.password to an account of " + address, e);
     }
+    if (e.getErrorCode() == PRIVILEGE_MISSING) {
+      return new Rejected(message, e);
+    }
+    if (e.getCause() instanceof SSLException || message.contains("ssl not enabled")) {
+      return new IOException(
+          "no TLS connection to %s (%s); a standby and its source need certificates of the same authority"
+              .formatted(address, message),
+          e);
+    }
     if (e.getErrorCode() == UNKNOWN_DATABASE || e.getErrorCode() == WRONG_DATABASE_NAME) {
       return new Rejected(address + " is not a PolarJ server that supports standbys", e);
     }
@@ -179,13 +189,10 @@ public final class SiteClient implements SourceConnection {
       int millis = Math.toIntExact(timeout.toMillis());
       connection =
           Driver.connect(
-              Configuration.parse("jdbc:mariadb://").toBuilder()
-                  .addresses(HostAddress.from(address.host(), address.port()))
+              tls.options(address)
                   .database(channel.database())
                   .user(user)
                   .password(password)
-                  .sslMode(certificate.isEmpty() ? "disable" : "verify-full")
-                  .serverSslCert(certificate.isEmpty() ? null : certificate)
                   .allowLocalInfile(false)
                   .connectTimeout(millis)
                   .socketTimeout(millis)

@@ -30,7 +30,8 @@ public final class SessionStatements {
       case SessionCommand.Diagnostics show -> diagnostics(show).send(sink);
       case SessionCommand.Maintain maintain ->
           new TableMaintenance(session, engine.engine(), engine.views()).run(maintain, sink);
-      case SessionCommand.Standby request -> StandbyStatement.run(request, engine.server(), sink);
+      case SessionCommand.Standby request ->
+          StandbyStatement.run(request, engine.server(), session.security().tls(), sink);
       case SessionCommand.XaRecover recover ->
           XaStatements.list(session.xa().recover(), recover.hex(), sink);
       default -> {

@@ -3,9 +3,12 @@ package io.polarj.sql.admin;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.SessionCommand;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.ClientTls;
 import java.util.List;
 
 /**
@@ -18,7 +21,14 @@ final class StandbyStatement {
 
   private StandbyStatement() {}
 
-  static void run(SessionCommand.Standby request, ServerInfo server, ResultSink sink) {
+  static void run(
+      SessionCommand.Standby request, ServerInfo server, ClientTls client, ResultSink sink) {
+    if (server.standbysNeedCertificate() && !client.clusterPeer()) {
+      throw new SqlException(
+          SqlError.SPECIFIC_ACCESS_DENIED,
+          "Access denied; a standby of this cluster needs a certificate from its authority (see"
+              + " `polarj certs`), and must not set standby.tls.ca");
+    }
     byte[] reply = server.standbyEndpoint().execute(request.verb(), request.arguments());
     sink.columns(COLUMNS);
     sink.row(new Object[] {reply});

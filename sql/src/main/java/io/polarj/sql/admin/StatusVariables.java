@@ -2,6 +2,7 @@ package io.polarj.sql.admin;
 
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.session.ClientTls;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionServices;
 import java.util.Map;
@@ -41,7 +42,9 @@ public final class StatusVariables {
     sql.engine()
         .purgeStatus()
         .ifPresent(purge -> values.put("Polarj_purge_held_by", purge.holder()));
-    values.put("Ssl_cipher", "");
+    ClientTls tls = global ? ClientTls.NONE : session.security().tls();
+    values.put("Ssl_cipher", tls.cipher());
+    values.put("Ssl_version", tls.protocol());
     ShowTable table = new ShowTable().text("Variable_name", "Value");
     values.forEach((name, value) -> table.row(name, value.toString()));
     return table;

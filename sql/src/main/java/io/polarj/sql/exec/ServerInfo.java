@@ -33,6 +33,11 @@ public interface ServerInfo {
     return StandbyEndpoint.NONE;
   }
 
+  /** Whether only a client with a certificate of the cluster may send standby requests. */
+  default boolean standbysNeedCertificate() {
+    return false;
+  }
+
   /** The node that this node replicates from; empty on a primary. */
   default Optional<ReplicationSource> source() {
     return Optional.empty();

@@ -2,27 +2,33 @@ package io.polarj.sql.protocol;
 
 import io.netty.channel.Channel;
 import io.netty.channel.IoHandlerFactory;
-import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
 import io.polarj.sql.monitor.SessionStatistics;
 import io.polarj.sql.monitor.StatusCounter;
+import io.polarj.sql.session.ClientTls;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 
 /** The packets of a client that is connected to this node. */
 final class DirectPackets implements PacketChannel {
   private final BlockingChannel<PacketFramer.Packet> io;
   private final SessionStatistics statistics;
-  private final SslContext tls;
+  private final ServerContext server;
   private final PacketWriter writer;
   private PacketFramer framer = new PacketFramer(PacketFramer.LOGIN_LIMIT_BYTES);
   private LongSupplier writeTimeoutSeconds = () -> 60;
   private volatile BooleanSupplier drained = () -> false;
 
-  /** {@code tls} is null if the node offers none. The calling thread becomes the owner. */
+  /** The calling thread becomes the owner. */
   DirectPackets(
-      Channel accepted, IoHandlerFactory ioHandlers, SslContext tls, SessionStatistics statistics) {
+      Channel accepted,
+      IoHandlerFactory ioHandlers,
+      ServerContext server,
+      SessionStatistics statistics) {
     this.statistics = statistics;
-    this.tls = tls;
+    this.server = server;
     io =
         new BlockingChannel<>(
             accepted,
@@ -66,7 +72,7 @@ final class DirectPackets implements PacketChannel {
 
   @Override
   public boolean offersTls() {
-    return tls != null;
+    return server.tls() != null;
   }
 
   @Override
@@ -74,7 +80,28 @@ final class DirectPackets implements PacketChannel {
     if (io.channel().pipeline().context(framer) == null) {
       throw new Closed("closed", null);
     }
-    framer = framer.startTls(io.channel().pipeline(), tls);
+    framer = framer.startTls(io.channel().pipeline(), server.newTlsHandler(io.channel().alloc()));
+  }
+
+  @Override
+  public ClientTls tls() {
+    SslHandler handler = io.channel().pipeline().get(SslHandler.class);
+    if (handler == null) {
+      return ClientTls.NONE;
+    }
+    SSLSession session = handler.engine().getSession();
+    return new ClientTls(
+        session.getProtocol(),
+        session.getCipherSuite(),
+        handler.engine().getNeedClientAuth() && isAuthenticated(session));
+  }
+
+  private static boolean isAuthenticated(SSLSession session) {
+    try {
+      return session.getPeerCertificates().length > 0;
+    } catch (SSLPeerUnverifiedException _) {
+      return false;
+    }
   }
 
   @Override

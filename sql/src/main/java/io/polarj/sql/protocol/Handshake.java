@@ -59,6 +59,7 @@ final class Handshake {
     byte[] nonce = Accounts.newNonce();
     greet(nonce);
     Response response = readResponse();
+    session.security().tls(channel.tls());
     logIn(response.user(), AuthPlugin.named(response.plugin()), response.answer(), nonce);
     return new Result(response.capabilities(), response.user(), response.schema());
   }

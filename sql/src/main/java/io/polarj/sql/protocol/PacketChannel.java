@@ -1,5 +1,6 @@
 package io.polarj.sql.protocol;
 
+import io.polarj.sql.session.ClientTls;
 import java.io.IOException;
 import java.util.function.LongSupplier;
 
@@ -36,6 +37,11 @@ interface PacketChannel {
 
   /** Switches to TLS after an SSLRequest. The ClientHello may already be buffered. */
   void startTls() throws Closed;
+
+  /** The TLS session that ends at this node, once a packet has arrived through it. */
+  default ClientTls tls() {
+    return ClientTls.NONE;
+  }
 
   /** Sends what is gathered. */
   void flush();

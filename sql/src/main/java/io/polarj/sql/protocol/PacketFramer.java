@@ -1,6 +1,7 @@
 package io.polarj.sql.protocol;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.ByteToMessageDecoder;
@@ -65,10 +66,14 @@ public final class PacketFramer extends ByteToMessageDecoder {
 
   /** Replaces this framer with a TLS handler and a new framer, which it returns. */
   public PacketFramer startTls(ChannelPipeline pipeline, SslContext tls) {
+    return startTls(pipeline, tls.newHandler(pipeline.channel().alloc()));
+  }
+
+  PacketFramer startTls(ChannelPipeline pipeline, ChannelHandler tls) {
     String name = pipeline.context(this).name();
     PacketFramer next = new PacketFramer(limitBytes);
     pipeline.addAfter(name, null, next);
-    pipeline.addAfter(name, null, tls.newHandler(pipeline.channel().alloc()));
+    pipeline.addAfter(name, null, tls);
     pipeline.remove(name); // passes the buffered bytes to the TLS handler
     return next;
   }

@@ -1,5 +1,8 @@
 package io.polarj.sql.protocol;
 
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.ChannelHandler;
+import io.netty.handler.ssl.SniHandler;
 import io.netty.handler.ssl.SslContext;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.protocol.auth.Accounts;
@@ -8,11 +11,29 @@ import io.polarj.sql.session.SessionServices;
 
 /**
  * What all connections of a node share. {@code tls} null: not offered. {@code defaultPlugin}: the
- * authentication method that the handshake begins with; clients may switch to the other.
+ * authentication method that the handshake begins with; clients may switch to the other. {@code
+ * standbyTls} is the mutual TLS that standbys must use, or null if they need no certificate.
  */
 public record ServerContext(
     SessionServices services,
     SqlEngine engine,
     Accounts accounts,
     AuthPlugin defaultPlugin,
-    SslContext tls) {}
+    SslContext tls,
+    SslContext standbyTls) {
+  public ServerContext(
+      SessionServices services,
+      SqlEngine engine,
+      Accounts accounts,
+      AuthPlugin defaultPlugin,
+      SslContext tls) {
+    this(services, engine, accounts, defaultPlugin, tls, null);
+  }
+
+  /** Creates the handler for a client that has asked for TLS. */
+  ChannelHandler newTlsHandler(ByteBufAllocator allocator) {
+    return standbyTls == null
+        ? tls.newHandler(allocator)
+        : new SniHandler(name -> StandbyChannel.TLS_SERVER_NAME.equals(name) ? standbyTls : tls);
+  }
+}

@@ -14,6 +14,9 @@ public enum StandbyChannel {
   /** Carries administrative requests. */
   CONTROL;
 
+  /** The TLS server name that selects mutual TLS with the cluster's certificates. */
+  public static final String TLS_SERVER_NAME = "standby.polarj.invalid";
+
   /** How many connections past the limit may start a handshake. */
   static final int RESERVED_CONNECTIONS = 64;
 

@@ -26,6 +26,7 @@ public final class SessionSecurity {
   private Set<String> configuredUsers = Set.of();
   private Privileges privileges = Privileges.SYSTEM;
   private long loadedVersion;
+  private ClientTls tls = ClientTls.NONE;
 
   SessionSecurity(Engine engine, SessionVariables variables) {
     this.engine = engine;
@@ -38,6 +39,14 @@ public final class SessionSecurity {
   public void logIn(AccountName account, Set<String> configured) {
     configuredUsers = configured;
     assume(account);
+  }
+
+  public ClientTls tls() {
+    return tls;
+  }
+
+  public void tls(ClientTls established) {
+    tls = established;
   }
 
   /** For a session whose login happened on another node. */
