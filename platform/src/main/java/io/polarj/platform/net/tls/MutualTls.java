@@ -26,6 +26,14 @@ public final class MutualTls {
   public static final String AUTHORITY_FILE = "ca.pem";
   private static final Logger LOG = LoggerFactory.getLogger(MutualTls.class);
 
+  /**
+   * The JDK's AES-GCM is slow until C2 has compiled it, which takes tens of MiB. Roles often run
+   * cold, as in a failover, and ChaCha20 is then several times faster.
+   */
+  private static final String[] CIPHERS = {
+    "TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_128_GCM_SHA256"
+  };
+
   private final Path directory;
   private final KeyManager keys = new RenewableKeys(this::current);
   private final ClusterTrust trust = new ClusterTrust(() -> current().authorities());
@@ -81,6 +89,7 @@ public final class MutualTls {
     SSLEngine engine = context.createSSLEngine();
     engine.setUseClientMode(client);
     engine.setEnabledProtocols(new String[] {"TLSv1.3"});
+    engine.setEnabledCipherSuites(CIPHERS);
     return engine;
   }
 
