@@ -223,6 +223,13 @@ final class ColumnForm {
   }
 
   BigDecimal readDecimal(byte[] source, int offset) {
+    if (width <= Long.BYTES) {
+      long unscaled = (byte) (source[offset] ^ 0x80);
+      for (int i = 1; i < width; i++) {
+        unscaled = unscaled << 8 | (source[offset + i] & 0xff);
+      }
+      return BigDecimal.valueOf(unscaled, type.scale());
+    }
     byte[] bytes = new byte[width];
     System.arraycopy(source, offset, bytes, 0, width);
     bytes[0] ^= (byte) 0x80;

@@ -32,8 +32,13 @@ public final class Comparisons {
     return operator(
         call.getKind(),
         type,
-        type.left().applyTo(operands.get(0)),
-        type.right().applyTo(operands.get(1)));
+        comparand(call, operands, 0, type.left()),
+        comparand(call, operands, 1, type.right()));
+  }
+
+  private static Expr comparand(RexCall call, List<Expr> operands, int index, Converter converter) {
+    return StatementConstant.cacheIfConstant(
+        call.getOperands().get(index), converter.applyTo(operands.get(index)));
   }
 
   /** A comparison of operands that are already converted for {@code type}. */
@@ -81,7 +86,7 @@ public final class Comparisons {
     List<ComparisonType> types =
         ComparisonType.ofList(nodes.getFirst(), nodes.subList(1, nodes.size()));
     Expr[] items = new Expr[types.size()];
-    Arrays.setAll(items, i -> types.get(i).right().applyTo(operands.get(i + 1)));
+    Arrays.setAll(items, i -> comparand(call, operands, i + 1, types.get(i).right()));
     Expr first = operands.getFirst();
     return (row, context) -> {
       Object value = first.eval(row, context);
