@@ -18,13 +18,13 @@ SHOW COLUMNS FROM a LIKE 'n%';
 = n | decimal(10,2) | YES | MUL | 1.50 | 
 SHOW INDEX FROM a;
 =! Table | Non_unique | Key_name | Seq_in_index | Column_name | Collation | Cardinality | Sub_part | Packed | Null | Index_type | Comment | Index_comment | Visible | Expression
-=! a | 0 | PRIMARY | 1 | id | A | NULL | NULL | NULL |  | BTREE |  |  | YES | NULL
-=! a | 0 | u | 1 | n | A | NULL | NULL | NULL | YES | BTREE |  |  | YES | NULL
-=! a | 0 | u | 2 | name | A | NULL | NULL | NULL | YES | BTREE |  |  | YES | NULL
-=! a | 1 | name_idx | 1 | name | A | NULL | NULL | NULL | YES | BTREE |  |  | YES | NULL
+=! a | 0 | PRIMARY | 1 | id | A | 0 | NULL | NULL |  | BTREE |  |  | YES | NULL
+=! a | 0 | u | 1 | n | A | 0 | NULL | NULL | YES | BTREE |  |  | YES | NULL
+=! a | 0 | u | 2 | name | A | 0 | NULL | NULL | YES | BTREE |  |  | YES | NULL
+=! a | 1 | name_idx | 1 | name | A | 0 | NULL | NULL | YES | BTREE |  |  | YES | NULL
 SHOW KEYS FROM a WHERE Key_name = 'PRIMARY';
 =! Table | Non_unique | Key_name | Seq_in_index | Column_name | Collation | Cardinality | Sub_part | Packed | Null | Index_type | Comment | Index_comment | Visible | Expression
-=! a | 0 | PRIMARY | 1 | id | A | NULL | NULL | NULL |  | BTREE |  |  | YES | NULL
+=! a | 0 | PRIMARY | 1 | id | A | 0 | NULL | NULL |  | BTREE |  |  | YES | NULL
 SHOW TABLES;
 = Tables_in_tables
 = a

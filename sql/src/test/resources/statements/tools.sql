@@ -58,7 +58,7 @@ SHOW SLAVE STATUS;
 =! Slave_IO_State | Master_Host | Master_User | Master_Port | Connect_Retry | Master_Log_File | Read_Master_Log_Pos | Relay_Log_File | Relay_Log_Pos | Relay_Master_Log_File | Slave_IO_Running | Slave_SQL_Running | Replicate_Do_DB | Replicate_Ignore_DB | Replicate_Do_Table | Replicate_Ignore_Table | Replicate_Wild_Do_Table | Replicate_Wild_Ignore_Table | Last_Errno | Last_Error | Skip_Counter | Exec_Master_Log_Pos | Relay_Log_Space | Until_Condition | Until_Log_File | Until_Log_Pos | Master_SSL_Allowed | Master_SSL_CA_File | Master_SSL_CA_Path | Master_SSL_Cert | Master_SSL_Cipher | Master_SSL_Key | Seconds_Behind_Master | Master_SSL_Verify_Server_Cert | Last_IO_Errno | Last_IO_Error | Last_SQL_Errno | Last_SQL_Error | Replicate_Ignore_Server_Ids | Master_Server_Id | Master_UUID | Master_Info_File | SQL_Delay | SQL_Remaining_Delay | Slave_SQL_Running_State | Master_Retry_Count | Master_Bind | Last_IO_Error_Timestamp | Last_SQL_Error_Timestamp | Master_SSL_Crl | Master_SSL_Crlpath | Retrieved_Gtid_Set | Executed_Gtid_Set | Auto_Position | Replicate_Rewrite_DB | Channel_Name | Master_TLS_Version | Master_public_key_path | Get_Master_public_key | Network_Namespace
 SHOW TABLE STATUS LIKE 't';
 =! Name | Engine | Version | Row_format | Rows | Avg_row_length | Data_length | Max_data_length | Index_length | Data_free | Auto_increment | Create_time | Update_time | Check_time | Collation | Checksum | Create_options | Comment
-=! t | InnoDB | 10 | Dynamic | NULL | 0 | 0 | 0 | 0 | 0 | NULL | NULL | NULL | NULL | utf8mb4_0900_ai_ci | NULL |  | 
+=! t | InnoDB | 10 | Dynamic | 0 | 0 | 16384 | 0 | 16384 | 0 | NULL | NULL | NULL | NULL | utf8mb4_0900_ai_ci | NULL |  | 
 SHOW FULL TABLES FROM tools WHERE Table_type != 'VIEW';
 = Tables_in_tools | Table_type
 = t | BASE TABLE
@@ -68,15 +68,15 @@ SHOW FULL COLUMNS FROM t;
 =! a | varchar(10) | utf8mb4_0900_ai_ci | YES | MUL | NULL |  | select,insert,update,references | first
 SHOW INDEXES FROM tools.t;
 =! Table | Non_unique | Key_name | Seq_in_index | Column_name | Collation | Cardinality | Sub_part | Packed | Null | Index_type | Comment | Index_comment | Visible | Expression
-=! t | 0 | PRIMARY | 1 | id | A | NULL | NULL | NULL |  | BTREE |  |  | YES | NULL
-=! t | 1 | a_idx | 1 | a | A | NULL | NULL | NULL | YES | BTREE |  |  | YES | NULL
+=! t | 0 | PRIMARY | 1 | id | A | 0 | NULL | NULL |  | BTREE |  |  | YES | NULL
+=! t | 1 | a_idx | 1 | a | A | 0 | NULL | NULL | YES | BTREE |  |  | YES | NULL
 SHOW CREATE TABLE t;
 =! Table | Create Table
 =! t | CREATE TABLE `t` (\n  `id` int NOT NULL,\n  `a` varchar(10) DEFAULT NULL COMMENT 'first',\n  PRIMARY KEY (`id`),\n  KEY `a_idx` (`a`)\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci
 SHOW KEYS FROM t IN tools;
 =! Table | Non_unique | Key_name | Seq_in_index | Column_name | Collation | Cardinality | Sub_part | Packed | Null | Index_type | Comment | Index_comment | Visible | Expression
-=! t | 0 | PRIMARY | 1 | id | A | NULL | NULL | NULL |  | BTREE |  |  | YES | NULL
-=! t | 1 | a_idx | 1 | a | A | NULL | NULL | NULL | YES | BTREE |  |  | YES | NULL
+=! t | 0 | PRIMARY | 1 | id | A | 0 | NULL | NULL |  | BTREE |  |  | YES | NULL
+=! t | 1 | a_idx | 1 | a | A | 0 | NULL | NULL | YES | BTREE |  |  | YES | NULL
 EXPLAIN SELECT * FROM t WHERE id = 1;
 =! id | select_type | table | partitions | type | possible_keys | key | key_len | ref | rows | filtered | Extra
 =! 1 | SIMPLE | t | NULL | const | PRIMARY | PRIMARY | NULL | NULL | 1 | 100 | NULL

@@ -8,6 +8,7 @@ import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.Show;
 import io.polarj.sql.catalog.CharsetListing;
 import io.polarj.sql.catalog.CreateStatements;
+import io.polarj.sql.catalog.ReportedStatistics;
 import io.polarj.sql.catalog.StoredViews;
 import io.polarj.sql.catalog.TableDescription;
 import io.polarj.sql.catalog.TableOptions;
@@ -223,16 +224,17 @@ public final class ShowStatement {
             .number("Checksum")
             .text("Create_options", "Comment");
     for (TableDef definition : sortedTables(schema)) {
+      ReportedStatistics statistics = statistics(definition);
       table.row(
           definition.name(),
           "InnoDB",
           10L,
           TableOptions.rowFormat(definition),
-          null,
+          statistics.rows(),
+          statistics.averageRowBytes(),
+          statistics.dataBytes(),
           0L,
-          0L,
-          0L,
-          0L,
+          statistics.indexBytes(),
           0L,
           session.services().engine().nextAutoIncrement(definition).orElse(null),
           null,
@@ -244,6 +246,10 @@ public final class ShowStatement {
           definition.options().getOrDefault("COMMENT", ""));
     }
     return table;
+  }
+
+  private ReportedStatistics statistics(TableDef table) {
+    return new ReportedStatistics(session.services().engine().statistics(), table);
   }
 
   private ShowTable columns(boolean full) {
@@ -278,7 +284,7 @@ public final class ShowStatement {
             .number("Cardinality", "Sub_part")
             .text("Packed", "Null", "Index_type", "Comment", "Index_comment", "Visible")
             .text("Expression");
-    for (Object[] row : TableDescription.indexes(definition)) {
+    for (Object[] row : TableDescription.indexes(definition, statistics(definition))) {
       table.row(row);
     }
     return table;

@@ -26,9 +26,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * ANALYZE, CHECK and OPTIMIZE TABLE. Statistics are kept up to date by themselves, so ANALYZE only
- * looks the tables up; CHECK reads every index to its end and compares how many rows they have;
- * OPTIMIZE writes the table anew. One use.
+ * ANALYZE, CHECK and OPTIMIZE TABLE. ANALYZE stores new statistics; CHECK reads every index to its
+ * end and compares their row counts; OPTIMIZE rebuilds the table. One use.
  */
 final class TableMaintenance {
   private static final int WAIT_SECONDS = 60;
@@ -85,6 +84,15 @@ final class TableMaintenance {
             "Index '"
                 + index.name()
                 + "' has key version 1. Rebuild it with ALTER TABLE ... FORCE.");
+      }
+    } else if (operation.equals("ANALYZE")) {
+      if (table.temporary()) {
+        result.row(full, named, "note", "Temporary tables have no stored statistics");
+      } else if (session.refusesWrites() || engine.readOnly()) {
+        result.row(
+            full, named, "note", "Statistics come from the primary; run ANALYZE TABLE there");
+      } else {
+        engine.statistics().analyze(NamedTables.open(table, session));
       }
     } else if (operation.equals("OPTIMIZE") && !table.temporary()) {
       if (session.refusesWrites()) {

@@ -2,6 +2,7 @@ package io.polarj.sql.catalog;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.Statistics;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
@@ -174,6 +175,8 @@ final class CatalogViews {
     List<Object[]> rows = new ArrayList<>();
     eachTable((table, virtual) -> {
       Map<String, String> options = table.options();
+      ReportedStatistics sizes =
+          new ReportedStatistics(virtual ? Statistics.NONE : engine.statistics(), table);
       rows.add(
           new Object[] {
             CATALOG,
@@ -183,11 +186,11 @@ final class CatalogViews {
             virtual ? null : "InnoDB",
             10L,
             virtual ? null : TableOptions.rowFormat(table),
-            virtual ? 0L : null,
+            sizes.rows(),
+            sizes.averageRowBytes(),
+            virtual ? 0L : sizes.dataBytes(),
             0L,
-            0L,
-            0L,
-            0L,
+            sizes.indexBytes(),
             0L,
             engine.nextAutoIncrement(table).orElse(null),
             null,
@@ -275,7 +278,7 @@ final class CatalogViews {
             position + 1L,
             column.hidden() ? null : column.name(),
             index.kind() == IndexKind.FULLTEXT ? null : part.descending() ? "D" : "A",
-            null,
+            new ReportedStatistics(engine.statistics(), table).cardinality(index, position),
             part.prefixLength() > 0 ? (Long) (long) part.prefixLength() : null,
             null,
             column.nullable() ? "YES" : "",

@@ -144,7 +144,7 @@ public final class TableDescription {
   }
 
   /** Rows of SHOW INDEX, in its 15 columns. */
-  public static List<Object[]> indexes(TableDef table) {
+  public static List<Object[]> indexes(TableDef table, ReportedStatistics statistics) {
     List<Object[]> rows = new ArrayList<>();
     for (IndexDef index : orderedIndexes(table)) {
       for (int i = 0; i < index.columns().size(); i++) {
@@ -158,7 +158,7 @@ public final class TableDescription {
               i + 1L,
               column.hidden() ? null : column.name(),
               index.kind() == IndexKind.FULLTEXT ? null : part.descending() ? "D" : "A",
-              null,
+              statistics.cardinality(index, i),
               part.prefixLength() > 0 ? (long) part.prefixLength() : null,
               null,
               column.nullable() ? "YES" : "",

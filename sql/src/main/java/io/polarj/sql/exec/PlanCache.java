@@ -27,8 +27,9 @@ final class PlanCache {
 
   StatementPlan get(PlanKey key) {
     StatementPlan plan = plans.getIfPresent(key);
-    (plan == null ? misses : hits).increment();
-    return plan;
+    boolean usable = plan != null && plan.basis().statistics().current();
+    (usable ? hits : misses).increment();
+    return usable ? plan : null;
   }
 
   void put(PlanKey key, StatementPlan plan) {

@@ -68,6 +68,7 @@ final class PreparedStatementPlan implements PreparedPlan {
     return plan != null
             && plan.basis().cacheable()
             && plan.basis().catalogVersion() == catalogVersion
+            && plan.basis().statistics().current()
             && planKey.equals(sessionKey)
             && PlanKey.same(types, parameters)
         ? plan

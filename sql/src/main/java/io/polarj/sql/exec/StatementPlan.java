@@ -2,6 +2,7 @@ package io.polarj.sql.exec;
 
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.plan.StatisticsUsed;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import java.util.List;
@@ -14,7 +15,11 @@ import java.util.Set;
 interface StatementPlan {
   /** What every plan knows. {@code tables} are opened in this order for an execution. */
   record Basis(
-      long catalogVersion, List<TableDef> tables, Set<Long> tablesForUpdate, boolean cacheable) {}
+      long catalogVersion,
+      StatisticsUsed statistics,
+      List<TableDef> tables,
+      Set<Long> tablesForUpdate,
+      boolean cacheable) {}
 
   Basis basis();
 

@@ -112,6 +112,7 @@ final class StatementPlanner {
       BoundStatement bound, PlanContext context, long catalogVersion) {
     return new StatementPlan.Basis(
         catalogVersion,
+        context.statisticsUsed(),
         context.tables(),
         bound.tablesForUpdate(),
         bound.cacheable() && context.reusable());

@@ -1,7 +1,7 @@
 package io.polarj.sql.expr;
 
-import java.util.Objects;
 import io.polarj.sql.program.ProgramOperator;
+import java.util.Objects;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexLiteral;
@@ -38,7 +38,8 @@ final class StatementConstant implements Expr {
 
   private static boolean isStable(RexCall call) {
     return switch (call.getOperator()) {
-      case MySqlFunction function -> function.def().stable() || TemporalFunctions.isNow(function.def());
+      case MySqlFunction function ->
+          function.def().stable() || TemporalFunctions.isNow(function.def());
       case MatchFunction _, ProgramOperator _ -> false;
       default -> call.getOperator().isDeterministic();
     };
@@ -46,7 +47,9 @@ final class StatementConstant implements Expr {
 
   @Override
   public Object eval(Object[] row, EvalContext context) {
-    Object value = context.state(this, Object.class, () -> Objects.requireNonNullElse(expr.eval(row, context), NULL));
+    Object value =
+        context.state(
+            this, Object.class, () -> Objects.requireNonNullElse(expr.eval(row, context), NULL));
     return value == NULL ? null : value;
   }
 }

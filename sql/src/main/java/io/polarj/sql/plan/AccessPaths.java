@@ -8,14 +8,19 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.operator.KeyConversion;
 import io.polarj.sql.operator.KeyPlan;
+import io.polarj.sql.operator.ValueOrder;
 import io.polarj.sql.validate.PolarTable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
@@ -49,7 +54,7 @@ final class AccessPaths {
   private final TableDef def;
   private final int offset;
   private final List<ColumnType> types;
-  private final TableStatistics statistics;
+  private final TableEstimates statistics;
   private final PlanContext context;
   private final Compilation compilation;
 
@@ -63,7 +68,7 @@ final class AccessPaths {
     this.types = def.columns().stream().map(ColumnDef::type).toList();
     this.context = context;
     this.compilation = compilation;
-    this.statistics = context.statistics(def);
+    this.statistics = context.estimates(def);
   }
 
   ReadMode mode() {
@@ -78,7 +83,7 @@ final class AccessPaths {
     return updates;
   }
 
-  TableStatistics statistics() {
+  TableEstimates statistics() {
     return statistics;
   }
 
@@ -226,7 +231,7 @@ final class AccessPaths {
         point ? 1 : keyed ? estimate(index, equalities, low, high, notNull) : statistics.rows();
     boolean locksTable = locks() && !keyed;
     double priced = locksTable ? scanned + LOCKED_TABLE_ROWS : scanned;
-    double rows = Math.max(point ? 1 : 0.1, priced * Conditions.selectivity(rest));
+    double rows = Math.max(point ? 1 : 0.1, priced * selectivity(rest, equalities, low, high));
     ImmutableBitSet read = needed.union(columns(rest));
     boolean covering = index.primary() || covers(index, read);
     double perRow = index.primary() ? 1 : covering ? INDEX_ENTRY_COST : 1 + LOOKUP_COST;
@@ -249,6 +254,15 @@ final class AccessPaths {
         rows,
         cost,
         null);
+  }
+
+  /** A condition that is checked again after it has narrowed the range counts only once. */
+  private double selectivity(List<RexNode> rest, List<Sarg> equalities, Sarg low, Sarg high) {
+    List<RexNode> filters = new ArrayList<>(rest);
+    Stream.concat(equalities.stream(), Stream.of(low, high))
+        .filter(Objects::nonNull)
+        .forEach(sarg -> filters.remove(sarg.origin()));
+    return statistics.selectivity(filters, offset, compilation);
   }
 
   /** Whether the column surely has one value only. */
@@ -454,9 +468,27 @@ final class AccessPaths {
   }
 
   private KeyPlan.Bound bound(Sarg sarg) {
-    return sarg == null
-        ? null
-        : new KeyPlan.Bound(value(sarg.values().getFirst()), sarg.inclusive());
+    if (sarg == null) {
+      return null;
+    }
+    List<KeyPlan.Value> values = sarg.values().stream().map(this::value).toList();
+    return new KeyPlan.Bound(
+        values.size() == 1 ? values.getFirst() : loosest(values, sarg.kind() == Sarg.Kind.LOW),
+        sarg.inclusive());
+  }
+
+  /** The lowest or highest bound of the branches of an OR. A branch with NULL matches no row. */
+  private static KeyPlan.Value loosest(List<KeyPlan.Value> bounds, boolean lowest) {
+    KeyConversion conversion = bounds.getFirst().conversion();
+    ValueOrder order = ValueOrder.of(conversion.comparison());
+    Expr loosest =
+        (row, execution) ->
+            bounds.stream()
+                .map(bound -> bound.expr().eval(row, execution))
+                .filter(Objects::nonNull)
+                .min(lowest ? order : order.reversed())
+                .orElse(null);
+    return new KeyPlan.Value(loosest, conversion, false);
   }
 
   private KeyPlan.Value value(Sarg.Value value) {

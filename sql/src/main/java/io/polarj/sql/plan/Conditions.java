@@ -12,7 +12,10 @@ import org.apache.calcite.sql.SqlKind;
 final class Conditions {
   private Conditions() {}
 
-  /** The parts joined by AND, in order; without those that are always true. */
+  /**
+   * The parts joined by AND, in order; without those that are always true. Conditions that all
+   * branches of an OR share become parts of their own.
+   */
   static List<RexNode> split(RexNode condition) {
     List<RexNode> parts = new ArrayList<>();
     split(condition, parts);
@@ -22,6 +25,8 @@ final class Conditions {
   private static void split(RexNode condition, List<RexNode> parts) {
     if (condition.isA(SqlKind.AND)) {
       ((RexCall) condition).getOperands().forEach(operand -> split(operand, parts));
+    } else if (condition.isA(SqlKind.OR)) {
+      parts.addAll(Disjunctions.factored((RexCall) condition));
     } else if (!condition.isAlwaysTrue()) {
       parts.add(condition);
     }

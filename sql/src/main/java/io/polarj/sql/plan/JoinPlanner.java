@@ -14,6 +14,7 @@ import io.polarj.sql.operator.ValueOrder;
 import io.polarj.sql.validate.PolarTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalDouble;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
@@ -46,6 +47,7 @@ final class JoinPlanner {
   }
 
   private final QueryPlanner planner;
+  private final List<Leaf> leaves = new ArrayList<>();
 
   JoinPlanner(QueryPlanner planner) {
     this.planner = planner;
@@ -61,9 +63,11 @@ final class JoinPlanner {
   }
 
   private Planned inner(Join join, Request request) {
-    List<Leaf> leaves = new ArrayList<>();
     List<RexNode> conditions = new ArrayList<>(request.conditions());
-    flatten(join, join.getRowType(), 0, leaves, conditions);
+    flatten(join, join.getRowType(), 0, conditions);
+    for (Leaf leaf : leaves) {
+      conditions.addAll(implied(conditions, leaf));
+    }
     int width = join.getRowType().getFieldCount();
     List<RexNode> fixed = new ArrayList<>();
     List<RexNode> placed = new ArrayList<>();
@@ -80,25 +84,35 @@ final class JoinPlanner {
     return planner.filtered(new JoinOrder(this, planner, leaves, width, inner).plan(), fixed);
   }
 
-  private void flatten(
-      RelNode rel, RelDataType row, int offset, List<Leaf> leaves, List<RexNode> conditions) {
+  private void flatten(RelNode rel, RelDataType row, int offset, List<RexNode> conditions) {
     if (rel instanceof Join join && join.getJoinType() == JoinRelType.INNER) {
-      flatten(join.getLeft(), row, offset, leaves, conditions);
+      flatten(join.getLeft(), row, offset, conditions);
       flatten(
-          join.getRight(),
-          row,
-          offset + join.getLeft().getRowType().getFieldCount(),
-          leaves,
-          conditions);
+          join.getRight(), row, offset + join.getLeft().getRowType().getFieldCount(), conditions);
       conditions.addAll(MovedFields.shifted(join, row, offset));
     } else if (rel instanceof Filter filter
         && Conditions.split(filter.getCondition()).stream()
             .noneMatch(c -> planner.compilation().references(c).correlated())) {
       conditions.addAll(Conditions.shift(Conditions.split(filter.getCondition()), offset));
-      flatten(filter.getInput(), row, offset, leaves, conditions);
+      flatten(filter.getInput(), row, offset, conditions);
     } else {
       leaves.add(new Leaf(rel, offset, rel.getRowType().getFieldCount()));
     }
+  }
+
+  /** The conditions on one input that follow from ORs over several inputs. */
+  private List<RexNode> implied(List<RexNode> conditions, Leaf leaf) {
+    List<RexNode> implied = new ArrayList<>();
+    for (RexNode condition : conditions) {
+      if (condition.isA(SqlKind.OR)
+          && !leaf.fields().contains(planner.compilation().references(condition).fields())) {
+        RexNode own = Disjunctions.implied(condition, leaf.fields());
+        if (own != null) {
+          implied.addAll(Conditions.split(own));
+        }
+      }
+    }
+    return implied;
   }
 
   /** The input below its filters, whose conditions are added to those of the joined row. */
@@ -204,6 +218,9 @@ final class JoinPlanner {
     Leaf left = unfiltered(new Leaf(leftRel, 0, leftWidth), leftOnly);
     // A condition on the right side alone is the same in ON.
     Leaf right = unfiltered(new Leaf(rightRel, leftWidth, width - leftWidth), on);
+    leaves.addAll(List.of(left, right));
+    on.addAll(implied(on, right));
+    leftOnly.addAll(implied(request.conditions(), left));
     List<RexNode> above = new ArrayList<>();
     for (RexNode condition : request.conditions()) {
       References references = planner.compilation().references(condition);
@@ -294,7 +311,11 @@ final class JoinPlanner {
     }
     boolean hashed = both.stream().anyMatch(c -> hashKey(c, known, right) != null);
     double matches = ownRows * Conditions.selectivity(both);
-    if (lookup != null && lookup.keyed()) {
+    OptionalDouble selectivity =
+        new JoinEstimates(planner.context(), leaves).selectivity(both, right);
+    if (selectivity.isPresent()) {
+      matches = ownRows * selectivity.getAsDouble();
+    } else if (lookup != null && lookup.keyed()) {
       matches = Math.min(matches, lookup.rows());
     } else if (hashed) {
       matches = Math.min(matches, Math.max(1, ownRows / 10));

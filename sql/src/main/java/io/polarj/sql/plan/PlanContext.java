@@ -2,6 +2,7 @@ package io.polarj.sql.plan;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.Row;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.TableDef;
@@ -30,7 +31,7 @@ public final class PlanContext {
   private final Function<TableDef, VirtualScanNode> virtualTables;
   private final List<TableDef> tables = new ArrayList<>();
   private final List<Table> opened = new ArrayList<>();
-  private final Map<Integer, TableStatistics> statistics = new HashMap<>();
+  private final Map<Integer, TableEstimates> estimates = new HashMap<>();
   private final ScanLocking locking;
   private final Engine engine;
   private boolean keysFirst;
@@ -72,9 +73,19 @@ public final class PlanContext {
     return tables.size() - 1;
   }
 
-  TableStatistics statistics(TableDef def) {
-    return statistics.computeIfAbsent(
-        ordinal(def), ordinal -> new TableStatistics(this, opened.get(ordinal)));
+  TableEstimates estimates(TableDef def) {
+    return estimates.computeIfAbsent(
+        ordinal(def),
+        ordinal -> new TableEstimates(this, opened.get(ordinal), engine.statistics().of(def)));
+  }
+
+  List<Row> sample(Table table) {
+    return engine.statistics().sample(table);
+  }
+
+  public StatisticsUsed statisticsUsed() {
+    return new StatisticsUsed(
+        engine.statistics(), estimates.values().stream().map(TableEstimates::basis).toList());
   }
 
   VirtualScanNode virtualTable(TableDef def) {

@@ -4,7 +4,10 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.expr.ComparisonType;
 import io.polarj.sql.operator.KeyConversion;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
@@ -15,8 +18,8 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /**
  * A condition on one column that an index can answer: the column equals one of {@code values}, or
- * lies above or below the one. {@code origin} is the condition it comes from, which need not be
- * evaluated again if {@code exact}.
+ * lies above or below at least one. {@code origin} is the condition it comes from, which need not
+ * be evaluated again if {@code exact}.
  */
 record Sarg(
     int column,
@@ -41,6 +44,8 @@ record Sarg(
 
   /** The conditions on columns of a table that stands at an offset in the row. */
   static final class Finder {
+    private record Restriction(int column, Kind kind) {}
+
     private static final String IN_LIST = "$IN";
     private final int offset;
     private final List<ColumnType> columns;
@@ -60,6 +65,8 @@ record Sarg(
       for (RexNode condition : conditions) {
         find(condition, condition, found);
       }
+      // A path uses the first bound of a column, and one derived from an OR is usually the loosest.
+      found.sort(Comparator.comparing(sarg -> sarg.origin.isA(SqlKind.OR)));
       return found;
     }
 
@@ -172,31 +179,53 @@ record Sarg(
       found.add(new Sarg(column, Kind.EQUAL, items, true, origin, exact));
     }
 
-    /** {@code a = 1 OR a = 2 OR a IN (3, 4)}. */
+    /**
+     * Finds the columns that every branch restricts in the same way. The result is exact only for a
+     * list of equalities, such as {@code a = 1 OR a IN (3, 4)}.
+     */
     private void or(RexCall call, RexNode origin, List<Sarg> found) {
-      List<Value> values = new ArrayList<>();
-      int column = -1;
+      Map<Restriction, List<Value>> common = null;
       boolean exact = origin == call;
       for (RexNode operand : call.getOperands()) {
-        List<Sarg> inner = new ArrayList<>();
-        if (operand.isA(SqlKind.EQUALS)
-            || operand.isA(SqlKind.IN)
-            || operand.isA(SqlKind.OTHER_FUNCTION)
-            || operand.isA(SqlKind.OR)) {
-          find(operand, operand, inner);
+        List<Sarg> inner = find(Disjunctions.flatten(operand, SqlKind.AND));
+        exact &= !operand.isA(SqlKind.AND) && inner.size() == 1 && inner.getFirst().exact;
+        Map<Restriction, List<Value>> branch = new LinkedHashMap<>();
+        inner.stream()
+            .filter(
+                sarg -> sarg.kind == Kind.EQUAL || sarg.kind == Kind.LOW || sarg.kind == Kind.HIGH)
+            .forEach(sarg ->
+                branch.putIfAbsent(
+                    new Restriction(sarg.column, sarg.kind), new ArrayList<>(sarg.values)));
+        if (common == null) {
+          common = branch;
+        } else {
+          common.keySet().retainAll(branch.keySet());
+          common.forEach((restriction, values) -> values.addAll(branch.get(restriction)));
         }
-        if (inner.size() != 1
-            || inner.get(0).kind != Kind.EQUAL
-            || (column >= 0 && inner.get(0).column != column)) {
+        if (common.isEmpty()) {
           return;
         }
-        column = inner.get(0).column;
-        exact &= inner.get(0).exact;
-        values.addAll(inner.get(0).values);
       }
-      if (column >= 0) {
-        found.add(new Sarg(column, Kind.EQUAL, List.copyOf(values), true, origin, exact));
+      for (Map.Entry<Restriction, List<Value>> entry : common.entrySet()) {
+        Kind kind = entry.getKey().kind;
+        List<Value> values = List.copyOf(entry.getValue());
+        if (kind == Kind.EQUAL || comparable(values)) {
+          found.add(
+              new Sarg(
+                  entry.getKey().column, kind, values, true, origin, exact && kind == Kind.EQUAL));
+        }
       }
+    }
+
+    /** Whether the converted values can be compared with each other. */
+    private static boolean comparable(List<Value> values) {
+      ComparisonType first = values.getFirst().conversion.comparison();
+      return values.stream()
+          .map(value -> value.conversion.comparison())
+          .allMatch(type ->
+              type.domain() == first.domain()
+                  && type.collation() == first.collation()
+                  && type.hashable());
     }
 
     private int column(RexNode node) {

@@ -1,0 +1,233 @@
+package io.polarj.engine.instance;
+
+import static io.polarj.engine.instance.Fixture.SCHEMA;
+import static io.polarj.engine.instance.Fixture.TABLE;
+import static io.polarj.engine.instance.Fixture.begin;
+import static io.polarj.engine.instance.Fixture.delete;
+import static io.polarj.engine.instance.Fixture.insert;
+import static io.polarj.engine.instance.Fixture.open;
+import static io.polarj.engine.instance.Fixture.run;
+import static io.polarj.engine.instance.Fixture.setN;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.TableStatistics;
+import io.polarj.engine.api.Transaction;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.pfs.local.LocalFileSystem;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StatisticsTest {
+  private static final long MINUTE_MILLIS = 60_000;
+
+  @TempDir Path directory;
+  private PrimaryEngine primary;
+
+  @BeforeEach
+  void create() throws Exception {
+    primary = PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
+    Fixture.createTable(primary);
+  }
+
+  @AfterEach
+  void close() {
+    primary.flushBound(() -> Long.MAX_VALUE);
+    primary.close();
+  }
+
+  private void load(long from, long to, long distinct, int width) {
+    run(
+        primary,
+        t -> {
+          for (long id = from; id < to; id++) {
+            insert(primary, t, id, id % distinct, id + "x".repeat(width));
+          }
+        });
+  }
+
+  private TableDef table() {
+    return primary.catalog().table(SCHEMA, TABLE);
+  }
+
+  private TableStatistics stored(Engine engine) {
+    return engine.statistics().of(table());
+  }
+
+  private TableStatistics analyze() {
+    run(primary, t -> assertThat(primary.statistics().analyze(open(primary, t))).isTrue());
+    return stored(primary);
+  }
+
+  private long distinctKeys(TableStatistics statistics, int index) {
+    return statistics.distinctKeys(table().indexes().get(index), 1).orElseThrow();
+  }
+
+  private void refresh(long millisAfterSample) {
+    long sampled = stored(primary) == null ? 0 : stored(primary).sampledMillis();
+    primary.statisticsRefresher().refresh(true, sampled + millisAfterSample);
+  }
+
+  @Test
+  void smallTableIsCountedExactlyWithoutItsDeletedRows() {
+    load(0, 3000, 7, 20);
+    primary.purgeBound(() -> 0);
+    run(primary, t -> delete(primary, t, 5));
+    TableStatistics statistics = analyze();
+    assertThat(statistics.rows()).isEqualTo(2999);
+    assertThat(statistics.distinctValues()).containsExactly(2999L, 7L, 2999L);
+    assertThat(distinctKeys(statistics, 0)).isEqualTo(2999);
+    assertThat(distinctKeys(statistics, 1)).isEqualTo(7);
+    run(
+        primary,
+        t ->
+            assertThat(primary.statistics().sample(open(primary, t)))
+                .hasSizeBetween(500, 513)
+                .allMatch(row -> row.getLong(1) == row.getLong(0) % 7));
+  }
+
+  @Test
+  void largeTableIsEstimatedFromFewPages() {
+    load(0, 20_000, 1000, 300);
+    long before = primary.status().counters().get("Innodb_buffer_pool_read_requests");
+    TableStatistics statistics = analyze();
+    long pageReads = primary.status().counters().get("Innodb_buffer_pool_read_requests") - before;
+    assertThat(pageReads).isLessThan(1000);
+    assertThat(statistics.rows()).isCloseTo(20_000L, withinPercentage(10));
+    assertThat(distinctKeys(statistics, 1)).isCloseTo(1000L, withinPercentage(10));
+    assertThat(distinctKeys(statistics, 2)).isEqualTo(statistics.rows());
+    assertThat(statistics.distinctValues().get(0)).isCloseTo(20_000L, withinPercentage(10));
+    assertThat(statistics.distinctValues().get(1)).isBetween(500L, 2000L);
+    assertThat(statistics.indexes().get(table().primary().id()).bytes())
+        .isBetween(20_000L * 300, 20_000L * 800);
+  }
+
+  @Test
+  void rowsInOverflowPagesCountButAreNotSampled() {
+    primary.dropIndex(SCHEMA, TABLE, "by_u", 1);
+    load(0, 10, 2, 50_000);
+    TableStatistics statistics = analyze();
+    assertThat(statistics.rows()).isEqualTo(10);
+    assertThat(statistics.indexes().get(table().primary().id()).bytes()).isGreaterThan(500_000);
+    assertThat(statistics.distinctValues(table(), 1)).isEmpty();
+    assertThat(distinctKeys(statistics, 1)).isEqualTo(2);
+  }
+
+  @Test
+  void statisticsSurviveACrash() throws Exception {
+    load(0, 100, 7, 0);
+    TableStatistics statistics = analyze();
+    primary.abandon();
+    primary = PrimaryEngine.open(new LocalFileSystem(directory, false), EngineConfig.small());
+    assertThat(stored(primary)).isEqualTo(statistics);
+    run(primary, t -> assertThat(primary.statistics().sample(open(primary, t))).hasSize(100));
+  }
+
+  @Test
+  void replicaFollowsWhileReadersAndWritersStayOpen() throws Exception {
+    load(0, 100, 7, 0);
+    TableStatistics first = analyze();
+    primary.redoRetention(() -> 0);
+    try (ReplicaEngine replica =
+        ReplicaEngine.open(new LocalFileSystem(directory, true), EngineConfig.small())) {
+      primary.flushBound(replica::appliedLsn);
+      primary.kernel().takeCheckpoint();
+      primary.kernel().waitDurable(primary.kernel().newestLsn());
+      replica.applyTo(primary.kernel().durableLsn());
+      replica.serve();
+      assertThat(stored(replica)).isEqualTo(first);
+
+      load(100, 150, 7, 0);
+      Transaction writer = begin(primary);
+      setN(primary, writer, 1, 2L);
+      Transaction reader = begin(replica);
+      assertThat(replica.statistics().analyze(open(replica, reader))).isFalse();
+      long catalogVersion = replica.catalog().version();
+      TableStatistics second = analyze();
+      replica.applyTo(primary.kernel().durableLsn());
+      assertThat(second.rows()).isEqualTo(150);
+      assertThat(stored(replica)).isEqualTo(second);
+      assertThat(replica.statistics().sample(open(replica, reader))).hasSize(150);
+      assertThat(replica.catalog().version()).isEqualTo(catalogVersion);
+      reader.commit();
+      writer.commit();
+    }
+  }
+
+  @Test
+  void refreshFollowsGrowthAtOnceAndOtherChangesAfterAMinute() {
+    load(0, 1000, 7, 0);
+    refresh(0);
+    TableStatistics first = stored(primary);
+    assertThat(first.rows()).isEqualTo(1000);
+
+    load(1000, 1100, 7, 0);
+    refresh(MINUTE_MILLIS);
+    assertThat(stored(primary)).isSameAs(first);
+    run(primary, t -> setN(primary, t, 1, 99L));
+    refresh(MINUTE_MILLIS - 1);
+    assertThat(stored(primary)).isSameAs(first);
+    refresh(MINUTE_MILLIS);
+    assertThat(distinctKeys(stored(primary), 1)).isEqualTo(8);
+
+    load(1100, 2000, 7, 0);
+    refresh(0);
+    TableStatistics last = stored(primary);
+    assertThat(last.rows()).isEqualTo(2000);
+    refresh(MINUTE_MILLIS);
+    assertThat(stored(primary)).isSameAs(last);
+  }
+
+  @Test
+  void ddlDiscardsColumnStatisticsUntilTheNextRefresh() {
+    load(0, 100, 7, 0);
+    analyze();
+    primary.dropIndex(SCHEMA, TABLE, "by_u", 1);
+    assertThat(stored(primary).distinctValues(table(), 1)).isEmpty();
+    assertThat(distinctKeys(stored(primary), 1)).isEqualTo(7);
+    run(primary, t -> assertThat(primary.statistics().sample(open(primary, t))).isEmpty());
+    refresh(0);
+    assertThat(stored(primary).distinctValues(table(), 1)).hasValue(7);
+  }
+
+  @Test
+  void refreshSkipsALockedTable() {
+    Transaction holder = begin(primary);
+    primary.lockTable(holder, SCHEMA, TABLE, true);
+    refresh(0);
+    assertThat(stored(primary)).isNull();
+    holder.commit();
+    refresh(0);
+    assertThat(stored(primary)).isNotNull();
+  }
+
+  @Test
+  void tableOptionOverridesTheDefault() {
+    TableDef on =
+        primary.createTable(Fixture.table("on").withOptions(Map.of("STATS_AUTO_RECALC", "1")));
+    TableDef off =
+        primary.createTable(Fixture.table("off").withOptions(Map.of("STATS_AUTO_RECALC", "0")));
+    primary.statisticsRefresher().refresh(false, 0);
+    assertThat(primary.statistics().of(on)).isNotNull();
+    assertThat(stored(primary)).isNull();
+    refresh(0);
+    assertThat(stored(primary)).isNotNull();
+    assertThat(primary.statistics().of(off)).isNull();
+  }
+
+  @Test
+  void refreshRemovesTheStatisticsOfADroppedTable() throws Exception {
+    analyze();
+    TableDef dropped = table();
+    primary.dropTable(SCHEMA, TABLE, 1);
+    primary.statisticsRefresher().refresh(false, 0);
+    primary.close();
+    primary = PrimaryEngine.open(new LocalFileSystem(directory, false), EngineConfig.small());
+    assertThat(primary.statistics().of(dropped)).isNull();
+  }
+}

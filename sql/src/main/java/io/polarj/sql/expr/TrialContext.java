@@ -1,0 +1,23 @@
+package io.polarj.sql.expr;
+
+import io.polarj.sql.error.SqlError;
+
+/** Evaluates with a statement's parameters, but throws instead of adding to its warnings. */
+public final class TrialContext extends EvalContext {
+  private final EvalContext statement;
+
+  public TrialContext(EvalContext statement) {
+    super(null, statement.session());
+    this.statement = statement;
+  }
+
+  @Override
+  public Object parameter(int index) {
+    return statement.parameter(index);
+  }
+
+  @Override
+  void lost(SqlError error, Object... arguments) {
+    throw error.with(arguments);
+  }
+}

@@ -1,0 +1,58 @@
+package io.polarj.sql.plan;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.util.ImmutableBitSet;
+
+/**
+ * Estimates the selectivity of a join from the distinct values of its key columns. It assumes that
+ * every key of the side with fewer distinct keys occurs on the other side.
+ */
+record JoinEstimates(PlanContext context, List<JoinPlanner.Leaf> leaves) {
+  /**
+   * The fraction of row pairs that satisfy the conditions between {@code right} and the earlier
+   * inputs. Empty unless they have an equality of columns for which statistics exist.
+   */
+  OptionalDouble selectivity(List<RexNode> conditions, JoinPlanner.Leaf right) {
+    Map<Integer, Integer> partners = new HashMap<>();
+    List<RexNode> others = new ArrayList<>();
+    for (RexNode condition : conditions) {
+      if (condition.isA(SqlKind.EQUALS)
+          && ((RexCall) condition).getOperands().get(0) instanceof RexInputRef a
+          && ((RexCall) condition).getOperands().get(1) instanceof RexInputRef b
+          && right.fields().get(a.getIndex()) != right.fields().get(b.getIndex())) {
+        boolean firstIsRight = right.fields().get(a.getIndex());
+        partners.putIfAbsent((firstIsRight ? a : b).getIndex(), (firstIsRight ? b : a).getIndex());
+      } else {
+        others.add(condition);
+      }
+    }
+    double keys =
+        Math.max(
+            distinct(ImmutableBitSet.of(partners.keySet())),
+            distinct(ImmutableBitSet.of(partners.values())));
+    return partners.isEmpty() || keys == 0
+        ? OptionalDouble.empty()
+        : OptionalDouble.of(Conditions.selectivity(others) / keys);
+  }
+
+  /** The number of distinct combinations of the fields, or 0 if it is unknown. */
+  private double distinct(ImmutableBitSet fields) {
+    double combinations = 1;
+    for (JoinPlanner.Leaf leaf : leaves) {
+      ImmutableBitSet columns = fields.intersect(leaf.fields()).shift(-leaf.offset());
+      if (!columns.isEmpty()) {
+        combinations *=
+            leaf.table() == null ? 0 : context.estimates(leaf.table()).distinct(columns).orElse(0);
+      }
+    }
+    return combinations;
+  }
+}
