@@ -57,6 +57,7 @@ final class Site implements AutoCloseable {
   PrimaryEngine primary;
   StandbyNode standby;
   ShippingSettings settings;
+  EngineConfig primaryConfig = EngineConfig.small();
 
   /** As a standby, this site is out of space for the files whose path matches. */
   volatile Predicate<String> full = _ -> false;
@@ -78,8 +79,8 @@ final class Site implements AutoCloseable {
     crash();
     primary =
         PrimaryEngine.exists(files)
-            ? PrimaryEngine.openHeld(files, EngineConfig.small())
-            : PrimaryEngine.create(files, EngineConfig.small());
+            ? PrimaryEngine.openHeld(files, primaryConfig)
+            : PrimaryEngine.create(files, primaryConfig);
     RedoSource source = RedoSource.start(primary, files, settings);
     primary.flushBound(FlushBound.NONE);
     primary.redoRetention(RedoRetention.NONE);

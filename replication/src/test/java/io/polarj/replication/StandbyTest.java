@@ -387,7 +387,7 @@ class StandbyTest {
   }
 
   /** Shuts the primary down, replays its whole log on the standby and compares the files. */
-  private static void assertSamePages(Site primary, Site follower) throws Exception {
+  static void assertSamePages(Site primary, Site follower) throws Exception {
     primary.primary.close();
     long lsn = primary.primary.kernel().newestLsn();
     follower.readerAt(lsn);
