@@ -1,5 +1,6 @@
 package io.polarj.sql.lex;
 
+import java.util.stream.IntStream;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
@@ -21,6 +22,9 @@ public final class Lexer {
   private static final String[] LONG_OPERATORS = {
     "<=>", "->>", "<=", ">=", "<>", "!=", "<<", ">>", "&&", "||", ":=", "->"
   };
+
+  private static final String[] ASCII_OPERATORS =
+      IntStream.range(0, 128).mapToObj(c -> Character.toString(c).intern()).toArray(String[]::new);
 
   private final String source;
   private final int length;
@@ -464,20 +468,26 @@ public final class Lexer {
   }
 
   private void scanOperator() {
+    char c = source.charAt(position);
+    kind = TokenKind.OPERATOR;
     for (String candidate : LONG_OPERATORS) {
-      if (source.startsWith(candidate, position)) {
+      if (candidate.charAt(0) == c && source.startsWith(candidate, position)) {
         operator = candidate;
         position += candidate.length();
-        kind = TokenKind.OPERATOR;
         return;
       }
     }
-    char c = source.charAt(position++);
-    operator = String.valueOf(c).intern();
-    kind = TokenKind.OPERATOR;
+    position++;
+    operator = c < ASCII_OPERATORS.length ? ASCII_OPERATORS[c] : String.valueOf(c).intern();
   }
 
   private String stringValue() {
+    char opening = source.charAt(bodyStart);
+    if (source.indexOf(opening, bodyStart + 1, end) == end - 1
+        && source.indexOf('\\', bodyStart, end) < 0) {
+      quote = opening;
+      return source.substring(bodyStart + 1, end - 1);
+    }
     StringBuilder all = null;
     int at = bodyStart;
     String first = null;
