@@ -38,15 +38,15 @@ final class LoserRollback implements AutoCloseable {
   private void run() {
     try {
       for (UndoSegments.Loser loser : losers) {
-        if (stopped || !transactions.rollBackLoser(loser)) {
-          stopped = true;
+        if (stopped) {
           throw new IllegalStateException("the engine was closed during rollback");
         }
+        transactions.rollBackLoser(loser);
       }
       LOG.info("rolled back {} transactions that a crash left", losers.size());
       done.complete(null);
     } catch (RuntimeException e) {
-      if (!stopped) {
+      if (!stopped && !(e instanceof EngineException.NotServing)) {
         LOG.error("rollback after a crash failed; its rows stay locked", e);
       }
       done.completeExceptionally(e);

@@ -177,7 +177,13 @@ public final class EngineTransaction implements Transaction {
     long limit = point.position == 0 ? lease.start() : point.position;
     if (limit != lease.segment().end()) {
       lease.markUndone();
-      shared.undoTo(lease, limit);
+      try {
+        shared.undoTo(lease, limit);
+      } catch (EngineException.NotServing e) {
+        victim = true;
+        close(); // A statement that is half undone must never commit.
+        throw e;
+      }
     }
   }
 

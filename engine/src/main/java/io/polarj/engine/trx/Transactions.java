@@ -214,25 +214,22 @@ public final class Transactions {
     ended.run();
   }
 
-  /** Undoes the newest changes of the lease down to a position. */
+  /**
+   * Undoes the newest changes of the lease down to a position. Throws {@code NotServing} once the
+   * engine is closing: the next start rolls the transaction back.
+   */
   void undoTo(UndoLease lease, long limit) {
-    undoTo(lease, limit, () -> false);
-  }
-
-  /** Returns false if it was stopped. */
-  private boolean undoTo(UndoLease lease, long limit, BooleanSupplier stopped) {
     UndoSegment segment = lease.segment();
     for (UndoLog.Entry entry = undoLog.backward(segment.end(), limit);
         entry != null && !entry.isEnd();
         entry = undoLog.backward(entry.position(), limit)) {
-      if (stopped.getAsBoolean()) {
-        return false;
+      if (log.closing()) {
+        throw new EngineException.NotServing("it is stopping; the next start completes the rollback");
       }
       if (entry.isRowChange()) {
         undo(entry);
       }
     }
-    return true;
   }
 
   /**
@@ -256,19 +253,13 @@ public final class Transactions {
     }
   }
 
-  /**
-   * Rolls back a transaction that a crash left unfinished, and ends it. Returns false if the engine
-   * began to close first. The next start then repeats the rollback.
-   */
-  public boolean rollBackLoser(UndoSegments.Loser loser) {
+  /** Rolls back a transaction that a crash left unfinished, and ends it. */
+  public void rollBackLoser(UndoSegments.Loser loser) {
     UndoLease lease = new UndoLease(loser.segment(), loser.start(), loser.records());
-    if (!undoTo(lease, loser.start(), log::closing)) {
-      return false;
-    }
+    undoTo(lease, loser.start());
     end(loser.trxId(), lease, true);
     rowLocks.releaseAll(rowLocks.writer(loser.trxId()));
     signalEnd();
-    return true;
   }
 
   /**

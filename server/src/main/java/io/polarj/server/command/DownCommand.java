@@ -40,7 +40,7 @@ public final class DownCommand implements Callable<Integer> {
         logs,
         limit -> exited.await(limit.toNanos(), TimeUnit.NANOSECONDS),
         STALL_LIMIT,
-        line -> System.out.println("  " + line))) {
+        line -> System.out.println("  " + line)) && DataDirectory.inUse(data.path())) {
       throw new StartException(
           "process %d has made no progress towards stopping for %d s; see the logs in %s. Killing it loses no committed data"
               .formatted(pid, STALL_LIMIT.toSeconds(), logs));
