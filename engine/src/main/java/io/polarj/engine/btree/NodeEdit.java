@@ -21,6 +21,7 @@ final class NodeEdit {
   /** A shorter value is cheaper to log whole than to move and patch. */
   private static final int MIN_PATCHED_BYTES = 48;
 
+  private static final int GROWTH_RESERVE = NodeLayout.CAPACITY / 16;
   private static final int NO_SLOT = -1;
 
   private NodeEdit() {}
@@ -40,6 +41,26 @@ final class NodeEdit {
             + NodeLayout.recordBytes(keyLength, valueLength)
             + NodeLayout.SLOT_BYTES
         <= NodeLayout.CAPACITY;
+  }
+
+  /**
+   * Whether a new record should go to that slot without a split. As in InnoDB, ascending inserts
+   * leave a sixteenth of a leaf free, so that its rows can grow.
+   */
+  static boolean admits(PageRef page, int slot, int keyLength, int valueLength) {
+    int bytes = NodeLayout.recordBytes(keyLength, valueLength) + NodeLayout.SLOT_BYTES;
+    int free = NodeLayout.CAPACITY - NodeLayout.used(page) - bytes;
+    if (free < 0 || free >= GROWTH_RESERVE || bytes > GROWTH_RESERVE) {
+      return free >= 0;
+    }
+    return slot < NodeLayout.count(page)
+        || NodeLayout.level(page) > 0
+        || !followsNewest(page, slot);
+  }
+
+  /** Whether the record before the slot was inserted last: it has the lowest place in the heap. */
+  static boolean followsNewest(PageRef page, int slot) {
+    return slot > 0 && NodeLayout.record(page, slot - 1) == NodeLayout.heapTop(page);
   }
 
   /** Puts a record at that slot; false, with nothing changed, when the page has no room for it. */
@@ -85,13 +106,14 @@ final class NodeEdit {
     }
     int length = NodeLayout.recordBytes(keyLength, value.length);
     byte[] key = NodeLayout.key(page, slot);
-    boolean compacts = NodeLayout.gap(page) < length;
-    int garbage = compacts ? 0 : NodeLayout.garbage(page) + length - growth;
-    if (compacts) {
-      compact(mtr, page, slot);
+    // Without space for both versions, the old one is dropped first and cannot be patched.
+    boolean dropsOld = NodeLayout.CAPACITY - NodeLayout.used(page) < length;
+    if (NodeLayout.gap(page) < length) {
+      compact(mtr, page, dropsOld ? slot : NO_SLOT);
     }
+    int garbage = dropsOld ? 0 : NodeLayout.garbage(page) + length - growth;
     int at = NodeLayout.heapTop(page) - length;
-    if (compacts || oldLength < MIN_PATCHED_BYTES) {
+    if (dropsOld || oldLength < MIN_PATCHED_BYTES) {
       putRecord(mtr, page, at, key, value, overflow);
     } else {
       patch(mtr, page, slot, at, value, overflow);

@@ -68,7 +68,8 @@ final class TreeSplit {
     int depth = path.size() - 1;
     for (; depth >= 0; depth--) {
       PageRef node = path.get(depth).page();
-      if (NodeEdit.fits(node, nextKey.length, nextValue.length)) {
+      int slot = NodeSearch.lowerBound(node, nextKey);
+      if (NodeEdit.admits(node, slot, nextKey.length, nextValue.length)) {
         break;
       }
       Plan plan = plan(node, nextKey, nextValue, nextOverflow);
@@ -162,7 +163,7 @@ final class TreeSplit {
     if (slot == 0 && node.getInt(PageLayout.PREVIOUS) == PageLayout.NO_PAGE) {
       return 1;
     }
-    if (followsNewest(node, slot)) {
+    if (NodeEdit.followsNewest(node, slot)) {
       return afterRun(node, slot, recordBytes);
     }
     int total = NodeLayout.used(node) + recordBytes + NodeLayout.SLOT_BYTES;
@@ -183,13 +184,6 @@ final class TreeSplit {
       }
     }
     return best;
-  }
-
-  /**
-   * Whether the record before the slot is the one inserted last: it has the heap's lowest place.
-   */
-  private static boolean followsNewest(PageRef node, int slot) {
-    return slot > 0 && NodeLayout.record(node, slot - 1) == NodeLayout.heapTop(node);
   }
 
   /**

@@ -192,7 +192,8 @@ final class TreeWrite {
     if (slot >= 0) {
       return NodeEdit.replace(mtr, leaf, slot, value, isLong);
     }
-    if (!NodeEdit.insert(mtr, leaf, -slot - 1, key, value, isLong)) {
+    if (!NodeEdit.admits(leaf, -slot - 1, key.length, value.length)
+        || !NodeEdit.insert(mtr, leaf, -slot - 1, key, value, isLong)) {
       return false;
     }
     tree.listener().inserted(leaf.pageId(), -slot - 1);

@@ -33,6 +33,10 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class PageWriter implements AutoCloseable {
   public static final int BATCH = 64;
+
+  /** The flusher keeps several full write requests in flight. */
+  private static final int MAX_BACKGROUND_BATCH = 4 * BATCH;
+
   private static final int SHARED_STAGINGS = 2;
   private static final long LATCH_WAIT_MILLIS = 10;
   private static final long BOUND_POLL_NANOS = 500_000;
@@ -46,6 +50,7 @@ public final class PageWriter implements AutoCloseable {
   private final FlushBound bound;
   private final Arena arena = Arena.ofShared();
   private final BlockingQueue<MemorySegment> stagings = new ArrayBlockingQueue<>(SHARED_STAGINGS);
+  private final int backgroundBatch;
   private final MemorySegment backgroundStaging;
   private final LongAdder pagesWritten = new LongAdder();
   private final LongAdder writeRequests = new LongAdder();
@@ -57,14 +62,15 @@ public final class PageWriter implements AutoCloseable {
     this.tablespaces = tablespaces;
     this.log = log;
     this.bound = bound;
-    this.backgroundStaging = staging();
+    this.backgroundBatch = Math.clamp(pool.frameCount() / 16, BATCH, MAX_BACKGROUND_BATCH);
+    this.backgroundStaging = staging(backgroundBatch);
     for (int i = 0; i < SHARED_STAGINGS; i++) {
-      stagings.add(staging());
+      stagings.add(staging(BATCH));
     }
   }
 
-  private MemorySegment staging() {
-    return arena.allocate((long) BATCH * PageLayout.PAGE_BYTES, 4096);
+  private MemorySegment staging(int pages) {
+    return arena.allocate((long) pages * PageLayout.PAGE_BYTES, 4096);
   }
 
   public long pagesWritten() {
@@ -81,8 +87,8 @@ public final class PageWriter implements AutoCloseable {
    * replicas where it must; returns how many. One background thread.
    */
   synchronized int writeOldest(long belowLsn) {
-    List<Frame> fixed = new ArrayList<>(BATCH);
-    flushList.collect(fixed, BATCH, belowLsn);
+    List<Frame> fixed = new ArrayList<>(backgroundBatch);
+    flushList.collect(fixed, backgroundBatch, belowLsn);
     return write(fixed, backgroundStaging, true);
   }
 

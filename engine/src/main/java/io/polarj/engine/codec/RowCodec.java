@@ -11,6 +11,7 @@ import java.math.BigDecimal;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The row format. Every column is found without decoding the others. Immutable, any thread.
@@ -93,11 +94,34 @@ public final class RowCodec {
 
   /** The encoded row behind {@code headroom} bytes of zeros, which are the caller's to fill. */
   public byte[] encode(Object[] values, int headroom) {
+    return encode(values, headroom, layout.version());
+  }
+
+  /**
+   * Encodes the new values of the row that is stored behind {@code headroom} bytes. The row keeps
+   * its row version while the columns added since have their defaults, so that it does not grow.
+   */
+  public byte[] encodeUpdate(Object[] values, byte[] stored, int headroom) {
+    boolean versioned = (stored[headroom] & VERSIONED) != 0;
+    int version = versioned ? (short) SHORT.get(stored, headroom + 1) & 0xffff : 0;
+    boolean keeps = version < layout.version() && represents(format(version), values);
+    return encode(values, headroom, keeps ? version : layout.version());
+  }
+
+  private boolean represents(RowFormat format, Object[] values) {
+    for (int i = 0; i < forms.length; i++) {
+      if (format.bits[i] == RowFormat.ABSENT && !Objects.deepEquals(values[i], defaults.get(i))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private byte[] encode(Object[] values, int headroom, int version) {
     int count = forms.length;
     if (values.length != count) {
       throw new IllegalArgumentException(values.length + " values for " + count + " columns");
     }
-    int version = layout.version();
     RowFormat format = format(version);
     byte[][] variable = new byte[format.variableFields][];
     long data = variableValues(format, values, variable);
@@ -110,8 +134,11 @@ public final class RowCodec {
     }
     byte[] bytes = new byte[(int) total];
     bytes[headroom] = (byte) ((wide ? WIDE : 0) | (version > 0 ? VERSIONED : 0));
-    SHORT.set(bytes, headroom + 1, (short) (version > 0 ? version : count));
+    SHORT.set(bytes, headroom + 1, (short) (version > 0 ? version : initialColumns));
     for (int i = 0; i < count; i++) {
+      if (format.bits[i] == RowFormat.ABSENT) {
+        continue;
+      }
       int at = fixedAt + format.positions[i];
       if (values[i] == null) {
         bytes[headroom + HEADER + format.bits[i] / 8] |= (byte) (1 << format.bits[i] % 8);
@@ -128,7 +155,7 @@ public final class RowCodec {
   private long variableValues(RowFormat format, Object[] values, byte[][] variable) {
     long total = 0;
     for (int i = 0; i < forms.length; i++) {
-      if (values[i] == null || forms[i].width() > 0) {
+      if (values[i] == null || forms[i].width() > 0 || format.bits[i] == RowFormat.ABSENT) {
         continue;
       }
       byte[] bytes =

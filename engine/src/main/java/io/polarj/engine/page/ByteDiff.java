@@ -13,39 +13,52 @@ public final class ByteDiff {
   private ByteDiff() {}
 
   /**
-   * The length of the common end of two values of different length, which a change of length has
-   * only shifted. Zero for values of the same length.
+   * A change of length shifts the end of a value. Returns the length of the suffix that is best
+   * taken as shifted, so that the fewest bytes differ. Zero for values of the same length.
    */
   public static int shiftedSuffix(byte[] a, byte[] b) {
     int most = a.length == b.length ? 0 : Math.min(a.length, b.length);
-    int length = 0;
-    while (length < most && a[a.length - 1 - length] == b[b.length - 1 - length]) {
-      length++;
+    int best = 0;
+    int gain = 0;
+    int bestGain = 0;
+    for (int length = 1; length <= most; length++) {
+      gain += a[a.length - length] == b[b.length - length] ? 1 : 0;
+      gain -= a[most - length] == b[most - length] ? 1 : 0;
+      if (gain > bestGain) {
+        bestGain = gain;
+        best = length;
+      }
     }
-    return length;
+    return best;
   }
 
   /**
-   * Reports, in order, the ranges of {@code target} that turn {@code source} into it, ignoring the
-   * last {@code suffix} bytes of both. Ranges are joined unless {@code minGap} equal bytes lie
-   * between them.
+   * Reports, in order, the ranges of {@code target} that must be written to turn {@code source}
+   * into it, once the source's last {@code suffix} bytes have been moved to the target's end.
+   * Ranges are joined unless {@code minGap} equal bytes lie between them.
    */
   public static void ranges(byte[] source, byte[] target, int suffix, int minGap, Range ranges) {
-    int end = target.length - suffix;
-    int common = Math.min(source.length - suffix, end);
-    int at = 0;
-    while (at < end) {
-      int equal = Arrays.mismatch(source, at, common, target, at, common);
-      int from = equal < 0 ? common : at + equal;
+    byte[] aligned = source.length == target.length ? source : aligned(source, target, suffix);
+    int end = target.length;
+    for (int at = 0, equal; (equal = Arrays.mismatch(aligned, at, end, target, at, end)) >= 0; ) {
+      int from = at + equal;
       int to = from;
       for (at = from; at < end && at - to < minGap; at++) {
-        if (at >= common || source[at] != target[at]) {
+        if (aligned[at] != target[at]) {
           to = at + 1;
         }
       }
-      if (to > from) {
-        ranges.accept(from, to);
-      }
+      ranges.accept(from, to);
     }
+  }
+
+  /** The source with its suffix moved. Bytes that it does not supply differ from the target's. */
+  private static byte[] aligned(byte[] source, byte[] target, int suffix) {
+    byte[] aligned = Arrays.copyOf(source, target.length);
+    System.arraycopy(source, source.length - suffix, aligned, target.length - suffix, suffix);
+    for (int i = source.length - suffix; i < target.length - suffix; i++) {
+      aligned[i] = (byte) ~target[i];
+    }
+    return aligned;
   }
 }

@@ -3,6 +3,7 @@ package io.polarj.engine.table;
 import io.polarj.engine.btree.KeyChange;
 import io.polarj.engine.trx.EntryGates;
 import io.polarj.engine.trx.Transactions;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
@@ -29,7 +30,20 @@ final class EntryQueue implements EntryGates.Queue {
       Math.min(Runtime.getRuntime().maxMemory() / 16, 32 << 20);
   private static final AtomicLong QUEUED_BYTES = new AtomicLong();
 
-  private record Entry(byte[] key, byte[] value) implements KeyChange {
+  /** The key's first eight bytes decide most comparisons without a cache miss on the key. */
+  private record Entry(long prefix, byte[] key, byte[] value)
+      implements KeyChange, Comparable<Entry> {
+    Entry(byte[] key, byte[] value) {
+      this(ByteBuffer.wrap(Arrays.copyOf(key, Long.BYTES)).getLong(), key, value);
+    }
+
+    @Override
+    public int compareTo(Entry other) {
+      return prefix != other.prefix
+          ? Long.compareUnsigned(prefix, other.prefix)
+          : Arrays.compareUnsigned(key, other.key);
+    }
+
     @Override
     public byte[] apply(byte[] current) {
       return value;
@@ -86,7 +100,7 @@ final class EntryQueue implements EntryGates.Queue {
   @Override
   public synchronized void apply() {
     entries.forEach((index, queued) -> {
-      queued.sort((a, b) -> Arrays.compareUnsigned(a.key, b.key)); // Stable: the last change wins.
+      queued.sort(null); // Stable: the last change wins.
       for (int from = 0; from < queued.size(); from += STEP_ENTRIES) {
         transactions.awaitSpace();
         index.tree().modifyAll(queued.subList(from, Math.min(queued.size(), from + STEP_ENTRIES)));

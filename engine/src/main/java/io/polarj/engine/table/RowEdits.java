@@ -60,7 +60,7 @@ final class RowEdits {
   /** The update must not move the row. */
   RowEdit update(long trxId, VersionedRow base, Object[] row) {
     byte[] old = base.version();
-    byte[] version = table.rows().encode(row, Version.HEADER);
+    byte[] version = table.rows().encodeUpdate(row, old, Version.HEADER);
     // With equal headers, the patch covers only the columns.
     System.arraycopy(old, 0, version, 0, Version.HEADER);
     List<EntryChange> entries = changedEntries(base, row);

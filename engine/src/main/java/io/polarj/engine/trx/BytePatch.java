@@ -13,8 +13,8 @@ import java.util.Arrays;
  *
  * <pre>
  * length of the result
- * length of the suffix that the result takes from the end of the source
- * repeated {bytes kept from the same position of the source, length, new bytes}
+ * length of the suffix that moves from the end of the source to the end of the result
+ * repeated {bytes skipped, length, new bytes}
  * </pre>
  */
 public final class BytePatch {
@@ -25,8 +25,7 @@ public final class BytePatch {
   public static byte[] between(byte[] source, byte[] result) {
     int suffix = ByteDiff.shiftedSuffix(source, result);
     // A range's header is no longer than the gap before it, plus one byte per 128 of its own.
-    int changeable = result.length - suffix;
-    ByteBuffer out = ByteBuffer.allocate(changeable + changeable / 64 + 2 * Varint.MAX_BYTES);
+    ByteBuffer out = ByteBuffer.allocate(result.length + result.length / 64 + 2 * Varint.MAX_BYTES);
     Varint.put(out, result.length);
     Varint.put(out, suffix);
     int[] done = {0};
@@ -50,8 +49,8 @@ public final class BytePatch {
     try {
       byte[] result = Arrays.copyOf(source, Varint.get(in, BTree.MAX_VALUE_BYTES));
       int suffix = Varint.get(in, Math.min(source.length, result.length));
-      int end = result.length - suffix;
-      System.arraycopy(source, source.length - suffix, result, end, suffix);
+      int end = result.length;
+      System.arraycopy(source, source.length - suffix, result, end - suffix, suffix);
       for (int at = 0; in.hasRemaining(); ) {
         at += Varint.get(in, end - at);
         int length = Varint.get(in, end - at);

@@ -15,7 +15,6 @@ import java.nio.ByteOrder;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -224,7 +223,8 @@ public final class Transactions {
         entry != null && !entry.isEnd();
         entry = undoLog.backward(entry.position(), limit)) {
       if (log.closing()) {
-        throw new EngineException.NotServing("it is stopping; the next start completes the rollback");
+        throw new EngineException.NotServing(
+            "it is stopping; the next start completes the rollback");
       }
       if (entry.isRowChange()) {
         undo(entry);

@@ -116,14 +116,14 @@ class BTreeTest {
   }
 
   @Test
-  void ascendingInsertsFillTheirPages() {
+  void ascendingInsertsFillFifteenSixteenthsOfTheirPages() {
     byte[] value = new byte[100];
     for (int i = 0; i < 20_000; i++) {
       tree.insert(key(i), value);
     }
     TreeCheck.Report report = soundReport();
     assertThat(report.records()).isEqualTo(20_000);
-    assertThat(report.leafFillPercent()).isGreaterThanOrEqualTo(95);
+    assertThat(report.leafFillPercent()).isBetween(92, 94);
     assertThat(pages.structureChanges()).isPositive();
   }
 

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -90,5 +91,24 @@ class RowCodecTest {
         new RowCodec(List.of(ColumnDef.of("a", ColumnType.of(TypeKind.TINYINT), true)));
     assertThatThrownBy(() -> codec.encode(new Object[] {128L}, 0))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void anUpdatedRowKeepsItsVersionUntilAnAddedColumnChanges() {
+    ColumnDef kept = ColumnDef.of("kept", ColumnType.of(TypeKind.BIGINT), true);
+    ColumnDef dropped = ColumnDef.of("dropped", ColumnType.of(TypeKind.INT), true);
+    ColumnDef added = ColumnDef.of("added", ColumnType.of(TypeKind.BIGINT), true);
+    List<ColumnDef> before = List.of(dropped, kept);
+    List<ColumnDef> after = List.of(added, kept);
+    RowLayout layout =
+        RowLayout.initial(before).evolve(before, after, List.of(RowLayout.NONE, 1), Map.of(0, 7L));
+    RowCodec codec = new RowCodec(after, layout);
+    byte[] stored = new RowCodec(before).encode(new Object[] {1L, 2L}, HEADROOM);
+    for (Long value : new Long[] {7L, 8L, null}) {
+      Object[] values = {value, 3L};
+      byte[] updated = codec.encodeUpdate(values, stored, HEADROOM);
+      assertThat(codec.decode(updated, HEADROOM)).isEqualTo(values);
+      assertThat(updated.length == stored.length).isEqualTo(Long.valueOf(7).equals(value));
+    }
   }
 }

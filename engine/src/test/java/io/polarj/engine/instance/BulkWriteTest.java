@@ -23,6 +23,7 @@ import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.btree.BTree;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.table.RowHistory;
@@ -149,7 +150,7 @@ class BulkWriteTest {
     transaction.commit();
     assertThat(update / ROWS).isLessThan(70);
     assertThat(delete / ROWS).isLessThan(110);
-    assertThat(insert / ROWS).isLessThan(400);
+    assertThat(insert / ROWS).isLessThan(450);
   }
 
   @Test
@@ -294,6 +295,31 @@ class BulkWriteTest {
   }
 
   @Test
+  void aRollbackYieldsToShutdownAndTheNextStartFinishesIt() {
+    Transaction writer = begin(engine);
+    Savepoint statement = writer.savepoint();
+    change(writer, ROWS, null).finish();
+    engine.kernel().waitForRoomNoMore();
+    assertThatThrownBy(() -> writer.rollbackTo(statement))
+        .isInstanceOf(EngineException.NotServing.class);
+    assertThat(writer.active()).isFalse();
+    engine.close();
+    engine = PrimaryEngine.open(volume, EngineConfig.small());
+    engine.awaitRollbackOfLosers();
+    run(engine, this::assertOriginalRows);
+  }
+
+  @Test
+  void rowsCanGrowALittleWithoutSplittingTheLeavesOfALoad() {
+    long leaves = clustered().check().leaves();
+    Transaction transaction = begin(engine);
+    long redo = redoOf(() -> change(transaction, ROWS, row -> row[2] = new byte[208]).finish());
+    transaction.commit();
+    assertThat(clustered().check().leaves()).isEqualTo(leaves);
+    assertThat(redo / ROWS).isLessThan(170);
+  }
+
+  @Test
   void purgeStopsWithinALargeTransactionAndResumesThere() {
     int rows = 70_000;
     engine.purgeBound(() -> 0);
@@ -323,8 +349,12 @@ class BulkWriteTest {
   }
 
   private long records() {
+    return clustered().check().records();
+  }
+
+  private BTree clustered() {
     long tableId = engine.catalog().table(SCHEMA, Fixture.TABLE).id();
-    return engine.tables().opened(tableId).data().clustered().tree().check().records();
+    return engine.tables().opened(tableId).data().clustered().tree();
   }
 
   /** A purge that is told to stop while it works on its second batch. */

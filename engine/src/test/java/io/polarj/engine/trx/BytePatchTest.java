@@ -41,4 +41,11 @@ class BytePatchTest {
     assertThatThrownBy(() -> BytePatch.apply(new byte[] {18, 4, 0, 1, '2'}, new byte[3]))
         .isInstanceOf(EngineException.Corruption.class);
   }
+
+  @Test
+  void aPatchFindsShiftedBytesBetweenTwoChanges() {
+    byte[] patch =
+        BytePatch.between("ab, then the rest: 1".getBytes(), "a, then the rest: 2".getBytes());
+    assertThat(patch).containsExactly(19, 18, 18, 1, '2');
+  }
 }

@@ -37,10 +37,11 @@ public final class DownCommand implements Callable<Integer> {
     var _ = process.onExit().thenRun(exited::countDown);
     Path logs = data.path().resolve("log");
     if (!StopProgress.await(
-        logs,
-        limit -> exited.await(limit.toNanos(), TimeUnit.NANOSECONDS),
-        STALL_LIMIT,
-        line -> System.out.println("  " + line)) && DataDirectory.inUse(data.path())) {
+            logs,
+            limit -> exited.await(limit.toNanos(), TimeUnit.NANOSECONDS),
+            STALL_LIMIT,
+            line -> System.out.println("  " + line))
+        && DataDirectory.inUse(data.path())) {
       throw new StartException(
           "process %d has made no progress towards stopping for %d s; see the logs in %s. Killing it loses no committed data"
               .formatted(pid, STALL_LIMIT.toSeconds(), logs));

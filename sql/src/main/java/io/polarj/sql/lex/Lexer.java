@@ -1,6 +1,5 @@
 package io.polarj.sql.lex;
 
-import java.util.stream.IntStream;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
@@ -10,6 +9,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * Reads the tokens of MySQL's SQL one after the other. Comments are skipped, {@code /*!NNNNN}
