@@ -43,6 +43,7 @@ final class HostMaintenanceTest implements Sandbox.Scenario {
       site.start(site.hosts);
       load = new TransferLoad(site);
       toolsWorkOnEveryHost();
+      aBranchRunsOn(site.hosts.getLast());
       rollingRestart();
       replace(site.hosts.getFirst());
       load.stop();
@@ -55,6 +56,7 @@ final class HostMaintenanceTest implements Sandbox.Scenario {
   private void toolsWorkOnEveryHost() throws SQLException {
     for (TestHost host : site.hosts) {
       assertThat(host.tool("status").done().out()).contains("active", "standby", "node-3");
+      assertThat(host.tool("pfs", "ls", "/").done().out()).isNotBlank();
       assertThat(host.tool("ctl", "nodes").done().out()).contains("101", "201", "301");
       assertThat(host.tool("sql", "-N", "-e", "SELECT @@read_only").done().out()).isEqualTo("0\n");
       try (SqlSession sql = SqlSession.open(site.url(host, TestSite.PORT) + "&sslMode=trust")) {
@@ -72,6 +74,16 @@ final class HostMaintenanceTest implements Sandbox.Scenario {
     assertThat(site.hosts.getFirst().tool("host", "drain", "h2").err())
         .contains("add a host first");
     assertThat(site.hosts.getFirst().tool("reader", "add").err()).contains("add a host");
+  }
+
+  private void aBranchRunsOn(TestHost host) throws Exception {
+    int port = TestSite.PORT + 10;
+    Program.run(host.polarj("branch", "create", "trial", "--port", "" + port));
+    try (SqlSession branch = SqlSession.open(site.url(host, port))) {
+      assertThat(branch.run("SELECT COUNT(*) FROM bank.account")).isEqualTo("3");
+      branch.run("DROP DATABASE bank");
+    }
+    host.tool("branch", "delete", "trial").done();
   }
 
   private void rollingRestart() throws Exception {

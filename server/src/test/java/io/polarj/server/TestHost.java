@@ -6,12 +6,16 @@ import io.polarj.server.cluster.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A host of a {@link TestSite}: a network namespace on its bridge, and a data directory. */
 final class TestHost {
+  /** The tests run without the C2 compiler, and AES-GCM is then several times slower than this. */
+  private static final String CIPHER = "-Djdk.tls.client.cipherSuites=TLS_CHACHA20_POLY1305_SHA256";
+
   final int id;
   final String name;
   final String address;
@@ -44,14 +48,19 @@ final class TestHost {
   /** The command is the same on every host, except for the directory. */
   void start(Path topology) throws IOException, InterruptedException {
     ip("link set " + name + " master " + TestSite.BRIDGE);
-    List<String> polarj =
-        JavaCommand.tool(
-            List.of("up", "--topology", topology.toString(), "--data", data.toString()));
-    ProcessBuilder builder =
-        new ProcessBuilder(
-            Stream.concat(Stream.of("ip", "netns", "exec", name), polarj.stream()).toList());
+    ProcessBuilder builder = polarj("up", "--topology", topology.toString());
     builder.environment().put("POLARJ_LOG_LEVEL", "INFO");
     up = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+  }
+
+  /** A command that runs on this host. */
+  ProcessBuilder polarj(String... line) {
+    List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", name));
+    command.addAll(JavaCommand.tool(List.of(line)));
+    command.addAll(List.of("--data", data.toString()));
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().put("JAVA_TOOL_OPTIONS", CIPHER); // which the roles inherit
+    return builder;
   }
 
   void awaitReady() throws IOException {
@@ -94,6 +103,7 @@ final class TestHost {
     ip("-n " + name + " neigh flush dev eth0 nud permanent");
   }
 
+  /** Runs a tool with this host's directory, but outside its namespace, which saves a JVM. */
   Tool tool(String... line) {
     return Tool.run(line, "--data", data.toString());
   }

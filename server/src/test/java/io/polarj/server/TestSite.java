@@ -27,6 +27,15 @@ final class TestSite {
   static final Duration LIMIT = Duration.ofMinutes(4);
   private static final int LOG_LINES = 40;
 
+  /** A dozen JVMs share the processors. Failure detection of the database keeps its defaults. */
+  private static final String SHARED_MACHINE =
+      """
+
+      replica.buffer.pool.size = 16M
+      loop.idle = block
+      raft.election = 1s
+      """;
+
   final List<TestHost> hosts = new ArrayList<>();
   final Path root;
   final Path topology;
@@ -65,8 +74,7 @@ final class TestSite {
 
   /** Writes the topology, with a section for each host that ends with its entry of {@code more}. */
   void writeTopology(String common, String... more) throws IOException {
-    StringBuilder text =
-        new StringBuilder(common).append("\nreplica.buffer.pool.size = 16M\nloop.idle = block\n");
+    StringBuilder text = new StringBuilder(common).append(SHARED_MACHINE);
     for (TestHost host : hosts) {
       text.append(
           "[host %s]\nid = %d\naddress = %s\n%s\n"

@@ -3,8 +3,8 @@ package io.polarj.polarctrl.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
 import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.state.CtrlStore;
@@ -200,22 +200,23 @@ abstract class JdbcCtrlStoreContract {
     assumeFalse(url.startsWith("jdbc:h2:"), "H2 has no timeout for idle transactions");
     JdbcCtrlStore.open(url, 1).close();
     changeOwner("holder = 'lost'");
-    StoreCandidate candidate = new StoreCandidate() {
-      @Override
-      public String name() {
-        return "next";
-      }
+    StoreCandidate candidate =
+        new StoreCandidate() {
+          @Override
+          public String name() {
+            return "next";
+          }
 
-      @Override
-      public boolean isolated() {
-        return false;
-      }
+          @Override
+          public boolean isolated() {
+            return false;
+          }
 
-      @Override
-      public void ownerSeen(String owner) {
-        throw new AssertionError(owner + " cannot have answered");
-      }
-    };
+          @Override
+          public void ownerSeen(String owner) {
+            throw new AssertionError(owner + " cannot have answered");
+          }
+        };
     try (Connection lost = new StoreConnector(url, true).connect()) {
       lost.setAutoCommit(false);
       assertThat(OwnerRow.updateIf(lost, "slot = 1", "slot = 1")).isTrue();

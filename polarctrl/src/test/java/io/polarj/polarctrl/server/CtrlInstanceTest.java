@@ -45,7 +45,8 @@ final class CtrlInstanceTest {
                 _ -> {})) {
       PolarCtrlServer second = standby(loop, SECOND);
       try (AdminServer admin =
-          AdminServer.start(second, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), List.of())) {
+          AdminServer.start(
+              second, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), List.of())) {
         assertThat(get(admin).statusCode()).isEqualTo(503);
         CtrlInstance first = CtrlInstance.start(standby(loop, FIRST), FIRST.host(), 0, URL, 1);
         assertThat(client.send(TopologyAction.ADD, "n", 0)).succeedsWithin(LIMIT).isEqualTo("");
@@ -57,7 +58,10 @@ final class CtrlInstanceTest {
           assertThat(client.answeredBy()).isEqualTo(FIRST);
 
           first.close();
-          assertThat(client.send(TopologyAction.ADD, "n", 0)).succeedsWithin(LIMIT).asString().contains("already exists");
+          assertThat(client.send(TopologyAction.ADD, "n", 0))
+              .succeedsWithin(LIMIT)
+              .asString()
+              .contains("already exists");
           await().atMost(LIMIT).until(() -> SECOND.equals(client.answeredBy()));
           await().atMost(LIMIT).until(() -> get(admin).statusCode() == 200);
         }
@@ -66,10 +70,13 @@ final class CtrlInstanceTest {
   }
 
   private PolarCtrlServer standby(ThreadLoop loop, Address address) {
-    return PolarCtrlServer.startStandby(loop, new InProcessNetwork(hub, loop), address, CtrlSettings.forCluster(1)).join();
+    return PolarCtrlServer.startStandby(
+            loop, new InProcessNetwork(hub, loop), address, CtrlSettings.forCluster(1))
+        .join();
   }
 
-  private static HttpResponse<String> get(AdminServer admin) throws IOException, InterruptedException {
+  private static HttpResponse<String> get(AdminServer admin)
+      throws IOException, InterruptedException {
     URI uri = URI.create("http://127.0.0.1:" + admin.address().getPort() + "/v1/plans?all=true");
     try (HttpClient http = HttpClient.newHttpClient()) {
       return http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());

@@ -62,6 +62,10 @@ final class Founding {
       refuseNewDatabase(standby);
     } else if (hosts.self().equals(hosts.founder())) {
       found(networks, standby);
+    } else if (standby.isPresent()) {
+      throw new StartException(
+          "give --standby-of only to the first database host of the topology, "
+              + hosts.founder().name());
     } else {
       waitFor(() -> founded() ? "" : "host " + hosts.founder().name() + " to create the database");
     }

@@ -77,7 +77,7 @@ final class HostSupervisor implements AutoCloseable {
   List<String> start(Consumer<String> progress) {
     follow(view);
     topology.observe(this::follow);
-    IntStream.rangeClosed(ports.primary(), ports.readOnlyPrimary()).forEach(router::listen);
+    clientPorts().forEach(router::listen);
     if (host.runs(Host.Role.DATABASE)) {
       progress.accept(host.node());
       StartupWait.until(this::tryLaunch, progress);
@@ -177,16 +177,21 @@ final class HostSupervisor implements AutoCloseable {
   @Override
   public void close() {
     started = false;
+    // The clients that the handover disconnects should reconnect to another host.
+    clientPorts().forEach(router::stopListening);
+    handOver();
+    topology.observe(_ -> {});
+    changes.shutdownNow();
+    changes.close();
     try (router) {
-      handOver();
-    } finally {
-      topology.observe(_ -> {});
-      changes.shutdownNow();
-      changes.close();
       Optional<Member> member = view.topology().member(host.node()).filter(_ -> node != null);
       stopNode();
       member.ifPresent(stopped -> topology.reportExit(stopped.name(), stopped.pid()));
     }
+  }
+
+  private IntStream clientPorts() {
+    return IntStream.rangeClosed(ports.primary(), ports.readOnlyPrimary());
   }
 
   private void handOver() {

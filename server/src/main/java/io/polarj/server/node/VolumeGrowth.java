@@ -6,14 +6,14 @@ import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.server.config.ByteSize;
 import io.polarj.server.role.VolumeAccess;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Asks PolarCtrl to grow the writer's volume before it is full. The file system adds the new chunks
- * by itself. Used by the node's worker thread, which it never blocks on PolarCtrl.
+ * by itself. One check runs at a time, on a thread of its own, because it may wait for storage.
  */
 final class VolumeGrowth {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeGrowth.class);
@@ -23,6 +23,7 @@ final class VolumeGrowth {
   private final String volume;
   private final long maxBytes;
   private final Clock clock;
+  private final AtomicBoolean checking = new AtomicBoolean();
   private long requestedBytes;
   private long requestedNanos;
 
@@ -34,7 +35,7 @@ final class VolumeGrowth {
   }
 
   /** A volume that is three quarters full grows by half, in whole chunks and up to the limit. */
-  static long targetBytes(long sizeBytes, SpaceStat space, long chunkBytes, long maxBytes) {
+  private long targetBytes(long sizeBytes, SpaceStat space, long chunkBytes) {
     if (space.freeBytes() > space.totalBytes() / 4) {
       return sizeBytes;
     }
@@ -44,19 +45,25 @@ final class VolumeGrowth {
   }
 
   void check(VolumeAccess access) {
-    long size = access.fileSystem().volumeBytes();
-    if (size >= maxBytes) {
-      return;
+    if (maxBytes > 0 && checking.compareAndSet(false, true)) {
+      Thread.startVirtualThread(() -> {
+        try {
+          growIfNeeded(access);
+        } catch (IOException e) {
+          LOG.debug("the volume's free space is unknown; its writer is stepping down", e);
+        } finally {
+          checking.set(false);
+        }
+      });
     }
-    try {
-      long target =
-          targetBytes(size, access.fileSystem().space(), access.volume().chunkBytes(), maxBytes);
-      if (target > size
-          && (target != requestedBytes || clock.nanoTime() - requestedNanos > RETRY_NANOS)) {
-        request(target);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  }
+
+  private void growIfNeeded(VolumeAccess access) throws IOException {
+    long size = access.fileSystem().volumeBytes();
+    long target = targetBytes(size, access.fileSystem().space(), access.volume().chunkBytes());
+    if (target > size
+        && (target != requestedBytes || clock.nanoTime() - requestedNanos > RETRY_NANOS)) {
+      request(target);
     }
   }
 

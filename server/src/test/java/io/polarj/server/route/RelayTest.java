@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -40,7 +40,8 @@ final class RelayTest {
   private static final String CLIENT = "127.0.0.7";
 
   @TempDir Path directory;
-  private final EventLoopGroup sessions = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
+  private final EventLoopGroup sessions =
+      new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
   private int port;
   private RelayListener node;
   private RelayListener foreign;
@@ -58,7 +59,8 @@ final class RelayTest {
       loop.execute(() -> {
         var _ = loop.register(client);
         client.pipeline().addLast(new Echo());
-        String greeting = endpoint + " " + client.attr(MySqlServer.RELAYED_CLIENT).get().getHostAddress();
+        String greeting =
+            endpoint + " " + client.attr(MySqlServer.RELAYED_CLIENT).get().getHostAddress();
         var _ = client.writeAndFlush(Unpooled.copiedBuffer(greeting, StandardCharsets.US_ASCII));
       });
     }
@@ -74,15 +76,27 @@ final class RelayTest {
     port = TestPorts.freeBase();
     MutualTls tls = certificate("own");
     Map<String, Address> nodes =
-        Map.of("node", new Address(HOST, port + 1), "foreign", new Address(HOST, port + 2), "down", new Address(HOST, port + 3));
+        Map.of(
+            "node",
+            new Address(HOST, port + 1),
+            "foreign",
+            new Address(HOST, port + 2),
+            "down",
+            new Address(HOST, port + 3));
     node = new RelayListener(nodes.get("node"), tls, new Echo());
     foreign = new RelayListener(nodes.get("foreign"), certificate("foreign"), new Echo());
-    router = new ClientRouter(HOST, new RelayHandoff(Handoff.inProcess(_ -> null), name -> Optional.ofNullable(nodes.get(name)), tls));
+    router =
+        new ClientRouter(
+            HOST,
+            new RelayHandoff(
+                Handoff.inProcess(_ -> null), name -> Optional.ofNullable(nodes.get(name)), tls));
     router.listen(port);
   }
 
   private MutualTls certificate(String authority) throws IOException {
-    return new MutualTls(new CertificateAuthority(directory.resolve(authority)).issue("h", List.of(), Duration.ofDays(1)));
+    return new MutualTls(
+        new CertificateAuthority(directory.resolve(authority))
+            .issue("h", List.of(), Duration.ofDays(1)));
   }
 
   @AfterEach
@@ -106,10 +120,11 @@ final class RelayTest {
     new Random(1).nextBytes(bytes);
     try (Socket client = connect(Endpoint.REPLICA);
         ExecutorService sender = Executors.newSingleThreadExecutor()) {
-      Future<?> sent = sender.submit(() -> {
-        client.getOutputStream().write(bytes);
-        return null;
-      });
+      Future<?> sent =
+          sender.submit(() -> {
+            client.getOutputStream().write(bytes);
+            return null;
+          });
       assertThat(client.getInputStream().readNBytes(bytes.length)).isEqualTo(bytes);
       sent.get();
     }
@@ -139,7 +154,9 @@ final class RelayTest {
     Socket socket = new Socket(HOST, port, InetAddress.getByName(CLIENT), 0);
     socket.setSoTimeout(60_000);
     String greeting = expected + " " + CLIENT;
-    assertThat(socket.getInputStream().readNBytes(greeting.length())).asString().isEqualTo(greeting);
+    assertThat(socket.getInputStream().readNBytes(greeting.length()))
+        .asString()
+        .isEqualTo(greeting);
     return socket;
   }
 }
