@@ -16,8 +16,9 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
@@ -30,8 +31,9 @@ public final class CertificateAuthority {
   /** The authority's private key and certificate. */
   static final String KEY_FILE = "authority.pem";
 
+  private static final String HOSTS_FILE = "hosts.txt";
   private static final Set<String> OWN_FILES =
-      Set.of(KEY_FILE, MutualTls.AUTHORITY_FILE, SecurityDirectory.SECRETS_FILE);
+      Set.of(KEY_FILE, HOSTS_FILE, MutualTls.AUTHORITY_FILE, SecurityDirectory.SECRETS_FILE);
   private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(30 * 365);
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -88,32 +90,49 @@ public final class CertificateAuthority {
     }
   }
 
-  /** The hosts that have a certificate, in order. */
-  public List<String> hosts() {
-    try (Stream<Path> entries = Files.list(directory)) {
-      return entries
-          .filter(entry -> Files.exists(entry.resolve(MutualTls.HOST_FILE)))
-          .map(entry -> entry.getFileName().toString())
-          .sorted()
-          .toList();
+  /** The known hosts with their addresses, in the order of their names. */
+  public Map<String, List<String>> hosts() {
+    Path file = directory.resolve(HOSTS_FILE);
+    try {
+      List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
+      return parseHosts(lines.stream().filter(line -> !line.isBlank()).toList());
     } catch (IOException e) {
       throw failure(e);
     }
   }
 
   /**
-   * Gives a host a new key and certificate, and returns the directory to copy to it. Without {@code
-   * addresses}, a renewed certificate keeps its present ones.
+   * Records hosts for later certificates. A known host without addresses keeps its present ones.
+   */
+  void add(Map<String, List<String>> added) {
+    Map<String, List<String>> hosts = hosts();
+    added.forEach((host, addresses) ->
+        hosts.merge(host, addresses, (old, given) -> given.isEmpty() ? old : given));
+    StringBuilder text = new StringBuilder();
+    hosts.forEach((host, addresses) ->
+        text.append(addresses.isEmpty() ? host : host + "=" + String.join(",", addresses))
+            .append('\n'));
+    try {
+      PrivateFiles.write(directory.resolve(HOSTS_FILE), text.toString());
+    } catch (IOException e) {
+      throw failure(e);
+    }
+  }
+
+  /**
+   * Gives a host a new key and certificate, and returns the directory to copy to it. The
+   * certificate names every known host, because any of them may relay a client to this one.
    */
   public Path issue(String host, List<String> addresses, Duration validity) {
     checkNames(host, addresses);
+    add(Map.of(host, addresses));
+    List<String> names =
+        hosts().entrySet().stream()
+            .flatMap(each -> Stream.concat(Stream.of(each.getKey()), each.getValue().stream()))
+            .toList();
     Path bundle = directory.resolve(host);
     Path file = bundle.resolve(MutualTls.HOST_FILE);
     try {
-      List<String> names =
-          addresses.isEmpty() && Files.exists(file)
-              ? names(file)
-              : Stream.concat(Stream.of(host), addresses.stream()).toList();
       PrivateFiles.createDirectories(bundle);
       for (String shared : List.of(MutualTls.AUTHORITY_FILE, SecurityDirectory.SECRETS_FILE)) {
         PrivateFiles.write(bundle.resolve(shared), Files.readString(directory.resolve(shared)));
@@ -127,7 +146,21 @@ public final class CertificateAuthority {
     }
   }
 
-  static void checkNames(String host, List<String> addresses) {
+  /** Parses entries of the form {@code HOST[=ADDRESS,...]}. */
+  static Map<String, List<String>> parseHosts(List<String> entries) {
+    Map<String, List<String>> hosts = new TreeMap<>();
+    for (String entry : entries) {
+      String[] parts = entry.strip().split("=", 2);
+      List<String> addresses = parts.length == 1 ? List.of() : List.of(parts[1].split(",", -1));
+      checkNames(parts[0], addresses);
+      if (hosts.put(parts[0], addresses) != null) {
+        throw new StartException("the host " + parts[0] + " is named twice");
+      }
+    }
+    return hosts;
+  }
+
+  private static void checkNames(String host, List<String> addresses) {
     if (!host.matches("\\p{Alnum}[\\w.-]{0,63}") || OWN_FILES.contains(host)) {
       throw new StartException(
           "'" + host + "' is not a host name: use up to 64 letters, digits, dots and dashes");
@@ -137,14 +170,6 @@ public final class CertificateAuthority {
         throw new StartException("'" + address + "' is not a host name or an IP address");
       }
     }
-  }
-
-  private static List<String> names(Path file) throws IOException, GeneralSecurityException {
-    X509Certificate certificate = Pem.read(file).certificates().getFirst();
-    return Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.<List<?>>of())
-        .stream()
-        .map(typeAndName -> typeAndName.get(1).toString())
-        .toList();
   }
 
   private static String withKey(KeyPair keys, String certificate) {

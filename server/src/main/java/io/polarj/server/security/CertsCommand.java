@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -55,7 +54,7 @@ public final class CertsCommand implements Runnable {
     if (days < 1 || days > MAX_DAYS) {
       throw new StartException("--days must be between 1 and " + MAX_DAYS);
     }
-    Map<String, List<String>> hosts = namedHosts();
+    Map<String, List<String>> hosts = CertificateAuthority.parseHosts(arguments);
     boolean created = !CertificateAuthority.exists(directory);
     if (created && hosts.isEmpty()) {
       throw new StartException(
@@ -64,8 +63,9 @@ public final class CertsCommand implements Runnable {
               + "; name its directory with --dir, or name hosts to create one");
     }
     CertificateAuthority authority = new CertificateAuthority(directory);
+    authority.add(hosts);
     if (hosts.isEmpty()) {
-      authority.hosts().forEach(host -> hosts.put(host, List.of()));
+      hosts.putAll(authority.hosts());
     }
     PrintWriter out = spec.commandLine().getOut();
     if (created) {
@@ -84,18 +84,5 @@ public final class CertsCommand implements Runnable {
             + " certificate by themselves.%n",
         SecurityDirectory.DEFAULT_NAME);
     out.flush();
-  }
-
-  private Map<String, List<String>> namedHosts() {
-    Map<String, List<String>> hosts = new LinkedHashMap<>();
-    for (String argument : arguments) {
-      String[] parts = argument.split("=", 2);
-      List<String> addresses = parts.length == 1 ? List.of() : List.of(parts[1].split(",", -1));
-      CertificateAuthority.checkNames(parts[0], addresses);
-      if (hosts.put(parts[0], addresses) != null) {
-        throw new StartException("the host " + parts[0] + " is named twice");
-      }
-    }
-    return hosts;
   }
 }

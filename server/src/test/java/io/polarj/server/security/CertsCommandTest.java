@@ -66,7 +66,8 @@ final class CertsCommandTest {
     String secrets = Files.readString(root.resolve("ca/b/secrets.conf"));
     certs();
     assertThat(certificate("a").getSubjectAlternativeNames())
-        .contains(List.of(7, "10.0.0.1"), List.of(2, "db.example"), List.of(2, "a"))
+        .contains(
+            List.of(7, "10.0.0.1"), List.of(2, "db.example"), List.of(2, "a"), List.of(2, "b"))
         .containsExactlyElementsOf(before.getSubjectAlternativeNames());
     assertThat(certificate("a").getPublicKey()).isNotEqualTo(before.getPublicKey());
     assertThat(certificate("a").getNotAfter()).isAfter(before.getNotAfter());

@@ -177,7 +177,7 @@ final class MutualTlsTest {
     assertThat(presentedBy(server)).isEqualTo(first);
     assertThat(log).anyMatch(line -> line.contains("the previous certificate stays in use"));
 
-    authority.issue("server", List.of("db.example"), YEAR.multipliedBy(2));
+    authority.issue("server", List.of(), YEAR.multipliedBy(2));
     assertThat(presentedBy(server).getNotAfter()).isAfter(first.getNotAfter());
     assertEchoes(open, "after");
   }
