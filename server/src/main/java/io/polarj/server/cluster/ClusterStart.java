@@ -63,6 +63,7 @@ public record ClusterStart(
       List<Branch> branches = Branch.list(data);
       Ports ports = new Ports(settings.get(Keys.MYSQL_HOST), port, readers);
       ports.checkFree();
+      var _ = ports.proxy(settings);
       ClusterIdentity known = ClusterIdentity.read(data);
       ClusterIdentity identity = known == null ? newIdentity(settings) : known;
       checkInternalPorts(

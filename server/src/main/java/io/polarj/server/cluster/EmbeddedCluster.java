@@ -6,6 +6,7 @@ import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.console.WebConsole;
 import io.polarj.server.node.NodeRole;
+import io.polarj.server.proxy.ProxyRole;
 import io.polarj.server.role.ChunkServerRole;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.PolarCtrlRole;
@@ -92,6 +93,9 @@ public final class EmbeddedCluster implements Cluster {
                     .start(node -> acceptors.put(spec.name(), node)));
     running.push(nodes);
     endpoints.addAll(nodes.start(progress));
+    ports
+        .proxy(settings)
+        .ifPresent(port -> started(new ProxyRole(cluster, settings, networks, port)));
   }
 
   static List<ChunkServerRole> startStorage(

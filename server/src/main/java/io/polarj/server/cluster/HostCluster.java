@@ -3,6 +3,7 @@ package io.polarj.server.cluster;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Host;
 import io.polarj.server.config.Settings;
+import io.polarj.server.proxy.ProxyRole;
 import io.polarj.server.role.Networks;
 import io.polarj.server.standby.StandbySetup;
 import java.nio.file.Path;
@@ -62,6 +63,14 @@ final class HostCluster implements Cluster {
     HostSupervisor supervisor = new HostSupervisor(cluster, settings, ports, topology, roles);
     running.push(supervisor);
     endpoints.addAll(supervisor.start(progress));
+    if (self.runs(Host.Role.PROXY)) {
+      ProxyRole.port(settings, ports.primary())
+          .ifPresent(port -> {
+            RoleProcess proxy = roles.proxy(port);
+            running.push(proxy);
+            endpoints.add(proxy.describe());
+          });
+    }
   }
 
   @Override

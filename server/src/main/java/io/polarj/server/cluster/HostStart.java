@@ -12,6 +12,8 @@ import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.SupportedPlatform;
 import io.polarj.server.config.TopologyFile;
+import io.polarj.server.proxy.LinkSockets;
+import io.polarj.server.proxy.ProxyRole;
 import io.polarj.server.security.ClusterSecurity;
 import io.polarj.server.standby.StandbySetup;
 import java.io.IOException;
@@ -112,10 +114,16 @@ public record HostStart(
     for (int port = ports.primary(); port <= ports.readOnlyPrimary(); port++) {
       Ports.checkFree(ports.host(), port, remedy);
     }
+    if (self.runs(Host.Role.PROXY)) {
+      ProxyRole.port(settings, ports.primary())
+          .ifPresent(port ->
+              Ports.checkFree(ports.host(), port, "choose another with the setting proxy.port"));
+    }
     List<Integer> internal = new ArrayList<>();
     cluster.localChunkServers().forEach(node -> internal.add(cluster.chunkServer(node).port()));
     if (self.runs(Host.Role.DATABASE)) {
       internal.addAll(List.of(cluster.announcer().port(), cluster.relayPort()));
+      internal.add(LinkSockets.port(cluster.announcer()));
     }
     if (self.runs(Host.Role.POLARCTRL)) {
       internal.add(cluster.localPolarCtrl().port());

@@ -1,10 +1,15 @@
 package io.polarj.server.cluster;
 
+import io.polarj.server.config.Keys;
+import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.proxy.ProxyRole;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /**
  * The MySQL ports of a cluster: the primary's, then one per replica, then the primary's read-only
@@ -36,10 +41,30 @@ public record Ports(String host, int primary, int readers) {
     }
   }
 
+  /**
+   * The proxy's port; empty if there is no proxy. A taken default must not keep the cluster from
+   * starting, so the next free port below it stands in.
+   */
+  OptionalInt proxy(Settings settings) {
+    OptionalInt wanted = ProxyRole.port(settings, primary);
+    if (wanted.isEmpty() || settings.get(Keys.PROXY_PORT) != 0) {
+      wanted.ifPresent(port -> checkFree(host, port, "choose another with the setting proxy.port"));
+      return wanted;
+    }
+    return OptionalInt.of(
+        firstFree(
+            IntStream.iterate(
+                wanted.getAsInt(), port -> port > readOnlyPrimary(), port -> port - 1)));
+  }
+
   /** The lowest free port above the primary's, for an added replica. */
   int firstFree() {
+    return firstFree(IntStream.rangeClosed(primary + 1, primary + 99));
+  }
+
+  private int firstFree(IntStream candidates) {
     IOException refusal = null;
-    for (int port = primary + 1; port <= Math.min(primary + 99, 65535); port++) {
+    for (int port : candidates.filter(candidate -> candidate <= 65535).toArray()) {
       try {
         bind(host, port);
         return port;

@@ -18,6 +18,7 @@ final class ProcessCluster implements Cluster {
   private final RoleLauncher roles;
   private final Settings settings;
   private NodeSupervisor nodes;
+  private RoleProcess proxy;
 
   private ProcessCluster(Path data, Settings settings) {
     this.settings = settings;
@@ -59,6 +60,12 @@ final class ProcessCluster implements Cluster {
             new DescriptorHandoff(cluster.polarCtrl()),
             (spec, onExit) -> roles.node(spec, ports, onExit));
     endpoints.addAll(nodes.start(progress));
+    ports
+        .proxy(settings)
+        .ifPresent(port -> {
+          proxy = roles.proxy(port);
+          endpoints.add(proxy.describe());
+        });
   }
 
   @Override
@@ -68,6 +75,9 @@ final class ProcessCluster implements Cluster {
 
   @Override
   public void close() {
+    if (proxy != null) {
+      proxy.close();
+    }
     if (nodes != null) {
       nodes.close();
     }

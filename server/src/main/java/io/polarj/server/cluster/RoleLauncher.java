@@ -79,6 +79,18 @@ final class RoleLauncher implements AutoCloseable {
     RoleProcess process =
         new RoleProcess(
             spec.name(), command(STATEMENT_HEAP_BYTES, poolBytes, arguments), logs, onExit);
+    return ready(process);
+  }
+
+  /** Starts the proxy and waits until it listens. The caller stops it, before the nodes. */
+  RoleProcess proxy(int port) {
+    List<String> arguments = List.of("proxy", "--own-port", String.valueOf(port));
+    RoleProcess process =
+        new RoleProcess("proxy", command(STATEMENT_HEAP_BYTES, 0, arguments), logs);
+    return ready(process);
+  }
+
+  private static RoleProcess ready(RoleProcess process) {
     try {
       process.awaitReady();
       return process;

@@ -8,6 +8,7 @@ import io.polarj.server.config.StartException;
 import io.polarj.server.console.WebConsole;
 import io.polarj.server.node.NodeRole;
 import io.polarj.server.node.NodeSpec;
+import io.polarj.server.proxy.ProxyRole;
 import io.polarj.server.role.ChunkServerRole;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.PolarCtrlRole;
@@ -42,7 +43,8 @@ public final class RoleCommand implements Callable<Integer> {
     chunkserver,
     polarswitch,
     primary,
-    replica
+    replica,
+    proxy
   }
 
   @Mixin private final DataOption data = new DataOption();
@@ -56,7 +58,7 @@ public final class RoleCommand implements Callable<Integer> {
   @Option(names = "--port", description = "The primary's MySQL port.")
   private int port = 3406;
 
-  @Option(names = "--own-port", description = "This node's MySQL port.")
+  @Option(names = "--own-port", description = "The MySQL port of this node or proxy.")
   private int ownPort;
 
   @Option(names = "--read-only-port", description = "The primary's second port.")
@@ -137,6 +139,7 @@ public final class RoleCommand implements Callable<Integer> {
                   settings,
                   networks);
           case polarswitch -> PolarSwitchRole.start(data.path(), cluster, settings, networks);
+          case proxy -> new ProxyRole(cluster, settings, networks, proxyPort(settings));
           case primary -> startNode(cluster, settings, volumes, new NodeSpec(0, port, port, true));
           case replica ->
               startNode(
@@ -153,6 +156,14 @@ public final class RoleCommand implements Callable<Integer> {
     System.out.flush();
     input.join();
     return 0;
+  }
+
+  private int proxyPort(Settings settings) {
+    return ownPort != 0
+        ? ownPort
+        : ProxyRole.port(settings, port)
+            .orElseThrow(
+                () -> new StartException("the proxy is off; give it a port with --own-port"));
   }
 
   private Role startNode(

@@ -45,7 +45,7 @@ public final class StatusCommand implements Callable<Integer> {
     if (!DataDirectory.inUse(data.path())) {
       System.out.println(
           json
-              ? toJson(false, List.of(), List.of(), Map.of())
+              ? toJson(false, List.of(), List.of(), Map.of(), List.of())
               : "stopped: nothing runs in " + data.path());
       return 1;
     }
@@ -55,7 +55,7 @@ public final class StatusCommand implements Callable<Integer> {
       List<NodeRow> nodes = NodeRow.of(topology.view(), status.services());
       Map<Address, String> instances = instances(remote.cluster(), topology.activePolarCtrl());
       if (json) {
-        System.out.println(toJson(true, nodes, status.nodes(), instances));
+        System.out.println(toJson(true, nodes, status.nodes(), instances, proxies(status)));
       } else {
         instances.forEach((address, state) ->
             System.out.printf(
@@ -66,6 +66,7 @@ public final class StatusCommand implements Callable<Integer> {
             .filter(service -> service.service().kind() == ServiceKind.POLARSWITCH)
             .forEach(StatusCommand::print);
         nodes.forEach(node -> System.out.println(node.text()));
+        proxies(status).forEach(StatusCommand::print);
         if (!writable(nodes)) {
           System.out.println("no node takes writes");
         }
@@ -97,6 +98,12 @@ public final class StatusCommand implements Callable<Integer> {
     }
   }
 
+  private static List<ServiceStatus> proxies(StatusReply status) {
+    return status.services().stream()
+        .filter(service -> service.service().kind() == ServiceKind.PROXY)
+        .toList();
+  }
+
   private static boolean writable(List<NodeRow> nodes) {
     return nodes.stream().anyMatch(NodeRow::takesWrites);
   }
@@ -105,7 +112,8 @@ public final class StatusCommand implements Callable<Integer> {
       boolean running,
       List<NodeRow> nodes,
       List<NodeStatus> chunkServers,
-      Map<Address, String> instances) {
+      Map<Address, String> instances,
+      List<ServiceStatus> proxies) {
     ObjectNode root = JsonNodeFactory.instance.objectNode();
     ArrayNode list =
         root.put("running", running).put("writable", writable(nodes)).putArray("nodes");
@@ -123,6 +131,17 @@ public final class StatusCommand implements Callable<Integer> {
     ArrayNode controllers = root.putArray("polarctrl");
     instances.forEach((address, state) ->
         controllers.addObject().put("address", address.toString()).put("state", state));
+    ArrayNode endpoints = root.putArray("proxies");
+    for (ServiceStatus proxy : proxies) {
+      ServiceInfo info = proxy.service();
+      ObjectNode row =
+          endpoints
+              .addObject()
+              .put("name", info.name())
+              .put("address", info.address().toString())
+              .put("live", proxy.live());
+      info.details().forEach((name, value) -> row.put(name, Long.parseLong(value)));
+    }
     return root.toPrettyString();
   }
 
@@ -151,10 +170,10 @@ public final class StatusCommand implements Callable<Integer> {
         volume.epoch());
   }
 
-  private static void print(ServiceStatus polarSwitch) {
-    ServiceInfo service = polarSwitch.service();
-    String state =
-        polarSwitch.live() ? service.state() : "DOWN for " + polarSwitch.ageMillis() + " ms";
-    System.out.printf("%-14s %-22s %s%n", service.name(), service.address().host(), state);
+  private static void print(ServiceStatus status) {
+    ServiceInfo service = status.service();
+    Object address = service.address().port() == 0 ? service.address().host() : service.address();
+    String state = status.live() ? service.state() : "DOWN for " + status.ageMillis() + " ms";
+    System.out.printf("%-14s %-22s %s%n", service.name(), address, state);
   }
 }

@@ -49,6 +49,15 @@ public final class Keys {
           integer(1),
           "512",
           "Maximum number of client connections per database node.");
+  public static final Setting<Boolean> PROXY =
+      declare("proxy", flag(), "on", "Whether to run the proxy, which splits reads and writes.");
+  public static final Setting<Integer> PROXY_PORT =
+      declare(
+          "proxy.port",
+          integer(0, 65_535),
+          "0",
+          "Port of the proxy. With 0 it is the primary's port plus 99, or on one host the next free"
+              + " port below that.");
   public static final Setting<Boolean> LOCAL_INFILE =
       declare("local.infile", flag(), "on", "Whether clients may send files with LOAD DATA LOCAL.");
   public static final Setting<String> SECURE_FILE_PRIV =

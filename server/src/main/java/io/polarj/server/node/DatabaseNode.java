@@ -1,6 +1,7 @@
 package io.polarj.server.node;
 
 import io.netty.channel.Channel;
+import io.netty.channel.epoll.Epoll;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
 import io.polarj.polarctrl.client.PolarCtrlClient;
@@ -14,11 +15,13 @@ import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.monitor.SnapshotService;
+import io.polarj.server.proxy.LinkSockets;
 import io.polarj.server.role.Await;
 import io.polarj.server.role.Reporter;
 import io.polarj.server.role.VolumeAccess;
 import io.polarj.server.route.ClientAcceptor;
 import io.polarj.server.route.Endpoint;
+import io.polarj.sql.protocol.LinkServer;
 import io.polarj.sql.protocol.MySqlServer;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -57,6 +60,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   private final Reporter reporter;
   private final ScheduledExecutorService worker;
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
+  private volatile Runnable stopLinks = () -> {};
   private volatile WriterTerm term;
   private volatile boolean following;
   private volatile boolean closed;
@@ -130,6 +134,13 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
 
   /** Joins the cluster and waits until the node serves in either role. */
   public void join() {
+    if (!node.cluster().isBranch() && Epoll.isAvailable()) {
+      LinkServer links =
+          new LinkServer(
+              () -> accepts(Endpoint.PRIMARY) ? server(Endpoint.PRIMARY) : null, replica::server);
+      stopLinks =
+          new LinkSockets(node.cluster(), node.settings()).listen(node.replicationAddress(), links);
+    }
     node.loop().execute(agent::start);
     var _ =
         worker.scheduleWithFixedDelay(
@@ -363,6 +374,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     } finally {
       CompletableFuture.runAsync(agent::stop, node.loop()::execute).join();
       worker.shutdown();
+      stopLinks.run();
       network.close();
     }
   }

@@ -16,10 +16,12 @@ import io.polarj.server.config.StopProgress;
 import io.polarj.server.role.VolumeAccess;
 import io.polarj.sql.exec.ReplicationSource;
 import io.polarj.sql.protocol.MySqlServer;
+import io.polarj.sql.session.UserLocks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +33,9 @@ final class WriterTerm {
   private static final String PROBE_FILE = "/primary.lease";
 
   private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  /** The time that proxied sessions get to reclaim their user locks on a new primary. */
+  private static final Duration USER_LOCK_GRACE = Duration.ofSeconds(3);
 
   private final WriterContext context;
   private final WriterService service;
@@ -81,7 +86,14 @@ final class WriterTerm {
 
   void serve(Set<String> leaseHolders) {
     service.inheritLeases(leaseHolders);
+    if (context.replica().started()) {
+      userLocks().beginGrace(USER_LOCK_GRACE);
+    }
     serving = true;
+  }
+
+  private UserLocks userLocks() {
+    return server.context().services().sessions().userLocks();
   }
 
   /** The server for new clients; null before the promotion has ended and after a demotion. */
@@ -155,6 +167,7 @@ final class WriterTerm {
         Network _ = context.network();
         server) {
       closeClients();
+      userLocks().forgetMoved();
       stopService.run();
     }
   }

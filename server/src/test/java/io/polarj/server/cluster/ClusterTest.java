@@ -74,7 +74,7 @@ final class ClusterTest {
   @Test
   void committedRowsAreReadOnEveryReplicaAndSurviveARestart() throws SQLException {
     try (Cluster cluster = start(2)) {
-      assertThat(cluster.endpoints()).hasSize(1 + 3 + 1 + 2);
+      assertThat(cluster.endpoints()).hasSize(1 + 3 + 1 + 2 + 1);
       try (Connection connection = connect(port, "");
           Statement statement = connection.createStatement()) {
         statement.execute("CREATE DATABASE app");

@@ -10,7 +10,8 @@ import java.net.ServerSocket;
  */
 public final class TestPorts {
   private static final int[] OFFSETS = {
-    0, 1, 2, 3, 4, 100, 101, 102, 103, 180, 181, 182, 183, 184, 50, 51, 150, 151, 152, 153, 230, 231
+    0, 1, 2, 3, 4, 99, 100, 101, 102, 103, 180, 181, 182, 183, 184, 50, 51, 150, 151, 152, 153, 230,
+    231
   };
   private static final int FIRST_PORT = 21_000;
   private static final int BLOCK_SIZE = 300;

@@ -203,7 +203,7 @@ final class LinkConnection implements ServedConnection, Runnable {
   private void betweenStatements() {
     packets.flush();
     mark = packets.writer().mark();
-    if (placement.offloaded() || !placement.holdsNode()) {
+    if (placement.offloaded() || aside != null || !placement.holdsNode()) {
       state.checkpoint(false);
     }
     if (aside != null) {

@@ -1,0 +1,111 @@
+package io.polarj.server.proxy;
+
+import io.netty.channel.epoll.Epoll;
+import io.polarj.platform.loop.IdleMode;
+import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.platform.net.Address;
+import io.polarj.platform.net.Network;
+import io.polarj.polarctrl.client.PolarCtrlClient;
+import io.polarj.polarctrl.client.TopologyClient;
+import io.polarj.polarctrl.protocol.ServiceInfo;
+import io.polarj.polarctrl.protocol.ServiceKind;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Keys;
+import io.polarj.server.config.Settings;
+import io.polarj.server.role.Networks;
+import io.polarj.server.role.Reporter;
+import io.polarj.server.role.Role;
+import io.polarj.server.security.SqlTls;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The cluster endpoint. It learns the topology from PolarCtrl and stores nothing. */
+public final class ProxyRole implements Role {
+  private static final Logger LOG = LoggerFactory.getLogger(ProxyRole.class);
+
+  /** The default port is the last one below the cluster's internal ports. */
+  private static final int DEFAULT_PORT_OFFSET = 99;
+
+  private final Address address;
+  private final long incarnation = System.currentTimeMillis();
+  private final String name;
+  private final ProxyServer server;
+  private final ThreadLoop loop;
+  private final Network network;
+  private final TopologyClient topology;
+  private final Reporter reporter;
+
+  /** Starts serving at once. Clients wait until there is a primary. */
+  public ProxyRole(ClusterIdentity cluster, Settings settings, Networks networks, int port) {
+    address = new Address(settings.sqlHost(), port);
+    name = cluster.multiHost() ? "proxy-" + cluster.hosts().orElseThrow().self().name() : "proxy";
+    server = new ProxyServer(new LinkSockets(cluster, settings), SqlTls.forClients(settings));
+    try {
+      server.listen(settings.get(Keys.MYSQL_HOST), port);
+    } catch (RuntimeException e) {
+      server.close();
+      throw e;
+    }
+    loop = ThreadLoop.start("proxy-topology", IdleMode.BLOCK);
+    network = networks.forNode(loop);
+    SecureRandom random = new SecureRandom();
+    topology =
+        new TopologyClient(
+            loop,
+            network,
+            cluster.polarCtrl(),
+            cluster.volume(),
+            random.nextLong(),
+            server::update);
+    PolarCtrlClient polarCtrl =
+        new PolarCtrlClient(loop, network, cluster.polarCtrl(), random.nextLong() >>> 1);
+    reporter = new Reporter(loop, polarCtrl, cluster.clusterId(), () -> List.of(report()));
+  }
+
+  /** The port of a cluster's proxy on this host; empty if it runs none. */
+  public static OptionalInt port(Settings settings, int primaryPort) {
+    if (!settings.get(Keys.PROXY)) {
+      return OptionalInt.empty();
+    }
+    if (!Epoll.isAvailable()) {
+      LOG.warn("the proxy does not start: Netty's epoll library failed to load");
+      return OptionalInt.empty();
+    }
+    int configured = settings.get(Keys.PROXY_PORT);
+    return OptionalInt.of(configured == 0 ? primaryPort + DEFAULT_PORT_OFFSET : configured);
+  }
+
+  private ServiceInfo report() {
+    ProxyServer.Counters counters = server.counters();
+    Map<String, String> details =
+        Map.of(
+            "connections", String.valueOf(counters.connections()),
+            "primary_commands", String.valueOf(counters.primaryCommands()),
+            "replica_commands", String.valueOf(counters.replicaCommands()),
+            "pid", String.valueOf(ProcessHandle.current().pid()));
+    String state =
+        "%d connections, %d commands on the primary, %d on replicas"
+            .formatted(
+                counters.connections(), counters.primaryCommands(), counters.replicaCommands());
+    return new ServiceInfo(
+        name, ServiceKind.PROXY, incarnation, address, 0, 0, 0, 0, 0, state, details);
+  }
+
+  @Override
+  public String describe() {
+    return "%-20s jdbc:mysql://%s/   (splits reads and writes)".formatted("proxy", address);
+  }
+
+  @Override
+  public void close() {
+    reporter.close();
+    topology.close();
+    network.close();
+    loop.close();
+    server.close();
+  }
+}

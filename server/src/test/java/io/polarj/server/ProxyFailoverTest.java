@@ -1,0 +1,204 @@
+package io.polarj.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.polarj.server.command.RemoteCtrl;
+import io.polarj.server.config.ClusterIdentity;
+import java.nio.file.Path;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Proxied sessions while the primary changes. Campaigns also kill and freeze real processes. */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+final class ProxyFailoverTest {
+  private static final String PRIMARY = "/* FORCE_PRIMARY */ SELECT @@server_id";
+  private static final String PATIENT = "drain.timeout = 5m\n";
+  private static final String BIG_TEMPORARY_TABLE =
+      "CREATE TEMPORARY TABLE big (id INT PRIMARY KEY AUTO_INCREMENT, v TEXT)"
+          + " SELECT REPEAT('x', 50000) AS v FROM (VALUES ROW(1), ROW(2), ROW(3)) AS three";
+
+  @TempDir Path data;
+
+  @Test
+  void sessionsKeepTheirStateThroughASwitchover() throws Exception {
+    try (ProxiedCluster cluster = new ProxiedCluster(data, 1, false, PATIENT);
+        SqlSession session = cluster.open("mysql", "&useCursorFetch=true");
+        SqlSession waiter = cluster.open("mariadb", "");
+        SqlSession reader = cluster.open("mariadb", "")) {
+      String before = session.run(PRIMARY);
+      String id = session.run("SELECT CONNECTION_ID()");
+      reader.run("START TRANSACTION READ ONLY", "SELECT COUNT(*) FROM t");
+      session.run(
+          BIG_TEMPORARY_TABLE,
+          "SET @v = 'kept', time_zone = '+02:00'",
+          "DO GET_LOCK('leader', 0)",
+          "PREPARE named FROM 'SELECT CONCAT(@v, @@time_zone, LAST_INSERT_ID())'",
+          "INSERT INTO t VALUES (NULL, 'one')");
+      PreparedStatement query =
+          session.connection().prepareStatement("SELECT id FROM big WHERE id > ?");
+      query.setFetchSize(1);
+      query.setInt(1, 0);
+      ResultSet cursor = query.executeQuery();
+      assertThat(cursor.next()).isTrue();
+      CompletableFuture<String> waiting = waiter.start("SELECT GET_LOCK('leader', 600)");
+
+      cluster.tool("switchover").done();
+
+      assertThat(session.run("EXECUTE named")).isEqualTo("kept+02:001");
+      assertThat(List.of(cursor.next(), cursor.next())).containsOnly(true);
+      assertThat(cursor.getInt(1)).isEqualTo(3);
+      assertThat(session.run(PRIMARY)).isNotEqualTo(before);
+      assertThat(
+              session.run(
+                  "INSERT INTO big (v) VALUES ('')",
+                  "SELECT CONCAT_WS(' ', COUNT(*), SUM(LENGTH(v))) FROM big"))
+          .isEqualTo("4 150000");
+      query.setInt(1, 3);
+      assertThat(query.executeQuery().next()).isTrue();
+      assertThat(reader.run("SELECT COUNT(*) FROM t")).isEqualTo("0");
+      assertThat(reader.run("SELECT IS_USED_LOCK('leader')")).isEqualTo(id);
+      assertThat(waiting).isNotDone();
+      assertThat(session.run("SELECT RELEASE_LOCK('leader')")).isEqualTo("1");
+      assertThat(waiting.get()).isEqualTo("1");
+    }
+  }
+
+  @Test
+  void switchoversUnderLoadCauseNoError() throws Exception {
+    AtomicBoolean running = new AtomicBoolean(true);
+    AtomicInteger commits = new AtomicInteger();
+    try (ProxiedCluster cluster = new ProxiedCluster(data, 2, false, PATIENT);
+        ExecutorService threads = Executors.newCachedThreadPool()) {
+      List<Future<?>> clients = new ArrayList<>();
+      for (int i = 0; i < 4; i++) {
+        String name = "client" + i;
+        SqlSession session = cluster.open(ProxiedCluster.DRIVERS.get(i % 2), "");
+        clients.add(threads.submit(() -> insertAndVerify(session, name, running, commits)));
+      }
+      try {
+        for (int round = 0; round < 3; round++) {
+          if (round > 0) {
+            cluster.tool("switchover").done();
+          }
+          int target = commits.get() + 40;
+          ProxiedCluster.await()
+              .until(() -> commits.get() >= target || clients.stream().anyMatch(Future::isDone));
+        }
+      } finally {
+        running.set(false);
+      }
+      for (Future<?> client : clients) {
+        client.get();
+      }
+      try (SqlSession session = cluster.direct()) {
+        assertThat(session.run("SELECT COUNT(*) FROM t")).isEqualTo("" + commits.get());
+      }
+    }
+  }
+
+  /** Alternates between autocommit and transactions. A lost or repeated step breaks the counts. */
+  private static Void insertAndVerify(
+      SqlSession session, String name, AtomicBoolean running, AtomicInteger commits)
+      throws SQLException {
+    try (session;
+        PreparedStatement insert =
+            session.connection().prepareStatement("INSERT INTO t (v) VALUES (?)")) {
+      session.run("SET @n = 0");
+      for (int n = 1; running.get(); n++) {
+        session.connection().setAutoCommit(n % 2 == 0);
+        insert.setString(1, name);
+        insert.executeUpdate();
+        session.connection().setAutoCommit(true);
+        commits.incrementAndGet();
+        assertThat(
+                session.run(
+                    "SELECT CONCAT_WS(' ', @n := @n + 1, COUNT(*), MAX(id) = LAST_INSERT_ID()) FROM t WHERE v = '"
+                        + name
+                        + "'"))
+            .isEqualTo(n + " " + n + " 1");
+      }
+    }
+    return null;
+  }
+
+  static List<String> faults() {
+    return Boolean.getBoolean("polarj.campaign")
+        ? List.of("fence", "KILL", "STOP")
+        : List.of("fence");
+  }
+
+  @ParameterizedTest
+  @MethodSource("faults")
+  void idleSessionsSurviveAFailover(String fault) throws Exception {
+    boolean processes = !fault.equals("fence");
+    try (ProxiedCluster cluster = new ProxiedCluster(data, 1, processes, "");
+        SqlSession idle = cluster.open("mysql", "");
+        SqlSession inTransaction = cluster.open("mariadb", "");
+        SqlSession bulky = cluster.open("mariadb", "")) {
+      idle.run("SET @v = 7", "CREATE TEMPORARY TABLE small SELECT 8 AS n", "DO GET_LOCK('l', 0)");
+      inTransaction.run("BEGIN", "INSERT INTO t (v) VALUES ('lost')");
+      bulky.run(BIG_TEMPORARY_TABLE);
+      Optional<ProcessHandle> victim =
+          processes ? signalPrimary(cluster, fault) : fencePrimary(cluster);
+      try {
+        ProxiedCluster.await().until(() -> !inTransaction.connection().isValid(60));
+        ProxiedCluster.await().until(() -> !bulky.connection().isValid(60));
+        assertThat(idle.connection().isValid(60)).isTrue();
+        idle.run("INSERT INTO t (v) SELECT CONCAT(@v, n, RELEASE_LOCK('l')) FROM small");
+        assertThat(idle.run("SELECT GROUP_CONCAT(v) FROM t")).isEqualTo("781");
+      } finally {
+        victim.ifPresent(ProcessHandle::destroyForcibly);
+      }
+    }
+  }
+
+  private static Optional<ProcessHandle> signalPrimary(ProxiedCluster cluster, String signal)
+      throws Exception {
+    JsonNode nodes =
+        new ObjectMapper().readTree(cluster.tool("status", "--json").out()).get("nodes");
+    long pid =
+        nodes
+            .valueStream()
+            .filter(node -> node.get("role").asText().equals("primary"))
+            .findAny()
+            .orElseThrow()
+            .get("pid")
+            .asLong();
+    Optional<ProcessHandle> process = ProcessHandle.of(pid);
+    assertThat(new ProcessBuilder("kill", "-" + signal, "" + pid).start().waitFor()).isZero();
+    return process;
+  }
+
+  /** Takes the volume away, so that the primary resigns without draining. */
+  private Optional<ProcessHandle> fencePrimary(ProxiedCluster cluster) throws Exception {
+    try (RemoteCtrl remote = RemoteCtrl.open(data)) {
+      long volume = remote.ctrl().findVolume(ClusterIdentity.VOLUME).id();
+      long epoch = remote.ctrl().acquireWriter(volume, "operator", true).epoch();
+      ProxiedCluster.await()
+          .until(() -> {
+            remote.ctrl().renewWriter(volume, "operator", epoch);
+            return cluster.tool("status").code() == 1;
+          });
+      remote.ctrl().releaseWriter(volume, "operator", epoch);
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,291 @@
+package io.polarj.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import com.mysql.cj.jdbc.JdbcConnection;
+import io.polarj.server.security.CertificateAuthority;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.mariadb.jdbc.message.client.ResetPacket;
+
+/** The proxy with real nodes and drivers: a session must behave as it does on one server. */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+final class ProxyTest {
+  private static final String NODE = "SELECT @@server_id";
+
+  @TempDir static Path data;
+  private static ProxiedCluster cluster;
+  private static String primary;
+
+  @BeforeAll
+  static void start() throws Exception {
+    Path pem =
+        new CertificateAuthority(data.resolve("ca"))
+            .issue("localhost", List.of("127.0.0.1"), Duration.ofDays(1))
+            .resolve("host.pem");
+    cluster =
+        new ProxiedCluster(
+            data.resolve("cluster"),
+            2,
+            false,
+            "tls.certificate = " + pem + "\ntls.key = " + pem + "\n");
+    try (SqlSession direct = cluster.direct()) {
+      primary = direct.run(NODE);
+      direct.run(
+          "CREATE TABLE digits (n INT PRIMARY KEY)",
+          "INSERT INTO digits VALUES (0), (1), (2), (3), (4), (5), (6), (7), (8), (9)",
+          "CREATE FUNCTION logged(x INT) RETURNS INT BEGIN INSERT INTO t (v) VALUES ('log'); RETURN x; END");
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    cluster.close();
+  }
+
+  static List<String> drivers() {
+    return ProxiedCluster.DRIVERS;
+  }
+
+  @ParameterizedTest
+  @MethodSource("drivers")
+  void readsAreBalancedAndSeeTheSessionsWrites(String driver) throws Exception {
+    Set<String> nodes = new HashSet<>();
+    try (SqlSession session = cluster.open(driver, "");
+        PreparedStatement read =
+            session.connection().prepareStatement("SELECT @@server_id, v FROM t WHERE id = ?")) {
+      for (int i = 0; i < 50; i++) {
+        session.run("INSERT INTO t (v) VALUES ('" + i + "')");
+        read.setString(1, session.run("SELECT LAST_INSERT_ID()"));
+        ResultSet row = read.executeQuery();
+        assertThat(row.next()).isTrue();
+        assertThat(row.getInt(2)).isEqualTo(i);
+        nodes.add(row.getString(1));
+      }
+      assertThat(session.run("/* FORCE_PRIMARY */ " + NODE)).isEqualTo(primary);
+      assertThat(session.run("BEGIN", NODE)).isEqualTo(primary);
+      assertThat(session.run("COMMIT", "SET autocommit = 0", NODE)).isEqualTo(primary);
+    }
+    nodes.remove(primary);
+    assertThat(nodes).hasSize(2);
+  }
+
+  /** Each line of the script must give the same rows, counts and errors as on the primary. */
+  @ParameterizedTest
+  @MethodSource("drivers")
+  void sessionStateIsThatOfOneServer(String driver) throws Exception {
+    List<String> script;
+    try (InputStream in = ProxyTest.class.getResourceAsStream("/proxy-session.sql")) {
+      script =
+          new String(in.readAllBytes(), UTF_8)
+              .lines()
+              .filter(line -> !line.isBlank() && !line.startsWith("--"))
+              .toList();
+    }
+    List<String> expected = transcript(driver, cluster.port(), script);
+    List<String> actual = transcript(driver, cluster.proxyPort(), script);
+    for (int line = 0; line < script.size(); line++) {
+      assertThat(actual.get(line)).as("command %d", line + 1).isEqualTo(expected.get(line));
+    }
+    assertThat(expected).filteredOn(line -> line.matches(".*error (1064|1235)")).isEmpty();
+  }
+
+  private static List<String> transcript(String driver, int port, List<String> script)
+      throws SQLException {
+    List<String> lines = new ArrayList<>();
+    try (Connection connection =
+        DriverManager.getConnection(ProxiedCluster.url(driver, port, "&allowMultiQueries=true"))) {
+      for (String sql : script) {
+        StringBuilder line = new StringBuilder(sql).append(" =>");
+        try (Statement statement = connection.createStatement()) {
+          for (boolean rows = statement.execute(sql);
+              rows || statement.getUpdateCount() >= 0;
+              rows = statement.getMoreResults()) {
+            line.append(' ')
+                .append(rows ? rows(statement.getResultSet()) : statement.getUpdateCount());
+          }
+        } catch (SQLException e) {
+          line.append(" error ").append(e.getErrorCode());
+        }
+        lines.add(line.toString());
+      }
+    }
+    return lines;
+  }
+
+  private static List<String> rows(ResultSet rows) throws SQLException {
+    List<String> values = new ArrayList<>();
+    while (rows.next()) {
+      for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
+        values.add(rows.getString(i));
+      }
+    }
+    return values;
+  }
+
+  @ParameterizedTest
+  @MethodSource("drivers")
+  void readOnlyTransactionsKeepOneSnapshotOnAReplica(String driver) throws Exception {
+    try (SqlSession session = cluster.open(driver, "");
+        SqlSession writer = cluster.direct()) {
+      String node = session.run("START TRANSACTION READ ONLY", NODE);
+      String count = session.run("SELECT COUNT(*) FROM t");
+      writer.run("INSERT INTO t (v) VALUES ('later')");
+      assertThat(node).isNotEqualTo(primary);
+      assertThat(session.run("SELECT GET_LOCK('aside', 0)")).isEqualTo("1");
+      assertThat(writer.run("SELECT IS_USED_LOCK('aside')"))
+          .isEqualTo(session.run("SELECT CONNECTION_ID()"));
+      assertThat(session.run(NODE)).isEqualTo(node);
+      assertThat(session.run("SELECT COUNT(*) FROM t")).isEqualTo(count);
+      session.run("COMMIT", "DO RELEASE_LOCK('aside')", "SET SESSION TRANSACTION READ ONLY");
+      session.connection().setAutoCommit(false);
+      assertThat(session.run("SELECT MAX(@@server_id) FROM t")).isNotEqualTo(primary);
+    }
+  }
+
+  @Test
+  void aFunctionThatWritesAfterManyRowsRunsOnce() throws Exception {
+    try (SqlSession session = cluster.open("mariadb", "")) {
+      session.run(
+          "DELETE FROM t WHERE v = 'log'",
+          "SELECT REPEAT('x', 100000), IF(n = 9, logged(n), n) FROM digits");
+      assertThat(session.run("SELECT COUNT(*) FROM t WHERE v = 'log'")).isEqualTo("1");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("drivers")
+  void longDataCursorsLargePacketsAndLocalFilesPassThrough(String driver, @TempDir Path files)
+      throws Exception {
+    String options = "&useCursorFetch=true&allowLoadLocalInfile=true&allowLocalInfile=true";
+    Path file = Files.writeString(files.resolve("rows"), ("f".repeat(200) + "\n").repeat(2000));
+    try (SqlSession session = cluster.open(driver, options);
+        PreparedStatement length = session.connection().prepareStatement("SELECT LENGTH(?)");
+        PreparedStatement all = session.connection().prepareStatement("SELECT n FROM digits")) {
+      length.setBinaryStream(1, new ByteArrayInputStream(new byte[3_000_000]));
+      assertThat(rows(length.executeQuery())).containsExactly("3000000");
+      all.setFetchSize(3);
+      ResultSet cursor = all.executeQuery();
+      session.run("DELETE FROM t", "LOAD DATA LOCAL INFILE '" + file + "' INTO TABLE t (v)");
+      assertThat(rows(cursor)).hasSize(10);
+      assertThat(session.run("SELECT SUM(LENGTH(v)) FROM t")).isEqualTo("400000");
+      assertThat(session.run("SELECT '" + "y".repeat(17 << 20) + "'")).hasSize(17 << 20);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("drivers")
+  void killAndCancelReachAReadOnAReplica(String driver) throws Exception {
+    try (SqlSession session = cluster.open(driver, "");
+        SqlSession admin = cluster.open(driver, "");
+        Statement statement = session.connection().createStatement()) {
+      String id = session.run("SELECT CONNECTION_ID()");
+      String state = "SELECT state FROM information_schema.processlist WHERE id = " + id;
+      CompletableFuture<Throwable> cancelled =
+          CompletableFuture.supplyAsync(
+              () -> catchThrowable(() -> statement.execute("SELECT SLEEP(600)")),
+              Thread::startVirtualThread);
+      ProxiedCluster.await().until(() -> admin.run(state).startsWith("executing on replica"));
+      statement.cancel();
+      assertThat(cancelled.get()).isInstanceOf(SQLException.class);
+      assertThat(session.run("SELECT CONNECTION_ID()")).isEqualTo(id);
+
+      CompletableFuture<String> killed = session.start("SELECT SLEEP(600)");
+      ProxiedCluster.await().until(() -> admin.run(state).startsWith("executing on replica"));
+      admin.run("KILL " + id);
+      assertThatThrownBy(killed::get).hasStackTraceContaining("SLEEP");
+      assertThat(session.connection().isValid(60)).isFalse();
+      for (int replica = 1; replica <= 2; replica++) {
+        try (SqlSession node =
+            SqlSession.open(ProxiedCluster.url(driver, cluster.port() + replica, ""))) {
+          ProxiedCluster.await().until(() -> node.run(state) == null);
+        }
+      }
+    }
+  }
+
+  @Test
+  void accountsRolesAndTlsFollowTheSession() throws Exception {
+    try (SqlSession root = cluster.open("mysql", "")) {
+      root.run(
+          "CREATE USER ann@'127.0.0.7' IDENTIFIED BY 'a' REQUIRE SSL",
+          "CREATE USER bob IDENTIFIED BY 'b'",
+          "CREATE ROLE reader",
+          "GRANT SELECT ON shop.digits TO reader",
+          "GRANT reader TO ann@'127.0.0.7'");
+    }
+    String ann = "jdbc:mysql://127.0.0.1:" + cluster.proxyPort() + "/?user=ann&password=a";
+    for (String refused :
+        List.of("&sslMode=REQUIRED", "&localSocketAddress=127.0.0.7&sslMode=DISABLED")) {
+      assertThatThrownBy(() -> SqlSession.open(ann + refused))
+          .hasMessageContaining("Access denied");
+    }
+    try (SqlSession session =
+        SqlSession.open(ann + "&localSocketAddress=127.0.0.7&sslMode=REQUIRED")) {
+      assertThat(session.run("SELECT CURRENT_USER()")).isEqualTo("ann@127.0.0.7");
+      session.fails(1142, "SELECT COUNT(*) FROM shop.digits");
+      assertThat(session.run("SET ROLE reader", "SELECT MAX(@@server_id) FROM shop.digits"))
+          .isNotEqualTo(primary);
+
+      JdbcConnection connection = session.connection().unwrap(JdbcConnection.class);
+      session.run("SELECT @x := 1");
+      connection.changeUser("bob", "b");
+      assertThat(session.run("SELECT CONCAT(CURRENT_USER(), @x IS NULL)")).isEqualTo("bob@%1");
+      session.fails(1142, "SELECT COUNT(*) FROM shop.digits");
+    }
+  }
+
+  @Test
+  void resetClearsTheSessionOnEveryNode() throws Exception {
+    try (SqlSession session = cluster.open("mariadb", "&useResetConnection=true")) {
+      session.run(
+          "SET @x = 1, time_zone = '+03:00'",
+          "START TRANSACTION READ ONLY",
+          "DO GET_LOCK('reset', 0)");
+      session
+          .connection()
+          .unwrap(org.mariadb.jdbc.Connection.class)
+          .getClient()
+          .execute(ResetPacket.INSTANCE, false);
+      assertThat(session.run("SELECT CONCAT(@x IS NULL, @@time_zone)")).isEqualTo("1SYSTEM");
+      assertThat(session.run("SELECT IS_FREE_LOCK('reset')")).isEqualTo("1");
+      session.run("INSERT INTO t (v) VALUES ('writable')");
+    }
+  }
+
+  @Test
+  void upAndStatusShowTheProxy() {
+    String address = "127.0.0.1:" + cluster.proxyPort();
+    assertThat(cluster.endpoints())
+        .anyMatch(line -> line.startsWith("proxy") && line.contains(address));
+    ProxiedCluster.await()
+        .untilAsserted(
+            () -> assertThat(cluster.tool("status").out()).containsPattern("proxy +" + address));
+    assertThat(cluster.tool("status", "--json").out()).contains(address);
+  }
+}
