@@ -1,13 +1,16 @@
 package io.polarj.platform.spill;
 
 import io.polarj.platform.disk.PrivateFiles;
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * A local directory for temporary files, with a limit on their total size. Thread-safe.
@@ -16,6 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * operating system therefore frees its blocks when it is closed or the process dies.
  */
 public final class SpillSpace {
+  private static final String PREFIX = "polarj-spill-";
   private static final long FREE_SPACE_CHECK_BYTES = 4 << 20;
 
   private final Path directory;
@@ -77,10 +81,13 @@ public final class SpillSpace {
   FileChannel open() {
     try {
       PrivateFiles.createDirectories(directory);
+      if (createdFiles.get() == 0) {
+        removeLeftovers();
+      }
       // On Unix, DELETE_ON_CLOSE unlinks the file right after open(2).
       FileChannel channel =
           FileChannel.open(
-              directory.resolve("polarj-spill-" + UUID.randomUUID()),
+              directory.resolve(PREFIX + UUID.randomUUID()),
               Set.of(
                   StandardOpenOption.CREATE_NEW,
                   StandardOpenOption.READ,
@@ -93,6 +100,18 @@ public final class SpillSpace {
     } catch (IOException e) {
       throw failure("create", e);
     }
+  }
+
+  /**
+   * A crash between open(2) and unlink(2) leaves an empty file. Removing a name that another
+   * process has just opened is harmless, and the names of other users cannot be removed.
+   */
+  private void removeLeftovers() {
+    File[] leftovers = directory.toFile().listFiles((_, name) -> name.startsWith(PREFIX));
+    Stream.ofNullable(leftovers)
+        .flatMap(Arrays::stream)
+        .filter(file -> file.isFile() && file.length() == 0)
+        .forEach(File::delete);
   }
 
   void reserve(long bytes) {

@@ -52,6 +52,17 @@ class SpillFileTest {
   }
 
   @Test
+  void firstFileRemovesANameThatACrashLeftBehind() throws IOException {
+    Path leftover = Files.createFile(directory.resolve("polarj-spill-0"));
+    Path other = Files.createFile(directory.resolve("other"));
+    try (MappedLongs longs = new SpillSpace(directory, Long.MAX_VALUE).newLongs()) {
+      longs.grow(1);
+    }
+    assertThat(leftover).doesNotExist();
+    assertThat(other).exists();
+  }
+
+  @Test
   void limitIsSharedAndReleasedOnClose() {
     SpillSpace space = new SpillSpace(directory, 200_000);
     try (SpillFile first = space.newFile();

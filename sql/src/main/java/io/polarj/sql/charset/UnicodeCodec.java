@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
+import java.nio.charset.StandardCharsets;
 
 /** UTF-8, UTF-16 and UTF-32, and their subsets utf8mb3 and ucs2. */
 final class UnicodeCodec extends TextCodec {
@@ -29,8 +30,12 @@ final class UnicodeCodec extends TextCodec {
 
   @Override
   public byte[] encode(String text) {
-    if (firstInvalid(text) < 0) {
-      return text.getBytes(charset);
+    byte[] plain = text.getBytes(charset);
+    // The first test recognizes ASCII with vectorized code, much faster than the second.
+    if ((plain.length == text.length()
+            && text.equals(new String(plain, StandardCharsets.ISO_8859_1)))
+        || firstInvalid(text) < 0) {
+      return plain;
     }
     ByteArrayOutputStream out = new ByteArrayOutputStream(text.length() + text.length() / 8);
     int written = 0;

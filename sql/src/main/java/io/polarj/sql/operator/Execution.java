@@ -85,9 +85,7 @@ public final class Execution extends EvalContext implements SearchContext {
 
   void addCounts(Execution worker) {
     for (int i = 0; i < COUNTERS.length; i++) {
-      for (long n = worker.workerCounts[i]; n > 0; n--) {
-        session().count(COUNTERS[i]);
-      }
+      session().count(COUNTERS[i], worker.workerCounts[i]);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.polarj.sql.operator;
 
+import io.polarj.engine.api.LockMode;
 import io.polarj.sql.expr.Expr;
 import java.util.List;
 
@@ -51,6 +52,12 @@ public record IndexJoinNode(
         left.close();
       }
     };
+  }
+
+  /** Only the session's thread may lock rows or read a temporary table. */
+  @Override
+  public boolean shareable() {
+    return access.mode().lock() == LockMode.NONE && !access.def().temporary();
   }
 
   @Override

@@ -170,6 +170,11 @@ public final class Session implements SessionContext, Client {
   }
 
   @Override
+  public void count(StatusCounter counter, long amount) {
+    statistics.add(counter, amount);
+  }
+
+  @Override
   public void parameterized(String sql, String planText) {
     statistics.parameterized(sql, planText);
   }

@@ -31,6 +31,8 @@ public interface SessionContext {
   /** Adds one to a status counter. */
   default void count(StatusCounter counter) {}
 
+  default void count(StatusCounter counter, long amount) {}
+
   /** Reports the text under which the plan of {@code sql} is cached. */
   default void parameterized(String sql, String planText) {}
 

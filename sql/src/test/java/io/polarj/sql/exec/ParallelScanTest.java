@@ -95,6 +95,7 @@ class ParallelScanTest {
         "SELECT SUM(id) FROM t WHERE id < 8000",
         "SELECT id FROM t ORDER BY id DESC",
         "SELECT SUM(id) FROM t FOR SHARE",
+        "SELECT SUM(m) FROM t LEFT JOIN d ON d.n = t.k FOR SHARE OF d",
         "SELECT SUM(RAND(1) * id) FROM t",
         "SELECT SUM(id * (@n := @n + 1)) FROM t",
         "SELECT SUM(IF(id % 10, 0, twice(id))) FROM t",
