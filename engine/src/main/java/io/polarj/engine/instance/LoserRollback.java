@@ -46,7 +46,7 @@ final class LoserRollback implements AutoCloseable {
       LOG.info("rolled back {} transactions that a crash left", losers.size());
       done.complete(null);
     } catch (RuntimeException e) {
-      if (!stopped && !(e instanceof EngineException.NotServing)) {
+      if (!stopped && !transactions.closing()) {
         LOG.error("rollback after a crash failed; its rows stay locked", e);
       }
       done.completeExceptionally(e);

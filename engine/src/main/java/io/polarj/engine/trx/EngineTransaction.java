@@ -37,6 +37,10 @@ public final class EngineTransaction implements Transaction {
   private long id;
   private UndoLease lease;
   private boolean victim;
+
+  /** Why a rollback was left to the next start, or null. */
+  private EngineException abandoned;
+
   private boolean readNewest;
   private long commitLsn;
   private int statements;
@@ -179,9 +183,11 @@ public final class EngineTransaction implements Transaction {
       lease.markUndone();
       try {
         shared.undoTo(lease, limit);
-      } catch (EngineException.NotServing e) {
-        victim = true;
-        close(); // A statement that is half undone must never commit.
+      } catch (EngineException e) {
+        if (shared.closing()) {
+          close(); // A statement that is half undone must never commit.
+          abandoned = e;
+        }
         throw e;
       }
     }
@@ -220,7 +226,7 @@ public final class EngineTransaction implements Transaction {
 
   @Override
   public void rollback() {
-    if (victim && !open.get()) {
+    if ((victim || abandoned != null) && !open.get()) {
       return;
     }
     requireOpen();
@@ -354,6 +360,9 @@ public final class EngineTransaction implements Transaction {
   }
 
   private void requireOpen() {
+    if (abandoned != null) {
+      throw new EngineException.StorageFailure(abandoned.getMessage(), abandoned);
+    }
     if (!open.get()) {
       throw victim
           ? new EngineException.Deadlock()

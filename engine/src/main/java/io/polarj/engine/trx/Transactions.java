@@ -137,6 +137,11 @@ public final class Transactions {
     return entryGates;
   }
 
+  /** Whether the engine has failed or is shutting down. */
+  public boolean closing() {
+    return log.closing();
+  }
+
   /** Returns when more may be written. Throws {@code NoSpace} if that takes too long. */
   public void awaitSpace() {
     log.awaitRoom();
@@ -214,8 +219,8 @@ public final class Transactions {
   }
 
   /**
-   * Undoes the newest changes of the lease down to a position. Throws {@code NotServing} once the
-   * engine is closing: the next start rolls the transaction back.
+   * Undoes the newest changes of the lease down to a position. Throws {@code StorageFailure} once
+   * the engine is closing: the next start rolls the transaction back.
    */
   void undoTo(UndoLease lease, long limit) {
     UndoSegment segment = lease.segment();
@@ -223,8 +228,8 @@ public final class Transactions {
         entry != null && !entry.isEnd();
         entry = undoLog.backward(entry.position(), limit)) {
       if (log.closing()) {
-        throw new EngineException.NotServing(
-            "it is stopping; the next start completes the rollback");
+        throw new EngineException.StorageFailure(
+            "the engine has stopped; its next start completes the rollback", null);
       }
       if (entry.isRowChange()) {
         undo(entry);

@@ -301,7 +301,7 @@ class BulkWriteTest {
     change(writer, ROWS, null).finish();
     engine.kernel().waitForRoomNoMore();
     assertThatThrownBy(() -> writer.rollbackTo(statement))
-        .isInstanceOf(EngineException.NotServing.class);
+        .isInstanceOf(EngineException.StorageFailure.class);
     assertThat(writer.active()).isFalse();
     engine.close();
     engine = PrimaryEngine.open(volume, EngineConfig.small());
