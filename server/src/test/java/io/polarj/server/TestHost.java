@@ -13,9 +13,6 @@ import java.util.stream.Stream;
 
 /** A host of a {@link TestSite}: a network namespace on its bridge, and a data directory. */
 final class TestHost {
-  /** The tests run without the C2 compiler, and AES-GCM is then several times slower than this. */
-  private static final String CIPHER = "-Djdk.tls.client.cipherSuites=TLS_CHACHA20_POLY1305_SHA256";
-
   final int id;
   final String name;
   final String address;
@@ -58,9 +55,7 @@ final class TestHost {
     List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", name));
     command.addAll(JavaCommand.tool(List.of(line)));
     command.addAll(List.of("--data", data.toString()));
-    ProcessBuilder builder = new ProcessBuilder(command);
-    builder.environment().put("JAVA_TOOL_OPTIONS", CIPHER); // which the roles inherit
-    return builder;
+    return new ProcessBuilder(command);
   }
 
   void awaitReady() throws IOException {
