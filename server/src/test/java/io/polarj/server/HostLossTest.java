@@ -29,6 +29,8 @@ final class HostLossTest implements Sandbox.Scenario {
   private static final String CHECKSUM =
       "SELECT CONCAT(COUNT(*), ' ', SUM(CRC32(CONCAT(id, '/', account)))) FROM bank.ledger";
 
+  private static final int PROXY_PORT = TestSite.PORT + 99;
+
   private TestSite site;
   private TransferLoad load;
 
@@ -48,7 +50,7 @@ final class HostLossTest implements Sandbox.Scenario {
       for (int i = 0; i < 3; i++) {
         site.addHost();
       }
-      createCluster("1a", "backup.archive = " + root.resolve("backups"));
+      createCluster("1a", true, "backup.archive = " + root.resolve("backups"));
       load = new TransferLoad(site);
       strangersAreRefused(site.hosts.getFirst());
       site.hosts.getLast().tool("backup", "create").done();
@@ -62,12 +64,12 @@ final class HostLossTest implements Sandbox.Scenario {
     }
   }
 
-  private void createCluster(String id, String settings) throws Exception {
+  private void createCluster(String id, boolean withProxy, String settings) throws Exception {
     String database = site.postgres.createDatabase("polarctrl_" + id);
     site.writeTopology(
         "cluster.id = %s\nctrl.database = %s\n%s%s".formatted(id, database, Tool.SMALL, settings),
         "",
-        "bind = 0.0.0.0",
+        "bind = 0.0.0.0\n" + (withProxy ? "roles = polarctrl, storage, database, proxy" : ""),
         "");
     site.start(site.hosts);
     site.log("cluster " + id + " is up");
@@ -81,8 +83,19 @@ final class HostLossTest implements Sandbox.Scenario {
       remaining.remove(victim);
       site.makePrimary(victim);
       load.awaitEveryWriter();
-      fault.inject(
-          victim, victim.name + (victim == active ? " (primary, active PolarCtrl)" : " (primary)"));
+      String description =
+          victim.name + (victim == active ? " (primary, active PolarCtrl)" : " (primary)");
+      TestHost proxyHost = site.hosts.get(1);
+      try (SqlSession idle = SqlSession.open(site.url(proxyHost, PROXY_PORT))) {
+        idle.run("SET @kept = 7");
+        fault.inject(victim, description);
+        if (victim != proxyHost) {
+          assertThat(idle.run("UPDATE bank.account SET balance = balance", "SELECT @kept"))
+              .as("an idle session of the proxy")
+              .isEqualTo("7");
+          load.verify(idle);
+        }
+      }
     }
   }
 
@@ -194,7 +207,7 @@ final class HostLossTest implements Sandbox.Scenario {
             "--until",
             beforeDrop.toString())
         .done();
-    createCluster("2b", "");
+    createCluster("2b", false, "");
     for (TestHost host : site.hosts) {
       try (SqlSession sql = SqlSession.open(site.url(host, TestSite.PORT + 1))) {
         assertThat(sql.run(CHECKSUM)).isEqualTo(expected);

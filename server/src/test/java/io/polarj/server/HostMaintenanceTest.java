@@ -47,6 +47,7 @@ final class HostMaintenanceTest implements Sandbox.Scenario {
       rollingRestart();
       replace(site.hosts.getFirst());
       load.stop();
+      restartAll(site.hosts);
     } catch (Exception | AssertionError e) {
       site.printLogs();
       throw e;
@@ -103,7 +104,8 @@ final class HostMaintenanceTest implements Sandbox.Scenario {
     long startNanos = System.nanoTime();
     TestHost added = site.addHost();
     Path disk = Files.createDirectory(site.root.resolve("disk"));
-    site.writeTopology(common, "", "", "", "roles = storage, database\ndisk.2 = " + disk);
+    String section = "roles = storage, database\ndisk.2 = " + disk;
+    site.writeTopology(common, "", "", "", section);
     site.start(List.of(added));
     assertThat(disk.resolve("chunkserver-402/disk.img")).exists();
 
@@ -112,9 +114,24 @@ final class HostMaintenanceTest implements Sandbox.Scenario {
     assertThat(replicasOn(101, added)).isZero();
     assertThat(replicasOn(402, added)).isEqualTo(4);
     old.stop();
+    site.hosts.remove(old);
+    site.writeTopology(common, "", "", "", section);
     site.awaitHealthy(added);
     site.makePrimary(added);
     verify("h1 replaced by h4", startNanos);
+  }
+
+  private void restartAll(List<TestHost> hosts) throws Exception {
+    for (TestHost host : hosts) {
+      host.stop();
+      site.log(host.name + " has stopped");
+    }
+    assertThat(hosts.getLast().tool("check").done().out())
+        .contains("chunkserver 402", "disks are valid");
+    site.start(hosts);
+    try (SqlSession sql = site.sql(hosts.getFirst())) {
+      site.log("full restart: all " + load.verify(sql) + " acknowledged commits are present");
+    }
   }
 
   private static int replicasOn(int node, TestHost via) throws IOException {

@@ -32,6 +32,7 @@ final class PackageIT {
     Path installation = Files.createDirectory(root.resolve("polarj package"));
     String archive = System.getProperty("polarj.package");
     Program.run("tar", "-xzf", archive, "--strip-components=1", "-C", installation.toString());
+    assertThat(installation.resolve("systemd/polarj.service")).content().contains("bin/polarj up");
     commands = Files.createDirectory(root.resolve("commands"));
     Files.createSymbolicLink(commands.resolve("polarj"), installation.resolve("bin/polarj"));
     for (String tool : List.of("bash", "uname", "dirname", "readlink", "sed")) {
