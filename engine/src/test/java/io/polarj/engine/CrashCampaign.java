@@ -8,6 +8,7 @@ import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Table;
+import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.buffer.Eviction;
 import io.polarj.engine.error.EngineException;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Random;
 import java.util.TreeMap;
@@ -35,11 +37,11 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A command: {@code CrashCampaign --seeds a..b [--minutes m]}. Each seed is an engine that loses
- * its power three times under writers on many threads, definitions and (odd seeds) a replica with
- * readers; after each loss everything is compared with what was acknowledged and checked, and no
- * page may stay leaked. Most starts use the change buffer, and the writers evict pages to feed it.
- * The threads are real, so a seed draws the same work but not the same interleaving. Ends with
- * status 1 at the first finding.
+ * its power three times under writers on many threads, online and other DDL and (odd seeds) a
+ * replica with readers; after each loss everything is compared with what was acknowledged and
+ * checked, and no page may stay leaked. Most starts use the change buffer, and the writers evict
+ * pages to feed it. The threads are real, so a seed draws the same work but not the same
+ * interleaving. Ends with status 1 at the first finding.
  */
 public final class CrashCampaign {
   private static final EngineConfig CONFIG =
@@ -48,7 +50,6 @@ public final class CrashCampaign {
   private static final int LIVES = 3;
   private static final long KEYS = 60;
   private static final String SCHEMA = "c";
-  private static final int INDEXES = 4;
   private static final List<String> COUNTERS =
       List.of(
           "Polarj_change_buffer_changes",
@@ -65,6 +66,7 @@ public final class CrashCampaign {
   private final long seed;
   private final List<Outcome<Long>> rows = new ArrayList<>();
   private final Outcome<String> tables = new Outcome<>();
+  private final Outcome<String> shape = new Outcome<>();
   private final AtomicLong commits;
   private final AtomicLong scans;
   private final Map<String, Long> totals;
@@ -131,7 +133,7 @@ public final class CrashCampaign {
     indexes.add(
         new IndexDef(
             0, "wide", false, false, List.of(new IndexColumn(1, 0), new IndexColumn(2, 0))));
-    first.createTable(table.withIndexes(indexes));
+    shape.acknowledged = OnlineAlterations.shape(first.createTable(table.withIndexes(indexes)));
     first.close();
     for (int life = 0; life < LIVES; life++) {
       live(fileSystem, random);
@@ -212,6 +214,11 @@ public final class CrashCampaign {
     }
     long drawn = random.nextLong();
     threads.add(start(failures, over, () -> define(engine, new Random(drawn), over)));
+    // Rebuilds use up most of the writes before the power fails, so half of the seeds have none.
+    if (seed % 4 >= 2) {
+      Random alterations = new Random(random.nextLong());
+      threads.add(start(failures, over, () -> alter(engine, alterations, over)));
+    }
     for (Thread thread : threads) {
       thread.join();
     }
@@ -235,8 +242,8 @@ public final class CrashCampaign {
         .start(() -> {
           try {
             work.run();
-          } catch (EngineException.StorageFailure e) {
-            // The power is gone.
+          } catch (EngineException.StorageFailure | EngineException.NotServing e) {
+            // The power is gone. A rollback then stops with NotServing.
           } catch (Throwable e) {
             failures.add(e);
             over.set(true);
@@ -250,7 +257,9 @@ public final class CrashCampaign {
 
   /** Without gap locks, the workers' disjoint keys never conflict. */
   private static Transaction beginWriting(PrimaryEngine engine) {
-    return engine.begin(IsolationLevel.READ_COMMITTED, false);
+    Transaction transaction = engine.begin(IsolationLevel.READ_COMMITTED, false);
+    transaction.metadataLockWaitTimeout(600);
+    return transaction;
   }
 
   private void write(PrimaryEngine engine, int worker, Random random, AtomicBoolean over) {
@@ -261,7 +270,7 @@ public final class CrashCampaign {
       }
       TreeMap<Long, Long> next = new TreeMap<>(outcome.acknowledged);
       Transaction transaction = beginWriting(engine);
-      Table table = engine.openTable(transaction, SCHEMA, "t");
+      Table table = engine.openTableToWrite(transaction, SCHEMA, "t");
       for (int j = random.nextInt(5); j >= 0; j--) {
         if (random.nextInt(5) == 0) {
           Savepoint savepoint = transaction.savepoint();
@@ -283,7 +292,7 @@ public final class CrashCampaign {
     if (!over.get()) {
       // Left open: a loser.
       Transaction open = beginWriting(engine);
-      Table table = engine.openTable(open, SCHEMA, "t");
+      Table table = engine.openTableToWrite(open, SCHEMA, "t");
       change(table, open, worker, random, new TreeMap<>(outcome.acknowledged));
     }
   }
@@ -296,10 +305,10 @@ public final class CrashCampaign {
         table.get(transaction, table.def().primary(), new Object[] {key}, ReadMode.FOR_UPDATE);
     require((current == null) == !state.containsKey(key), "worker %d key %d", worker, key);
     if (current == null) {
-      table.insert(transaction, row(key, value));
+      table.insert(transaction, OnlineAlterations.complete(row(key, value), table.def()));
       state.put(key, value);
     } else if (random.nextInt(3) > 0) {
-      table.update(transaction, current, row(key, value));
+      table.update(transaction, current, OnlineAlterations.complete(row(key, value), table.def()));
       state.put(key, value);
     } else {
       table.delete(transaction, current);
@@ -354,6 +363,22 @@ public final class CrashCampaign {
     }
   }
 
+  /** Alters the writers' table until a transaction that was left open blocks it. */
+  private void alter(PrimaryEngine engine, Random random, AtomicBoolean over) {
+    for (int i = 0; i < 20 && !over.get(); i++) {
+      TableChange change = OnlineAlterations.next(engine.catalog().table(SCHEMA, "t"), random);
+      shape.attempted = OnlineAlterations.shape(change.definition());
+      try {
+        engine.alterTables(List.of(change), TableChange.Verifier.NONE, 1);
+      } catch (EngineException.LockWaitTimeout e) {
+        shape.attempted = shape.acknowledged;
+        return;
+      }
+      shape.acknowledged = shape.attempted;
+      totals.merge("online DDL statements", 1L, Long::sum);
+    }
+  }
+
   private void statement(TreeMap<String, Long> next, Runnable statement) {
     tables.attempted = next;
     statement.run();
@@ -389,13 +414,15 @@ public final class CrashCampaign {
       try {
         Table table = replica.openTable(transaction, SCHEMA, "t");
         TreeMap<Long, Long> found = contents(table, transaction, 0);
-        for (int index = 1; index < INDEXES; index++) {
+        for (int index = 1; index < table.def().indexes().size(); index++) {
           require(
               contents(table, transaction, index).equals(found), "index %d of a replica", index);
         }
         scans.incrementAndGet();
-      } catch (EngineException.SnapshotTooOld | EngineException.TableChanged e) {
-        // The primary does not wait for this reader.
+      } catch (EngineException.SnapshotTooOld
+          | EngineException.TableChanged
+          | EngineException.LockWaitTimeout e) {
+        // The primary does not wait for this reader, and may have lost power under a DDL lock.
         Thread.onSpinWait();
       } finally {
         transaction.rollback();
@@ -417,10 +444,10 @@ public final class CrashCampaign {
         long id = row.getLong(0);
         long n = row.getLong(1);
         require(contents.put(id, n) == null, "row %d twice", id);
-        Object[] expected = row(id, n);
-        for (int column = 2; column < 4; column++) {
+        Object[] expected = OnlineAlterations.complete(row(id, n), table.def());
+        for (int column = 2; column < expected.length; column++) {
           require(
-              Arrays.equals((byte[]) row.get(column), (byte[]) expected[column]),
+              Objects.deepEquals(row.get(column), expected[column]),
               "column %d of row %d",
               column,
               id);
@@ -436,10 +463,11 @@ public final class CrashCampaign {
       Transaction transaction = begin(engine);
       Table table = engine.openTable(transaction, SCHEMA, "t");
       TreeMap<Long, Long> found = contents(table, transaction, 0);
-      for (int index = 1; index < INDEXES; index++) {
+      for (int index = 1; index < table.def().indexes().size(); index++) {
         require(contents(table, transaction, index).equals(found), "%s: index %d", where, index);
       }
       transaction.rollback();
+      settle(shape, OnlineAlterations.shape(table.def()), where + " online DDL");
       for (int i = 0; i < WORKERS; i++) {
         int worker = i;
         TreeMap<Long, Long> own = new TreeMap<>(found);

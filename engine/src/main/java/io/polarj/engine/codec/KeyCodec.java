@@ -129,6 +129,18 @@ public final class KeyCodec {
     };
   }
 
+  /**
+   * The {@link #entries} of an obsolete row version, which may be older than the index. One whose
+   * key is too long for the index has never had entries in it.
+   */
+  public List<byte[]> obsoleteEntries(IntFunction<Object> row, long rowId) {
+    try {
+      return entries(row, rowId);
+    } catch (EngineException.TooLarge _) {
+      return List.of();
+    }
+  }
+
   /** Whether the key is one of the row's {@link #entries}. */
   public boolean isEntryOf(byte[] key, Row row, long rowId) {
     return Collections.binarySearch(entries(row::get, rowId), key, Arrays::compareUnsigned) >= 0;

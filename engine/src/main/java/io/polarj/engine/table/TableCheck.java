@@ -80,7 +80,11 @@ public final class TableCheck {
       }
       VersionedRow row = new VersionedRow(table, key, version);
       for (IndexTree index : table.secondaries()) {
-        for (byte[] entryKey : index.codec().entries(row::get, table.rowId(key))) {
+        List<byte[]> entryKeys =
+            Version.deleted(version)
+                ? index.codec().obsoleteEntries(row::get, table.rowId(key))
+                : index.codec().entries(row::get, table.rowId(key));
+        for (byte[] entryKey : entryKeys) {
           byte[] entry = index.tree().get(entryKey);
           boolean there = entry != null && !Version.entryDeleted(entry);
           if (entry != null && transactions.running(Version.trx(entry))) {

@@ -124,7 +124,7 @@ final class TablePurge {
   private void addEntries(Row row, byte[] rowKey, long trxId) {
     long rowId = table.rowId(rowKey);
     for (IndexTree index : table.secondaries()) {
-      index.codec().entries(row::get, rowId).forEach(key -> addEntry(index, key, trxId));
+      index.codec().obsoleteEntries(row::get, rowId).forEach(key -> addEntry(index, key, trxId));
     }
   }
 

@@ -52,6 +52,7 @@ class OnlineDdlCrashTest {
       assertThat(Ledger.read(after)).as(where).isIn(ledger.committed, ledger.attempted);
       after.purgeNow();
       assertThat(after.check()).as(where).isEmpty();
+      assertThat(after.unreachablePages()).as(where).isEmpty();
     }
     return writes;
   }
@@ -63,7 +64,8 @@ class OnlineDdlCrashTest {
     } catch (EngineException.StorageFailure e) {
       return false;
     } catch (CompletionException e) {
-      assertThat(e).hasCauseInstanceOf(EngineException.StorageFailure.class);
+      assertThat(e.getCause())
+          .isInstanceOfAny(EngineException.StorageFailure.class, EngineException.NotServing.class);
       return false;
     }
   }

@@ -324,6 +324,25 @@ class OnlineDdlTest {
   }
 
   @Test
+  void purgeAcceptsADeletedRowWhoseKeyIsTooLongForANewIndex() {
+    Fixture.createTable(engine);
+    IndexDef index = definition().indexes().get(2);
+    engine.dropIndex(SCHEMA, TABLE, index.name(), 5);
+    Fixture.run(engine, t -> Fixture.insert(engine, t, 1, 1L, "x".repeat(4000)));
+    assertThatThrownBy(() -> engine.createIndex(SCHEMA, TABLE, index, 5))
+        .isInstanceOf(EngineException.TooLarge.class);
+    Transaction delaysPurge = Fixture.begin(engine);
+    delaysPurge.openSnapshot();
+    Fixture.run(engine, t -> Fixture.delete(engine, t, 1));
+    engine.createIndex(SCHEMA, TABLE, index, 5);
+    Fixture.run(engine, t -> assertThat(Fixture.n(engine, t, 1)).isNull());
+    assertThat(engine.check()).isEmpty();
+    delaysPurge.commit();
+    engine.purgeNow();
+    assertThat(engine.purgeStatus().orElseThrow().backlog()).isZero();
+  }
+
+  @Test
   void snapshotThatMissesChangesOfTheBuildCannotUseTheIndex() {
     Ledger ledger = new Ledger(engine, true, 100, 1);
     Transaction old = ledger.begin();

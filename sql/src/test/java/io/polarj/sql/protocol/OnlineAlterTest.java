@@ -110,7 +110,7 @@ class OnlineAlterTest {
   @ValueSource(
       strings = {
         "ADD COLUMN extra INT FIRST",
-        "FORCE",
+        "FORCE, ADD at TIMESTAMP(6) DEFAULT CURRENT_TIMESTAMP(6), ADD KEY (at)",
         "MODIFY n BIGINT",
         "ADD s INT AS (n + 1) STORED, ADD KEY ((n + 2))",
         "DROP PRIMARY KEY, ADD PRIMARY KEY (n, id)"
@@ -157,6 +157,24 @@ class OnlineAlterTest {
     other.run("CREATE INDEX other ON parent (id)", "KILL QUERY " + id);
     assertThat(alter.join()).isEqualTo(1317);
     assertThat(ddl.value("SHOW CREATE TABLE child")).isEqualTo(before);
+  }
+
+  @Test
+  void valueThatAWriterCommitsDuringTheBuildFailsTheStatement() throws SQLException {
+    other.run("BEGIN", "UPDATE child SET n = 1000");
+    CompletableFuture<Integer> alter = startUntil(WAITING, "ALTER TABLE child MODIFY n TINYINT");
+    other.run("COMMIT");
+    assertThat(alter.join()).isEqualTo(1264);
+    assertThat(ddl.value("SELECT SUM(n) FROM child")).isEqualTo("2000");
+  }
+
+  @Test
+  void optimizeTableRebuildsBesideAWriter() throws SQLException {
+    other.run("BEGIN", "UPDATE child SET n = 6");
+    CompletableFuture<Integer> optimize = startUntil(WAITING, "OPTIMIZE TABLE child");
+    other.run("DELETE FROM child WHERE id = 2", "COMMIT");
+    assertThat(optimize.join()).isZero();
+    assertThat(ddl.value("SELECT SUM(twice) FROM child")).isEqualTo("12");
   }
 
   @Test
