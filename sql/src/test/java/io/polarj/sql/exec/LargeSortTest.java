@@ -68,6 +68,7 @@ class LargeSortTest {
         ExecutorService threads = Executors.newCachedThreadPool()) {
       load(client, count);
       assertSorted(server, count);
+      System.out.println("sorted " + count + " rows");
       assertThat(client.rows("SELECT COUNT(*) FROM (SELECT c, MAX(k) FROM t GROUP BY c) x"))
           .containsExactly("" + count);
       assertThat(client.rows("SELECT COUNT(*) FROM t a JOIN t b ON a.c = b.c AND a.k >= b.k"))
@@ -92,13 +93,13 @@ class LargeSortTest {
         IntStream.range(0, BATCH)
             .mapToObj(n -> "(" + n + ")")
             .collect(Collectors.joining(",", "INSERT INTO batch VALUES ", "")));
+    client.run("CREATE TABLE origin SELECT 0 base");
     for (long first = 0; first < count; first += BATCH) {
+      client.run("UPDATE origin SET base = " + first);
       client.run(
           """
-          INSERT INTO t SELECT id, n, LPAD('', 119, CONCAT(id * 2654435761 %% 99999999977, '-')),
-            REPEAT('7', 59) FROM (SELECT n, n + %d id FROM batch) x\
-          """
-              .formatted(first));
+          INSERT INTO t SELECT id, n, LPAD('', 119, CONCAT(id * 2654435761 % 99999999977, '-')),
+            REPEAT('7', 59) FROM (SELECT n, base + n id FROM origin, batch) x""");
     }
   }
 
