@@ -99,7 +99,8 @@ class LargeSortTest {
       client.run(
           """
           INSERT INTO t SELECT id, n, LPAD('', 119, CONCAT(id * 2654435761 % 99999999977, '-')),
-            REPEAT('7', 59) FROM (SELECT n, base + n id FROM origin, batch) x""");
+            REPEAT('7', 59) FROM (SELECT n, base + n id FROM origin, batch) x\
+          """);
     }
   }
 
