@@ -28,6 +28,11 @@ public final class ScanAhead {
     this.reverse = reverse;
   }
 
+  /** The scan is known to be long, so its window is fully open from the first leaf. */
+  void openFully() {
+    leaves = MAX_WINDOW;
+  }
+
   private void entering(Mtr mtr, TreeContext tree, PageRef parent, int slot) {
     int leaf = NodeLayout.child(parent, slot);
     if (leaf == currentLeaf) {

@@ -5,6 +5,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
+import io.polarj.engine.page.PageLayout;
 import java.util.Arrays;
 import java.util.List;
 
@@ -95,7 +96,16 @@ final class TreeWrite {
   private Result tryLeaf() {
     Mtr mtr = tree.mtrs().begin();
     try {
-      Result result = change(mtr, search.leaf(mtr, key, Latch.EXCLUSIVE), null);
+      PageRef leaf = search.leaf(mtr, key, Latch.EXCLUSIVE);
+      Result result = change(mtr, leaf, null);
+      int next = leaf.getInt(PageLayout.NEXT);
+      if (result == Result.NO_ROOM
+          && next != PageLayout.NO_PAGE
+          && mtr.needsRead(tree.page(next))) {
+        // The split changes the next leaf, and should not read it with the parent latched.
+        mtr.release(leaf);
+        mtr.fix(tree.page(next), Latch.SHARED);
+      }
       finish(mtr, result);
       return result;
     } finally {

@@ -113,11 +113,20 @@ final class ReadAhead implements AutoCloseable {
       for (int i = 0; !frames.isEmpty(); i++) {
         Frame frame = frames.remove();
         if (pool.claim(frame, missing[i])) {
-          loads.add(loader.begin(frame, missing[i]));
+          loads.add(begin(frame, missing[i]));
         }
       }
     } finally {
       frames.forEach(pool::returnFrame);
+    }
+  }
+
+  private Load begin(Frame frame, long pageId) {
+    try {
+      return loader.begin(frame, pageId);
+    } catch (RuntimeException | Error e) {
+      pool.abandon(frame, pageId, e);
+      throw e;
     }
   }
 

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  */
 final class BulkWriter implements DeferredWrites {
   /** Batching begins after this many rows, or for inserts, this many ascending keys. */
-  static final int FIRST_ROWS = 16;
+  private static final int FIRST_ROWS = 16;
 
   private static final int MAX_ROWS = 256;
   private static final int MAX_BYTES = 256 << 10;
@@ -99,7 +99,7 @@ final class BulkWriter implements DeferredWrites {
    */
   private boolean mayDefer(RowEdit edit) {
     return edit.entries().isEmpty()
-        || (!edit.addsUniqueEntry() && !transaction.othersObserveEntries(table.id()));
+        || (!edit.addsUniqueEntry() && !transaction.deferral().othersObserveEntries(table.id()));
   }
 
   private boolean defer(RowEdit edit) {
@@ -107,17 +107,17 @@ final class BulkWriter implements DeferredWrites {
     if (!mayDefer(edit)) {
       return false;
     }
-    transaction.defer(this);
+    transaction.deferral().defer(this);
     pending.add(edit);
     pendingBytes += edit.version().length;
     if (pending.size() == MAX_ROWS || pendingBytes >= MAX_BYTES) {
-      transaction.whileWritingDeferred(() -> failing(this::writeRows));
+      transaction.deferral().whileWriting(() -> failing(this::writeRows));
     }
     return true;
   }
 
   void finish() {
-    transaction.writeDeferred(table.id());
+    transaction.deferral().write(table.id());
     requireSound();
   }
 

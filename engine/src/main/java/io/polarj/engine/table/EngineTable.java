@@ -87,7 +87,7 @@ public final class EngineTable implements Table {
   }
 
   private void beginRead(EngineTransaction transaction, ReadMode mode) {
-    transaction.writeDeferred(table.id());
+    transaction.deferral().write(table.id());
     if (mode.lock() == LockMode.NONE) {
       return;
     }
@@ -156,7 +156,7 @@ public final class EngineTable implements Table {
     beginRead(own, mode);
     IndexTree tree = table.index(index);
     if (tree != table.clustered() && (mode.lock() != LockMode.NONE || own.readsUncommitted())) {
-      own.observeEntries(table.id());
+      own.deferral().observeEntries(table.id());
     }
     long snapshot = mode.lock() == LockMode.NONE ? snapshot(own, tree) : 0;
     KeyBounds bounds = tree.codec().bounds(range);

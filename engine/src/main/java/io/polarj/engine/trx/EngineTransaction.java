@@ -11,9 +11,7 @@ import io.polarj.engine.lock.KeyRangeLocks;
 import io.polarj.engine.lock.LockOwner;
 import io.polarj.engine.lock.MetadataMode;
 import io.polarj.engine.lock.RowLockHolder;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -27,6 +25,7 @@ public final class EngineTransaction implements Transaction {
   private final LockOwner owner = new LockOwner();
   private final AtomicBoolean open = new AtomicBoolean(true);
   private final RowLockHolder lockHolder;
+  private final Deferral deferral;
   private final boolean readsUncommitted;
   private TransactionLocks locks;
   private int modifiedRows;
@@ -48,13 +47,10 @@ public final class EngineTransaction implements Transaction {
   /** Written by the owner only, and positive for as long as another thread reads it. */
   private int parallelReads;
 
-  private DeferredWrites deferred;
-  private boolean writingDeferred;
-  private Set<Long> observedTables = Set.of();
-
   EngineTransaction(Transactions shared, IsolationLevel isolation, boolean readOnly) {
     this.shared = shared;
     this.isolation = isolation;
+    this.deferral = new Deferral(shared.entryGates());
     this.readOnly = readOnly || !shared.writable();
     this.readsUncommitted = isolation == IsolationLevel.READ_UNCOMMITTED && shared.writable();
     this.lockHolder = new RowLockHolder(owner, isolation, this.readOnly);
@@ -158,7 +154,7 @@ public final class EngineTransaction implements Transaction {
   @Override
   public Savepoint savepoint() {
     requireActive();
-    writeDeferred();
+    deferral.write();
     return new Point(this, lease == null ? 0 : lease.segment().end(), owner.metadata().count());
   }
 
@@ -168,8 +164,8 @@ public final class EngineTransaction implements Transaction {
     if (!(savepoint instanceof Point point) || point.of != this) {
       throw new IllegalArgumentException("a savepoint of another transaction");
     }
-    if (!writingDeferred) {
-      discardDeferred();
+    if (deferral.pending()) {
+      deferral.discard();
     }
     if (lease == null) {
       // mysqldump relies on this to let DDL run on the tables that it has finished.
@@ -204,7 +200,7 @@ public final class EngineTransaction implements Transaction {
   @Override
   public void commit() {
     requireOpen();
-    if (deferred != null) {
+    if (deferral.pending()) {
       rollBackWhole();
       throw new IllegalStateException("a statement did not finish its row changes");
     }
@@ -240,7 +236,7 @@ public final class EngineTransaction implements Transaction {
   }
 
   private void rollBackWhole() {
-    discardDeferred();
+    deferral.discard();
     try {
       if (lease != null) {
         shared.undoTo(lease, lease.start());
@@ -258,7 +254,7 @@ public final class EngineTransaction implements Transaction {
     open.set(false);
     closeSnapshot();
     shared.rowLocks().releaseAll(lockHolder);
-    observedTables.forEach(shared.entryGates()::removeObserver);
+    deferral.end();
     shared.metadataLocks().releaseAll(owner);
   }
 
@@ -470,68 +466,11 @@ public final class EngineTransaction implements Transaction {
     return positions;
   }
 
-  /** Registers changes that are not yet written. Those of another table are written first. */
-  public void defer(DeferredWrites writes) {
-    if (!writes.equals(deferred)) {
-      writeDeferred();
-      deferred = writes;
-    }
-  }
-
-  boolean hasDeferredWrites() {
-    return deferred != null && !writingDeferred;
-  }
-
-  /** Writes the deferred changes if they belong to that table. */
-  public void writeDeferred(long tableId) {
-    if (deferred != null && deferred.tableId() == tableId) {
-      writeDeferred();
-    }
-  }
-
-  void writeDeferred() {
-    if (hasDeferredWrites()) {
-      try {
-        whileWritingDeferred(deferred::write);
-      } finally {
-        deferred = null;
-      }
-    }
-  }
-
-  /** Runs work that writes deferred changes. Its own savepoints and lock waits write nothing. */
-  public void whileWritingDeferred(Runnable work) {
-    writingDeferred = true;
-    try {
-      work.run();
-    } finally {
-      writingDeferred = false;
-    }
-  }
-
-  private void discardDeferred() {
-    if (deferred != null) {
-      deferred.discard();
-      deferred = null;
-    }
+  public Deferral deferral() {
+    return deferral;
   }
 
   public boolean readsUncommitted() {
     return readsUncommitted;
-  }
-
-  /** To be called before locking, or reading uncommitted, secondary entries: {@link EntryGates}. */
-  public void observeEntries(long tableId) {
-    if (!observedTables.contains(tableId)) {
-      observedTables = new HashSet<>(observedTables);
-      observedTables.add(tableId);
-      shared.entryGates().addObserver(tableId);
-    }
-    shared.entryGates().applyQueues(tableId);
-  }
-
-  public boolean othersObserveEntries(long tableId) {
-    int observers = shared.entryGates().observers(tableId);
-    return observers > 1 || (observers == 1 && !observedTables.contains(tableId));
   }
 }

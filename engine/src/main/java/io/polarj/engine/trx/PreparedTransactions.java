@@ -180,7 +180,7 @@ public final class PreparedTransactions implements XaBranches {
           .forEach(lock -> {
             LockedIndex index = indexes.apply(lock);
             if (!index.def().primary()) {
-              transaction.observeEntries(lock.tableId());
+              transaction.deferral().observeEntries(lock.tableId());
             }
             locks.restore(index, lock);
           });

@@ -158,8 +158,11 @@ public final class Purge implements AutoCloseable {
    * Returns the number of transactions finished, or nothing if there is no work or it must wait.
    */
   private OptionalInt purgeBatch(long limit) {
+    if (transactions.segments().historyLength() == 0 || yields()) {
+      return OptionalInt.empty();
+    }
     PurgeBatch batch = new PurgeBatch(transactions.undoLog(), transactions.segments().all(), limit);
-    if (batch.records() == 0 || yields()) {
+    if (batch.records() == 0) {
       return OptionalInt.empty();
     }
     if (limit > loggedBound) {

@@ -40,7 +40,7 @@ public final class TransactionLocks {
    * latch and calls {@link #resolveConflict}.
    */
   public boolean lock(LockTarget target, RowLockMode mode, LockWait onConflict) {
-    boolean queue = onConflict == LockWait.WAIT && !transaction.hasDeferredWrites();
+    boolean queue = onConflict == LockWait.WAIT && !transaction.deferral().pending();
     RowLocks.Outcome outcome = table.lock(holder, target, mode, queue);
     if (outcome == RowLocks.Outcome.ACQUIRED) {
       if (!transaction.isolation().locksGaps()) {
@@ -79,8 +79,8 @@ public final class TransactionLocks {
       case SKIP_LOCKED -> false;
       case NOWAIT -> throw new EngineException.LockNotAvailable("a row of " + index.table().name());
       case WAIT -> {
-        if (transaction.hasDeferredWrites()) {
-          transaction.writeDeferred(); // Nothing was queued. The repeated request will be.
+        if (transaction.deferral().pending()) {
+          transaction.deferral().write(); // Nothing was queued. The repeated request will be.
         } else {
           await();
         }

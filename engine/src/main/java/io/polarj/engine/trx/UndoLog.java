@@ -26,6 +26,7 @@ import java.util.function.LongConsumer;
 public final class UndoLog {
   private final int spaceId;
   private final MtrSource mtrs;
+  private final LongUndoBodies longBodies = new LongUndoBodies(this);
 
   public UndoLog(int spaceId, MtrSource mtrs) {
     this.spaceId = spaceId;
@@ -67,7 +68,7 @@ public final class UndoLog {
     byte[] body = content;
     int flags = 0;
     if (body.length > UndoLayout.MAX_BODY) {
-      body = writeLong(body);
+      body = longBodies.write(body);
       flags = UndoLayout.FLAG_LONG;
     }
     Mtr mtr = begin();
@@ -200,103 +201,6 @@ public final class UndoLog {
     mtr.putShort(page, UndoLayout.USED, PageLayout.BODY);
   }
 
-  /**
-   * Writes a body that no page can take into a chain of its own, last page first and a page per
-   * mtr. A crash before the record that points to it leaks the chain, which is only space. Without
-   * room for all of it nothing is kept.
-   */
-  private byte[] writeLong(byte[] body) {
-    int next = PageLayout.NO_PAGE;
-    int from = (body.length - 1) / UndoLayout.LONG_CAPACITY * UndoLayout.LONG_CAPACITY;
-    for (; from >= 0; from -= UndoLayout.LONG_CAPACITY) {
-      int length = Math.min(UndoLayout.LONG_CAPACITY, body.length - from);
-      Mtr mtr = begin();
-      try {
-        PageRef page = mtr.allocate(spaceId, PageType.OVERFLOW);
-        mtr.putInt(page, PageLayout.NEXT, next);
-        mtr.putInt(page, UndoLayout.LONG_BYTES, length);
-        mtr.putBytes(page, PageLayout.BODY, body, from, length);
-        mtr.commit();
-        next = PageId.pageNo(page.pageId());
-      } catch (EngineException.NoSpace e) {
-        mtr.commit();
-        freeChain(next);
-        throw e;
-      } finally {
-        mtr.close();
-      }
-    }
-    ByteBuffer pointer = ByteBuffer.allocate(8).order(ByteOrder.LITTLE_ENDIAN);
-    return pointer.putInt(body.length).putInt(next).array();
-  }
-
-  private void freeChain(int firstPage) {
-    int next = firstPage;
-    while (next != PageLayout.NO_PAGE) {
-      Mtr mtr = begin();
-      try {
-        PageRef page = fix(mtr, next, PageType.OVERFLOW, Latch.EXCLUSIVE);
-        next = page.getInt(PageLayout.NEXT);
-        mtr.free(page);
-        mtr.commit();
-      } finally {
-        mtr.close();
-      }
-    }
-  }
-
-  /** Null when the chain ends before the body does: purge has freed it, or begun to. */
-  private byte[] readLong(byte[] pointer) {
-    ByteBuffer in = ByteBuffer.wrap(pointer).order(ByteOrder.LITTLE_ENDIAN);
-    int total = in.getInt();
-    int next = in.getInt();
-    if (total < 0) {
-      throw new EngineException.Corruption("undo body of " + total + " bytes");
-    }
-    ByteBuffer body = ByteBuffer.allocate(total);
-    while (body.hasRemaining()) {
-      if (next == PageLayout.NO_PAGE) {
-        return null;
-      }
-      Mtr mtr = reading();
-      try {
-        PageRef page = fix(mtr, next, PageType.OVERFLOW, Latch.SHARED);
-        int length = page.getInt(UndoLayout.LONG_BYTES);
-        if (length <= 0 || length > UndoLayout.LONG_CAPACITY || length > body.remaining()) {
-          throw new EngineException.Corruption("undo page " + next + " holds " + length + " bytes");
-        }
-        page.getBytes(PageLayout.BODY, body.array(), body.position(), length);
-        body.position(body.position() + length);
-        next = page.getInt(PageLayout.NEXT);
-      } finally {
-        mtr.commit();
-      }
-    }
-    return body.array();
-  }
-
-  /**
-   * Frees the chain of a long body. With each page the record's pointer moves on, so after a crash
-   * purge finds what is left.
-   */
-  private void freeLong(long position, int firstPage) {
-    int next = firstPage;
-    while (next != PageLayout.NO_PAGE) {
-      Mtr mtr = begin();
-      try {
-        PageRef record = fix(mtr, page(position), PageType.UNDO, Latch.EXCLUSIVE);
-        PageRef page = fix(mtr, next, PageType.OVERFLOW, Latch.EXCLUSIVE);
-        int following = page.getInt(PageLayout.NEXT);
-        mtr.putInt(record, offset(position) + UndoLayout.RECORD_BODY + 4, following);
-        mtr.free(page);
-        mtr.commit();
-        next = following;
-      } finally {
-        mtr.close();
-      }
-    }
-  }
-
   /** A record as it lies in the stream; {@code body} null when a long body was purged. */
   record Entry(long position, long next, int kind, int flags, long trxId, byte[] body) {
     boolean isEnd() {
@@ -351,7 +255,12 @@ public final class UndoLog {
       return entry;
     }
     return new Entry(
-        entry.position, entry.next, entry.kind, entry.flags, entry.trxId, readLong(entry.body));
+        entry.position,
+        entry.next,
+        entry.kind,
+        entry.flags,
+        entry.trxId,
+        longBodies.read(entry.body));
   }
 
   private static Entry entry(PageRef page, int at) {
@@ -480,7 +389,7 @@ public final class UndoLog {
     } finally {
       mtr.commit();
     }
-    freeLong(entry.position, first);
+    longBodies.free(entry.position, first);
   }
 
   /** Frees the segment's pages before the one of {@code position}; nobody needs them any more. */

@@ -200,7 +200,7 @@ class BulkWriteTest {
     change(transaction, 700, null);
     transaction.rollbackTo(statement);
     transaction.commit();
-    run(engine, t -> assertThat(ids(engine, t, BY_N, KeyRange.ALL)).hasSize(ROWS));
+    run(engine, t -> assertThat(Fixture.lockedIds(engine, t, BY_N)).hasSize(ROWS));
     run(engine, t -> assertThat(negated(t)).hasSize(50));
   }
 

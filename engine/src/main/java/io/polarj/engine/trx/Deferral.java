@@ -1,0 +1,94 @@
+package io.polarj.engine.trx;
+
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * A transaction's part in deferred writing: its own {@link DeferredWrites}, and the tables whose
+ * secondary entries it observes (see {@link EntryGates}). The transaction's thread uses it. Workers
+ * of a parallel scan may open reads too, but never of a table with deferred writes.
+ */
+public final class Deferral {
+  private final EntryGates gates;
+  private DeferredWrites writes;
+  private boolean writing;
+  private volatile Set<Long> observedTables = Set.of();
+
+  Deferral(EntryGates gates) {
+    this.gates = gates;
+  }
+
+  /** Registers changes that are not yet written. Those of another batch are written first. */
+  public void defer(DeferredWrites next) {
+    if (!next.equals(writes)) {
+      write();
+      writes = next;
+    }
+  }
+
+  /** Whether there are deferred changes that are not being written right now. */
+  boolean pending() {
+    return writes != null && !writing;
+  }
+
+  /** Writes the deferred changes if they belong to that table. */
+  public void write(long tableId) {
+    DeferredWrites current = writes;
+    if (current != null && current.tableId() == tableId) {
+      write();
+    }
+  }
+
+  void write() {
+    if (pending()) {
+      try {
+        whileWriting(writes::write);
+      } finally {
+        writes = null;
+      }
+    }
+  }
+
+  /** Runs work that writes deferred changes. Its own savepoints and lock waits write nothing. */
+  public void whileWriting(Runnable work) {
+    writing = true;
+    try {
+      work.run();
+    } finally {
+      writing = false;
+    }
+  }
+
+  void discard() {
+    if (writes != null) {
+      writes.discard();
+      writes = null;
+    }
+  }
+
+  /** To be called before locking secondary entries of the table, or reading uncommitted ones. */
+  public void observeEntries(long tableId) {
+    if (!observedTables.contains(tableId)) {
+      addObservedTable(tableId);
+    }
+    gates.applyQueues(tableId);
+  }
+
+  private synchronized void addObservedTable(long tableId) {
+    Set<Long> tables = new HashSet<>(observedTables);
+    if (tables.add(tableId)) {
+      gates.addObserver(tableId);
+      observedTables = tables;
+    }
+  }
+
+  public boolean othersObserveEntries(long tableId) {
+    int observers = gates.observers(tableId);
+    return observers > 1 || (observers == 1 && !observedTables.contains(tableId));
+  }
+
+  /** The transaction has released its row locks. */
+  void end() {
+    observedTables.forEach(gates::removeObserver);
+  }
+}

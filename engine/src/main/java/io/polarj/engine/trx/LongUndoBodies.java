@@ -1,0 +1,119 @@
+package io.polarj.engine.trx;
+
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.mtr.Latch;
+import io.polarj.engine.mtr.Mtr;
+import io.polarj.engine.mtr.PageRef;
+import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.page.PageType;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+
+/**
+ * The page chains that hold undo bodies too long for one page: see {@link UndoLayout}. Thread-safe.
+ */
+final class LongUndoBodies {
+  private final UndoLog log;
+
+  LongUndoBodies(UndoLog log) {
+    this.log = log;
+  }
+
+  /**
+   * Writes a body that no page can take into a chain of its own, last page first and a page per
+   * mtr. A crash before the record that points to it leaks the chain until it is reclaimed. On a
+   * full volume nothing is kept.
+   */
+  byte[] write(byte[] body) {
+    int next = PageLayout.NO_PAGE;
+    int from = (body.length - 1) / UndoLayout.LONG_CAPACITY * UndoLayout.LONG_CAPACITY;
+    for (; from >= 0; from -= UndoLayout.LONG_CAPACITY) {
+      int length = Math.min(UndoLayout.LONG_CAPACITY, body.length - from);
+      Mtr mtr = log.begin();
+      try {
+        PageRef page = mtr.allocate(log.spaceId(), PageType.OVERFLOW);
+        mtr.putInt(page, PageLayout.NEXT, next);
+        mtr.putInt(page, UndoLayout.LONG_BYTES, length);
+        mtr.putBytes(page, PageLayout.BODY, body, from, length);
+        mtr.commit();
+        next = PageId.pageNo(page.pageId());
+      } catch (EngineException.NoSpace e) {
+        mtr.commit();
+        freeChain(next);
+        throw e;
+      } finally {
+        mtr.close();
+      }
+    }
+    ByteBuffer pointer = ByteBuffer.allocate(8).order(ByteOrder.LITTLE_ENDIAN);
+    return pointer.putInt(body.length).putInt(next).array();
+  }
+
+  private void freeChain(int firstPage) {
+    int next = firstPage;
+    while (next != PageLayout.NO_PAGE) {
+      Mtr mtr = log.begin();
+      try {
+        PageRef page = log.fix(mtr, next, PageType.OVERFLOW, Latch.EXCLUSIVE);
+        next = page.getInt(PageLayout.NEXT);
+        mtr.free(page);
+        mtr.commit();
+      } finally {
+        mtr.close();
+      }
+    }
+  }
+
+  /** Null when the chain ends before the body does: purge has freed it, or begun to. */
+  byte[] read(byte[] pointer) {
+    ByteBuffer in = ByteBuffer.wrap(pointer).order(ByteOrder.LITTLE_ENDIAN);
+    int total = in.getInt();
+    int next = in.getInt();
+    if (total < 0) {
+      throw new EngineException.Corruption("undo body of " + total + " bytes");
+    }
+    ByteBuffer body = ByteBuffer.allocate(total);
+    while (body.hasRemaining()) {
+      if (next == PageLayout.NO_PAGE) {
+        return null;
+      }
+      Mtr mtr = log.reading();
+      try {
+        PageRef page = log.fix(mtr, next, PageType.OVERFLOW, Latch.SHARED);
+        int length = page.getInt(UndoLayout.LONG_BYTES);
+        if (length <= 0 || length > UndoLayout.LONG_CAPACITY || length > body.remaining()) {
+          throw new EngineException.Corruption("undo page " + next + " holds " + length + " bytes");
+        }
+        page.getBytes(PageLayout.BODY, body.array(), body.position(), length);
+        body.position(body.position() + length);
+        next = page.getInt(PageLayout.NEXT);
+      } finally {
+        mtr.commit();
+      }
+    }
+    return body.array();
+  }
+
+  /**
+   * Frees the chain of a long body. With each page the record's pointer moves on, so after a crash
+   * purge finds what is left.
+   */
+  void free(long position, int firstPage) {
+    int next = firstPage;
+    while (next != PageLayout.NO_PAGE) {
+      Mtr mtr = log.begin();
+      try {
+        PageRef record = log.fix(mtr, UndoLayout.page(position), PageType.UNDO, Latch.EXCLUSIVE);
+        PageRef page = log.fix(mtr, next, PageType.OVERFLOW, Latch.EXCLUSIVE);
+        int following = page.getInt(PageLayout.NEXT);
+        mtr.putInt(record, UndoLayout.offset(position) + UndoLayout.RECORD_BODY + 4, following);
+        mtr.free(page);
+        mtr.commit();
+        next = following;
+      } finally {
+        mtr.close();
+      }
+    }
+  }
+}
