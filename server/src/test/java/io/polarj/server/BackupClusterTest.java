@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.server.cluster.Branch;
 import io.polarj.server.config.Directories;
 import io.polarj.server.config.Settings;
 import io.polarj.server.embedded.EmbeddedPolarJ;
@@ -136,6 +137,13 @@ class BackupClusterTest {
           .doesNotContain("trial");
       tool(data, "branch", "create", "trial", "--port", port).done();
       assertThat(onPort(port, "SELECT MAX(note) FROM app.orders")).isEqualTo("first");
+
+      Branch onLostHost = new Branch(data, "trial");
+      onLostHost.kill();
+      Directories.delete(onLostHost.directory());
+      assertThat(tool(data, "branch", "delete", "trial").err()).contains("another host");
+      tool(data, "branch", "delete", "trial", "--force").done();
+      assertThat(tool(data, "ctl", "volumes").out()).doesNotContain("trial");
     }
   }
 

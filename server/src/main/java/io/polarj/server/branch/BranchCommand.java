@@ -130,7 +130,7 @@ public final class BranchCommand {
   private static List<Branch> onOtherHosts(Path data) {
     try (VolumeAdmin admin = new VolumeAdmin(data)) {
       return admin.snapshots().stream()
-          .filter(snapshot -> snapshot.name().equals(snapshot.clones()))
+          .filter(snapshot -> !snapshot.clones().isEmpty())
           .flatMap(snapshot -> Branch.ofVolume(data, snapshot.name()).stream())
           .filter(branch -> Files.notExists(branch.directory()))
           .toList();

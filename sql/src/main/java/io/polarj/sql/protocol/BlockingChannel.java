@@ -140,11 +140,15 @@ final class BlockingChannel<M> {
   /** The owner's last call: closes the channel and ends the loop. */
   void shutDown() {
     channel.flush().close();
-    loop.shutdown();
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
-    while (!loop.isTerminated() && System.nanoTime() < deadline) {
+    // Closing a TLS channel schedules further tasks, which a stopped loop would reject.
+    while (channel.isRegistered() && System.nanoTime() < deadline) {
       loop.run(TimeUnit.MILLISECONDS.toNanos(50));
     }
+    loop.shutdown();
+    do {
+      loop.run(TimeUnit.MILLISECONDS.toNanos(50));
+    } while (!loop.isTerminated() && System.nanoTime() < deadline);
     inbox.forEach(release);
     inbox.clear();
   }
