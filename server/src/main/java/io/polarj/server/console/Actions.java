@@ -55,8 +55,10 @@ final class Actions implements AutoCloseable {
       throw new RefusedException(
           CtrlStatus.ALREADY_EXISTS, action + " is already running; wait until it has finished");
     }
-    Process process =
-        new ProcessBuilder(commandLine.apply(arguments)).redirectErrorStream(true).start();
+    // As in bin/polarj, a backup yields the processors to commits.
+    Stream<String> prefix = arguments.getFirst().equals("backup") ? Stream.of("nice") : Stream.of();
+    List<String> command = Stream.concat(prefix, commandLine.apply(arguments).stream()).toList();
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     Run run = new Run(action, System.currentTimeMillis(), State.RUNNING, List.of());
     processes.put(action, process);
     runs.put(action, run);
