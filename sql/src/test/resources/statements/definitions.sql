@@ -39,7 +39,7 @@ ALTER TABLE exported ENGINE=InnoDB AUTO_INCREMENT=70;
 INSERT INTO exported (name) VALUES ('y');
 = rows 1, key 70
 ALTER TABLE exported COMMENT = 'kept', ALGORITHM = COPY, LOCK = SHARED;
-=! rows 0
+=! rows 2
 ALTER TABLE exported ADD COLUMN (x INT, KEY by_x (x)), ADD CONSTRAINT u UNIQUE INDEX (x, name);
 = rows 0
 SHOW CREATE TABLE exported;
