@@ -384,7 +384,9 @@ public final class BufferPool implements AutoCloseable {
       if (frame != null) {
         long pageId = frame.pageId;
         if (pageId != PageId.NONE) {
-          evictionListener.accept(frame);
+          if (frame.loadError == null) {
+            evictionListener.accept(frame);
+          }
           table.remove(frame, pageId);
           frame.pageId = PageId.NONE;
         }

@@ -1,5 +1,8 @@
 package io.polarj.server.backup;
 
+import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexColumn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -143,6 +146,33 @@ class BackupTest {
     restored.create(plan(LATEST), _ -> {});
     assertThat(restored.pending()).isTrue();
     assertThatThrownBy(() -> restored.requireFits(1 << 20)).hasMessageContaining("volume.size");
+  }
+
+  @Test
+  void aRestoreHasTheChangesThatWereBufferedAtItsPoint() throws IOException {
+    database.config = database.config.withBufferPoolBytes(1 << 20).withChangeBufferBytes(8 << 20);
+    database.insert(0, 3000);
+    List<IndexColumn> noise = List.of(new IndexColumn(1, 500));
+    database.engine().createIndex("s", "t", new IndexDef(0, "noise", false, false, noise), 60);
+    database.backUp(repository);
+    RedoArchive archive = database.archive(repository, AMPLE);
+    PrimaryEngine engine = database.engine();
+    assertThat(engine.check()).isEmpty(); // Each leaf passes through the buffer pool.
+    long point = engine.changeBuffer().paused(() -> {
+      long lsn = database.insert(3000, 10);
+      assertThat(engine.status().counters().get("Polarj_change_buffer_leaves")).isPositive();
+      return lsn;
+    });
+    engine.changeBuffer().mergeAll();
+    database.insert(4000, 10);
+    archive.catchUp();
+
+    try (LocalDatabase restored = restore(plan(new RestorePoint.Lsn(point)))) {
+      restored.engine().changeBuffer().mergeAll();
+      assertThat(restored.engine().status().counters().get("Polarj_change_buffer_merges")).isPositive();
+      assertThat(restored.engine().check()).isEmpty();
+      assertThat(restored.ids()).hasSize(3010);
+    }
   }
 
   @Test

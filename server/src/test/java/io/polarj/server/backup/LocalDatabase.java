@@ -35,6 +35,9 @@ final class LocalDatabase implements AutoCloseable {
   private final FileSystem files;
   private PrimaryEngine engine;
 
+  /** Applies from the next restart on. */
+  EngineConfig config = EngineConfig.small();
+
   LocalDatabase(Path directory) throws IOException {
     files = new LocalFileSystem(Files.createDirectories(directory), false);
     engine = PrimaryEngine.create(files, EngineConfig.small());
@@ -117,7 +120,7 @@ final class LocalDatabase implements AutoCloseable {
 
   /** As on a primary, all redo is held until the archive has started. */
   private void reopen() {
-    engine = PrimaryEngine.openHeld(files, EngineConfig.small());
+    engine = PrimaryEngine.openHeld(files, config);
     engine.flushBound(FlushBound.NONE);
   }
 
