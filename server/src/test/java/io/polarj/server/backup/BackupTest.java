@@ -1,12 +1,12 @@
 package io.polarj.server.backup;
 
-import io.polarj.engine.instance.PrimaryEngine;
-import io.polarj.engine.schema.IndexDef;
-import io.polarj.engine.schema.IndexColumn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.schema.IndexColumn;
+import io.polarj.engine.schema.IndexDef;
 import io.polarj.server.backup.store.ObjectStore;
 import io.polarj.server.config.Settings;
 import java.io.IOException;
@@ -158,18 +158,23 @@ class BackupTest {
     RedoArchive archive = database.archive(repository, AMPLE);
     PrimaryEngine engine = database.engine();
     assertThat(engine.check()).isEmpty(); // Each leaf passes through the buffer pool.
-    long point = engine.changeBuffer().paused(() -> {
-      long lsn = database.insert(3000, 10);
-      assertThat(engine.status().counters().get("Polarj_change_buffer_leaves")).isPositive();
-      return lsn;
-    });
+    long point =
+        engine
+            .changeBuffer()
+            .paused(() -> {
+              long lsn = database.insert(3000, 10);
+              assertThat(engine.status().counters().get("Polarj_change_buffer_leaves"))
+                  .isPositive();
+              return lsn;
+            });
     engine.changeBuffer().mergeAll();
     database.insert(4000, 10);
     archive.catchUp();
 
     try (LocalDatabase restored = restore(plan(new RestorePoint.Lsn(point)))) {
       restored.engine().changeBuffer().mergeAll();
-      assertThat(restored.engine().status().counters().get("Polarj_change_buffer_merges")).isPositive();
+      assertThat(restored.engine().status().counters().get("Polarj_change_buffer_merges"))
+          .isPositive();
       assertThat(restored.engine().check()).isEmpty();
       assertThat(restored.ids()).hasSize(3010);
     }
