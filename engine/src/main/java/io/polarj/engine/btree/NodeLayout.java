@@ -78,7 +78,11 @@ final class NodeLayout {
 
   /** Where the record of that slot begins; checked to lie in the heap. */
   static int record(PageRef page, int slot) {
-    int offset = page.getShort(slotOffset(slot)) & 0xffff;
+    return checkedRecord(page, slot, page.getShort(slotOffset(slot)) & 0xffff);
+  }
+
+  /** Returns the offset that a slot holds, after checking it. */
+  static int checkedRecord(PageRef page, int slot, int offset) {
     if (offset < SLOTS || offset > PAGE_BYTES - RECORD_HEADER) {
       throw new EngineException.Corruption(
           "page " + PageId.toString(page.pageId()) + ": slot " + slot + " points at " + offset);

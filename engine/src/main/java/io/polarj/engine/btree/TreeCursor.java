@@ -20,6 +20,9 @@ public final class TreeCursor {
   /** Long values are read with their leaf's copy, up to about this many bytes at once. */
   private static final int LONG_VALUE_BYTES = 1 << 20;
 
+  /** Up to this many records of the first leaf are copied one by one. */
+  private static final int SHORT_RANGE = 48;
+
   private static final int PART_LEAVES = 128;
 
   private final TreeContext tree;
@@ -179,10 +182,16 @@ public final class TreeCursor {
     if (remaining == 0) {
       return to;
     }
+    if (copy == null && remaining <= SHORT_RANGE && copyRecords(page, from, step)) {
+      return to;
+    }
+    if (copy == null || copy.length < PAGE_BYTES) {
+      copy = new byte[PAGE_BYTES];
+    }
+    page.getBytes(0, copy, 0, PAGE_BYTES);
     long bytes = 0;
     for (int i = from; i != to; i += step) {
-      int record = NodeLayout.record(page, i);
-      if (!NodeLayout.overflow(page, record)) {
+      if (!overflows(page, i)) {
         continue;
       }
       if (bytes >= LONG_VALUE_BYTES) {
@@ -196,11 +205,41 @@ public final class TreeCursor {
       longValues[i] = new OverflowChain(tree).read(mtr, reference, pageNo -> {});
       bytes += longValues[i].length;
     }
-    if (copy == null) {
-      copy = new byte[PAGE_BYTES];
-    }
-    page.getBytes(0, copy, 0, PAGE_BYTES);
     return from + step * remaining;
+  }
+
+  /** Reads the copy, which is in the processor's cache by now. */
+  private boolean overflows(PageRef page, int index) {
+    int record = NodeLayout.checkedRecord(page, index, number(NodeLayout.slotOffset(index)));
+    return (number(record + 2) & NodeLayout.OVERFLOW) != 0;
+  }
+
+  /**
+   * Copies only the remaining records, with their own slot array, which spares a short range the
+   * copy of a whole page. Returns false if one of them has a long value.
+   */
+  private boolean copyRecords(PageRef page, int from, int step) {
+    int first = Math.min(from, from + step * (remaining - 1));
+    int size = NodeLayout.slotOffset(remaining);
+    for (int i = first; i < first + remaining; i++) {
+      int record = NodeLayout.record(page, i);
+      if (NodeLayout.overflow(page, record)) {
+        return false;
+      }
+      size += NodeLayout.recordBytes(page, record);
+    }
+    copy = new byte[size];
+    int at = NodeLayout.slotOffset(remaining);
+    for (int i = 0; i < remaining; i++) {
+      int record = NodeLayout.record(page, first + i);
+      int bytes = NodeLayout.recordBytes(page, record);
+      page.getBytes(record, copy, at, bytes);
+      copy[NodeLayout.slotOffset(i)] = (byte) at;
+      copy[NodeLayout.slotOffset(i) + 1] = (byte) (at >>> 8);
+      at += bytes;
+    }
+    slot = from - first;
+    return true;
   }
 
   private static boolean atOrAfter(byte[] left, byte[] right) {

@@ -121,7 +121,7 @@ public final class CollationTable {
 
   boolean sameWeights(int left, int right) {
     for (WeightLevel level : levels) {
-      if (!Arrays.equals(level.ranksOf(left), level.ranksOf(right))) {
+      if (!level.sameWeights(left, right)) {
         return false;
       }
     }

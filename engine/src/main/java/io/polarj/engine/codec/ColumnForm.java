@@ -27,6 +27,9 @@ final class ColumnForm {
 
   private static final long MICROS = 1_000_000L;
 
+  /** The decoded dates from 1970 to 2059, by epoch day. */
+  private static final LocalDate[] DATES = new LocalDate[1 << 15];
+
   private final ColumnType type;
   private final Shape shape;
   private final int width;
@@ -106,11 +109,24 @@ final class ColumnForm {
       case DOUBLE -> Double.longBitsToDouble(number);
       case ENUM -> memberName((int) number);
       case SET -> memberNames(number);
-      case DATE -> LocalDate.ofEpochDay(number);
+      case DATE -> date(number);
       case TIME -> duration(number);
       case DATETIME, TIMESTAMP -> dateTime(number);
       default -> number;
     };
+  }
+
+  /** A race only computes a date twice, because {@link LocalDate} is immutable. */
+  private static LocalDate date(long epochDay) {
+    if (epochDay < 0 || epochDay >= DATES.length) {
+      return LocalDate.ofEpochDay(epochDay);
+    }
+    LocalDate date = DATES[(int) epochDay];
+    if (date == null) {
+      date = LocalDate.ofEpochDay(epochDay);
+      DATES[(int) epochDay] = date;
+    }
+    return date;
   }
 
   private long checked(long number) {

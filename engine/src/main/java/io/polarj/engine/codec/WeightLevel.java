@@ -1,5 +1,6 @@
 package io.polarj.engine.codec;
 
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -72,6 +73,12 @@ final class WeightLevel {
       }
     }
     return left.length() == right.length() ? 0 : UNDECIDED;
+  }
+
+  boolean sameWeights(int left, int right) {
+    return (left | right) < ASCII && asciiBytes[left] != 0 && asciiBytes[right] != 0
+        ? asciiBytes[left] == asciiBytes[right]
+        : Arrays.equals(ranksOf(left), ranksOf(right));
   }
 
   /** Under PAD SPACE, spaces and the end carry the markers of {@link CodePointKeys}. */

@@ -106,7 +106,7 @@ final class TableSampler {
       extrapolated += leaf.weight() * (size > 1 ? changes * size / (size - 1.0) : size);
       complete &= leaf.weight() == 1;
     }
-    return complete || seen <= leaves.size() / 2 ? seen : Math.max(seen, extrapolated);
+    return complete || seen <= leaves.size() / 2 ? seen : Math.max((double) seen, extrapolated);
   }
 
   private List<Long> distinctValues() {

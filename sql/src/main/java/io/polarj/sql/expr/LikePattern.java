@@ -37,34 +37,59 @@ final class LikePattern {
   }
 
   static boolean matches(String value, String pattern, int escape, Collation collation) {
-    int[] text = value.codePoints().toArray();
-    int[] wild = pattern.codePoints().toArray();
     int t = 0;
     int p = 0;
     int starText = -1;
     int starPattern = -1;
-    while (t < text.length) {
-      if (p < wild.length && wild[p] == '%' && wild[p] != escape) {
-        starPattern = ++p;
+    while (t < value.length()) {
+      int wanted = p < pattern.length() ? pattern.codePointAt(p) : -1;
+      int next = p + Character.charCount(wanted);
+      if (wanted == '%' && wanted != escape) {
+        if (next == pattern.length()) {
+          return true;
+        }
+        p = next;
+        starPattern = p;
         starText = t;
         continue;
       }
-      boolean escaped = p + 1 < wild.length && wild[p] == escape;
-      int at = escaped ? p + 1 : p;
-      boolean one = p < wild.length && !escaped && wild[p] == '_';
-      if (p < wild.length && (one || CollationOrder.sameCharacter(collation, text[t], wild[at]))) {
-        p = at + 1;
-        t++;
-      } else if (starPattern >= 0) {
-        p = starPattern;
-        t = ++starText;
-      } else {
+      boolean escaped = wanted == escape && next < pattern.length();
+      if (escaped) {
+        wanted = pattern.codePointAt(next);
+        next += Character.charCount(wanted);
+      }
+      boolean any = wanted == '_' && !escaped;
+      int found = value.codePointAt(t);
+      if (wanted >= 0 && (any || CollationOrder.sameCharacter(collation, found, wanted))) {
+        p = next;
+        t += Character.charCount(found);
+      } else if (starPattern < 0) {
         return false;
+      } else {
+        starText += Character.charCount(value.codePointAt(starText));
+        if (p == starPattern && wanted >= 0) {
+          starText = nextMatch(value, starText, wanted, collation);
+        }
+        p = starPattern;
+        t = starText;
       }
     }
-    while (p < wild.length && wild[p] == '%' && wild[p] != escape) {
+    while (p < pattern.length() && pattern.charAt(p) == '%' && escape != '%') {
       p++;
     }
-    return p == wild.length;
+    return p == pattern.length();
+  }
+
+  /** The first position from {@code from} on that matches the character, or the length. */
+  private static int nextMatch(String value, int from, int wanted, Collation collation) {
+    int at = from;
+    while (at < value.length()) {
+      int found = value.codePointAt(at);
+      if (CollationOrder.sameCharacter(collation, found, wanted)) {
+        break;
+      }
+      at += Character.charCount(found);
+    }
+    return at;
   }
 }

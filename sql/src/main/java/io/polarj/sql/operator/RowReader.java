@@ -6,20 +6,24 @@ import io.polarj.engine.api.Row;
  * Which columns of a stored row are decoded, and where in the operators' row they go: column c to
  * {@code offset + c}. A raw column is handed on as its stored bytes, because nothing but the client
  * reads it. With {@code handle}, the stored row itself is put in the last place, for UPDATE and
- * DELETE.
+ * DELETE. The first {@code filtered} columns are those that the scan's condition reads; the others
+ * are decoded only for the rows that satisfy it.
  */
-public record RowReader(int width, int offset, int[] columns, boolean[] raw, boolean handle) {
-  Object[] read(Row row) {
-    Object[] values = new Object[width];
-    readInto(row, values);
-    return values;
+public record RowReader(
+    int width, int offset, int[] columns, boolean[] raw, int filtered, boolean handle) {
+  void readFiltered(Row row, Object[] values) {
+    read(row, values, 0, filtered);
   }
 
-  void readInto(Row row, Object[] values) {
-    for (int i = 0; i < columns.length; i++) {
+  private void read(Row row, Object[] values, int from, int to) {
+    for (int i = from; i < to; i++) {
       int column = columns[i];
       values[offset + column] = raw[i] ? row.getBytes(column) : row.get(column);
     }
+  }
+
+  void readRest(Row row, Object[] values) {
+    read(row, values, filtered, columns.length);
     if (handle) {
       values[width - 1] = row;
     }

@@ -100,14 +100,15 @@ public record TableAccess(
 
   /** The decoded row, or null if it fails the residual condition. */
   private Object[] matching(Row row, Object[] outer, Execution execution) {
-    Object[] values;
-    if (outer.length == reader.width()) {
-      values = outer.clone();
-      reader.readInto(row, values);
-    } else {
-      values = reader.read(row);
+    Object[] values = outer.length == reader.width() ? outer.clone() : new Object[reader.width()];
+    if (residual != null) {
+      reader.readFiltered(row, values);
+      if (!residual.holds(values, execution)) {
+        return null;
+      }
     }
-    return residual == null || residual.holds(values, execution) ? values : null;
+    reader.readRest(row, values);
+    return values;
   }
 
   /** The text EXPLAIN prints. */

@@ -32,6 +32,10 @@ import org.apache.calcite.util.ImmutableBitSet;
  */
 final class AccessPaths {
   private static final double DIVE_COST = 2;
+
+  /** A dive for one row of a subquery, with the sort of those rows. */
+  private static final double SUBQUERY_DIVE_COST = 10;
+
   private static final double LOOKUP_COST = 1.5;
   private static final double INDEX_ENTRY_COST = 0.6;
   private static final double SORT_COST = 0.3;
@@ -102,9 +106,8 @@ final class AccessPaths {
     List<Sarg> sargs = new ArrayList<>(finder.find(conditions));
     sargs.addAll(
         finder.find(IndexedExpressions.implied(conditions, def, offset, context, compilation)));
-    if (locks()) {
-      sargs.addAll(finder.findSubQueries(conditions));
-    }
+    List<Sarg> subQueries =
+        locks() || statistics.analyzed() ? finder.findSubQueries(conditions) : List.of();
     AccessPath best = null;
     double bestCost = Double.POSITIVE_INFINITY;
     for (IndexDef index : def.indexes()) {
@@ -116,6 +119,13 @@ final class AccessPaths {
         continue;
       }
       AccessPath path = path(index, allowed ? sargs : List.of(), conditions, needed, order);
+      if (allowed && !subQueries.isEmpty()) {
+        List<Sarg> all = Stream.concat(sargs.stream(), subQueries.stream()).toList();
+        AccessPath listed = path(index, all, conditions, needed, order);
+        if (locks() || total(listed, order, rowsRead) < total(path, order, rowsRead)) {
+          path = listed;
+        }
+      }
       double cost = total(path, order, rowsRead);
       if (!path.keyed()
           && (context.keysFirst() || (choice.forced() && !(allowed && path.ordered())))) {
@@ -235,9 +245,7 @@ final class AccessPaths {
     ImmutableBitSet read = needed.union(columns(rest));
     boolean covering = index.primary() || covers(index, read);
     double perRow = index.primary() ? 1 : covering ? INDEX_ENTRY_COST : 1 + LOOKUP_COST;
-    double cost =
-        DIVE_COST * Math.max(1, dives(equalities))
-            + priced * perRow * (locksTable ? LOCKED_TABLE_FACTOR : 1);
+    double cost = diveCost(equalities) + priced * perRow * (locksTable ? LOCKED_TABLE_FACTOR : 1);
     int direction = direction(index, equalities, order);
     return new AccessPath(
         index,
@@ -256,6 +264,12 @@ final class AccessPaths {
         null);
   }
 
+  private double diveCost(List<Sarg> equalities) {
+    boolean listed =
+        !locks() && equalities.stream().anyMatch(s -> s.kind() == Sarg.Kind.IN_SUBQUERY);
+    return dives(equalities) * (listed ? SUBQUERY_DIVE_COST : DIVE_COST);
+  }
+
   /** A condition that is checked again after it has narrowed the range counts only once. */
   private double selectivity(List<RexNode> rest, List<Sarg> equalities, Sarg low, Sarg high) {
     List<RexNode> filters = new ArrayList<>(rest);
@@ -272,7 +286,7 @@ final class AccessPaths {
         && sarg.values().getFirst().conversion().exact();
   }
 
-  private static boolean multipliesTooFar(List<Sarg> equalities, Sarg next) {
+  private boolean multipliesTooFar(List<Sarg> equalities, Sarg next) {
     if (equalities.stream().anyMatch(sarg -> sarg.kind() == Sarg.Kind.IN_SUBQUERY)) {
       return next.values().size() > 1 || !next.exact();
     }
@@ -282,10 +296,17 @@ final class AccessPaths {
         && ranges * next.values().size() > MAX_COMBINED_RANGES;
   }
 
-  private static double dives(List<Sarg> equalities) {
+  private double dives(List<Sarg> equalities) {
     double dives = 1;
     for (Sarg sarg : equalities) {
-      dives *= Math.max(1, sarg.values().size());
+      // A locking read prefers lookups however many there are, because they lock fewer rows.
+      dives *=
+          sarg.kind() == Sarg.Kind.IN_SUBQUERY && !locks()
+              ? Math.max(
+                  1,
+                  new SubQueries(context, compilation.outer())
+                      .estimatedRows((RexSubQuery) sarg.origin()))
+              : Math.max(1, sarg.values().size());
     }
     return dives;
   }

@@ -4,6 +4,7 @@ import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
@@ -67,6 +68,17 @@ final class EqualColumns {
       }
     }
     return derived;
+  }
+
+  /** A field among {@code fields} that equals {@code field} or is that field, if there is one. */
+  OptionalInt equalField(int field, ImmutableBitSet fields) {
+    return fields.get(field)
+        ? OptionalInt.of(field)
+        : classes.stream()
+            .filter(members -> members.stream().anyMatch(member -> member.getIndex() == field))
+            .flatMapToInt(members -> members.stream().mapToInt(RexInputRef::getIndex))
+            .filter(fields::get)
+            .findFirst();
   }
 
   private static boolean equates(RexNode condition, RexInputRef column, List<RexInputRef> others) {

@@ -99,7 +99,7 @@ final class ExtremePlanner {
           new io.polarj.sql.operator.ProjectNode(
               node, from, new io.polarj.sql.expr.Expr[from.length]);
     }
-    PlanNode result = planner.aggregateNode(aggregate, ImmutableBitSet.of(), node, 1);
+    PlanNode result = AggregatePlanner.aggregateNode(aggregate, ImmutableBitSet.of(), node, 1);
     return new Planned(result, 1, 4, true);
   }
 }

@@ -15,12 +15,14 @@ import org.apache.calcite.util.ImmutableBitSet;
  * Estimates the selectivity of a join from the distinct values of its key columns. It assumes that
  * every key of the side with fewer distinct keys occurs on the other side.
  */
-record JoinEstimates(PlanContext context, List<JoinPlanner.Leaf> leaves) {
+record JoinEstimates(
+    PlanContext context, List<JoinPlanner.Leaf> leaves, EqualColumns equalColumns) {
   /**
    * The fraction of row pairs that satisfy the conditions between {@code right} and the earlier
    * inputs. Empty unless they have an equality of columns for which statistics exist.
    */
-  OptionalDouble selectivity(List<RexNode> conditions, JoinPlanner.Leaf right) {
+  OptionalDouble selectivity(
+      List<RexNode> conditions, ImmutableBitSet known, JoinPlanner.Leaf right) {
     Map<Integer, Integer> partners = new HashMap<>();
     List<RexNode> others = new ArrayList<>();
     for (RexNode condition : conditions) {
@@ -37,10 +39,27 @@ record JoinEstimates(PlanContext context, List<JoinPlanner.Leaf> leaves) {
     double keys =
         Math.max(
             distinct(ImmutableBitSet.of(partners.keySet())),
-            distinct(ImmutableBitSet.of(partners.values())));
+            distinctAmong(ImmutableBitSet.of(partners.values()), known));
     return partners.isEmpty() || keys == 0
         ? OptionalDouble.empty()
         : OptionalDouble.of(Conditions.selectivity(others) / keys);
+  }
+
+  /** Fields of several tables have no more combinations than equal fields of a single table. */
+  private double distinctAmong(ImmutableBitSet fields, ImmutableBitSet known) {
+    double fewest = distinct(fields);
+    for (JoinPlanner.Leaf leaf : leaves) {
+      if (fields.cardinality() > 1 && leaf.table() != null && known.contains(leaf.fields())) {
+        List<Integer> equal =
+            fields.asList().stream()
+                .flatMap(field -> equalColumns.equalField(field, leaf.fields()).stream().boxed())
+                .toList();
+        if (equal.size() == fields.cardinality()) {
+          fewest = Math.min(fewest, distinct(ImmutableBitSet.of(equal)));
+        }
+      }
+    }
+    return fewest;
   }
 
   /** The number of distinct combinations of the fields, or 0 if it is unknown. */

@@ -20,7 +20,6 @@ final class JoinOrder {
   private final int width;
   private final Request request;
   private final List<ImmutableBitSet> references = new ArrayList<>();
-  private final EqualColumns equalColumns;
 
   JoinOrder(
       JoinPlanner joins,
@@ -33,7 +32,6 @@ final class JoinOrder {
     this.leaves = leaves;
     this.width = width;
     this.request = request;
-    this.equalColumns = new EqualColumns(request.conditions());
     for (RexNode condition : request.conditions()) {
       references.add(planner.compilation().references(condition).fields());
     }
@@ -74,7 +72,7 @@ final class JoinOrder {
         conditions.add(request.conditions().get(i));
       }
     }
-    conditions.addAll(equalColumns.derived(known, next.fields(), conditions));
+    conditions.addAll(joins.equalColumns().derived(known, next.fields(), conditions));
     return conditions;
   }
 

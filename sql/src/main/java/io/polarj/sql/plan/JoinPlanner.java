@@ -48,9 +48,14 @@ final class JoinPlanner {
 
   private final QueryPlanner planner;
   private final List<Leaf> leaves = new ArrayList<>();
+  private EqualColumns equalColumns = new EqualColumns(List.of());
 
   JoinPlanner(QueryPlanner planner) {
     this.planner = planner;
+  }
+
+  EqualColumns equalColumns() {
+    return equalColumns;
   }
 
   Planned plan(Join join, Request request) {
@@ -75,6 +80,7 @@ final class JoinPlanner {
       References references = planner.compilation().references(condition);
       (references.movable() && !references.fields().isEmpty() ? placed : fixed).add(condition);
     }
+    equalColumns = new EqualColumns(placed);
     Request inner =
         new Request(
             request.needs().plus(planner.fields(fixed)),
@@ -312,7 +318,7 @@ final class JoinPlanner {
     boolean hashed = both.stream().anyMatch(c -> hashKey(c, known, right) != null);
     double matches = ownRows * Conditions.selectivity(both);
     OptionalDouble selectivity =
-        new JoinEstimates(planner.context(), leaves).selectivity(both, right);
+        new JoinEstimates(planner.context(), leaves, equalColumns).selectivity(both, known, right);
     if (selectivity.isPresent()) {
       matches = ownRows * selectivity.getAsDouble();
     } else if (lookup != null && lookup.keyed()) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexNode;
@@ -38,6 +39,7 @@ public final class PlanContext {
   private boolean reusable = true;
   private final Map<ColumnOf, RexNode> generations = new HashMap<>();
   private int slots;
+  private final Map<RelNode, Double> subQueryRows = new HashMap<>();
   private final Map<RelNode, Integer> sharedSlots = new HashMap<>();
 
   /** {@code peek}: an execution without tables, to evaluate constants with. */
@@ -117,6 +119,16 @@ public final class PlanContext {
   /** Sampling rows in the session's transaction would open its snapshot too early. */
   Transaction beginSampling() {
     return engine.begin(IsolationLevel.READ_UNCOMMITTED, true);
+  }
+
+  /** Estimates each subquery once, however many access paths and join orders ask for it. */
+  double subQueryRows(RelNode subQuery, DoubleSupplier estimate) {
+    Double rows = subQueryRows.get(subQuery);
+    if (rows == null) {
+      rows = estimate.getAsDouble();
+      subQueryRows.put(subQuery, rows);
+    }
+    return rows;
   }
 
   int newSlot() {

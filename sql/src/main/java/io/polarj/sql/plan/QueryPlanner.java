@@ -3,16 +3,13 @@ package io.polarj.sql.plan;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.expr.Aggregates;
 import io.polarj.sql.expr.Expr;
-import io.polarj.sql.operator.AggregateNode;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.FilterNode;
 import io.polarj.sql.operator.LimitNode;
 import io.polarj.sql.operator.Limits;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ProjectNode;
-import io.polarj.sql.operator.RollupNode;
 import io.polarj.sql.operator.RowOrder;
 import io.polarj.sql.operator.RowReader;
 import io.polarj.sql.operator.ScanNode;
@@ -32,10 +29,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
-import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Intersect;
 import org.apache.calcite.rel.core.Join;
@@ -96,11 +93,24 @@ public final class QueryPlanner {
 
   /** A subquery; {@code outer}: the correlation variables that will be set. */
   static Planned subQuery(PlanContext context, RelNode rel, Set<Integer> outer, double rowsRead) {
-    ImmutableBitSet all = ImmutableBitSet.range(rel.getRowType().getFieldCount());
+    return subQuery(context, rel, outer, ImmutableBitSet.range(width(rel)), rowsRead);
+  }
+
+  /** The subquery of EXISTS, whose select list is not needed. */
+  static Planned existence(PlanContext context, RelNode rel, Set<Integer> outer) {
+    return subQuery(context, rel, outer, ImmutableBitSet.of(), 1);
+  }
+
+  private static Planned subQuery(
+      PlanContext context,
+      RelNode rel,
+      Set<Integer> outer,
+      ImmutableBitSet needed,
+      double rowsRead) {
     return new QueryPlanner(context, outer, false)
         .plan(
             LogicalRewrites.rewrite(rel),
-            new Request(Needs.evaluated(all), List.of(), List.of(), rowsRead));
+            new Request(Needs.evaluated(needed), List.of(), List.of(), rowsRead));
   }
 
   PlanContext context() {
@@ -125,7 +135,7 @@ public final class QueryPlanner {
       case RecursiveUnion union -> new DependentTables(this).recursion(union, request);
       case RecursiveUnion.WorkingTable table ->
           new DependentTables(this).workingTable(table, request);
-      case Aggregate aggregate -> aggregate(aggregate, request);
+      case Aggregate aggregate -> new AggregatePlanner(this).plan(aggregate, request);
       case SetOp setOp -> filtered(setOperation(setOp, request), request.conditions());
       case Values values -> filtered(values(values), request.conditions());
       default -> throw SqlError.NOT_SUPPORTED_YET.with(rel.getRelTypeName());
@@ -287,12 +297,19 @@ public final class QueryPlanner {
       TableDef def, AccessPaths paths, AccessPath path, int offset, int width, Needs needs) {
     int columns = def.columns().size();
     Needs own = needs.plus(fields(path.rest())).slice(offset, columns);
-    int[] decoded = own.all().toArray();
+    ImmutableBitSet filtered = Needs.evaluated(fields(path.rest())).slice(offset, columns).all();
+    int[] decoded =
+        IntStream.concat(
+                Arrays.stream(filtered.toArray()),
+                Arrays.stream(own.all().except(filtered).toArray()))
+            .toArray();
     boolean[] raw = new boolean[decoded.length];
     for (int i = 0; i < decoded.length; i++) {
       raw[i] = !own.evaluated().get(decoded[i]) && rawText(def.columns().get(decoded[i]).type());
     }
-    RowReader reader = new RowReader(width + (handle ? 1 : 0), offset, decoded, raw, handle);
+    RowReader reader =
+        new RowReader(
+            width + (handle ? 1 : 0), offset, decoded, raw, filtered.cardinality(), handle);
     return new TableAccess(
         context.ordinal(def),
         def,
@@ -404,89 +421,6 @@ public final class QueryPlanner {
   static ValueOrder valueOrder(RelDataType type, int field) {
     RelDataTypeField typed = type.getFieldList().get(field);
     return ValueOrder.of(MySqlTypes.columnType(typed.getType()));
-  }
-
-  private Planned aggregate(Aggregate aggregate, Request request) {
-    int[] groups = aggregate.getGroupSet().toArray();
-    if (aggregate.getGroupType() != Aggregate.Group.SIMPLE) {
-      return rollup(aggregate, groups, request);
-    }
-    Planned extreme = request.conditions().isEmpty() ? ExtremePlanner.plan(this, aggregate) : null;
-    if (extreme != null) {
-      return extreme;
-    }
-    Planned input =
-        plan(
-            aggregate.getInput(),
-            new Request(
-                Needs.evaluated(aggregateNeeds(aggregate)),
-                List.of(),
-                List.of(),
-                Double.POSITIVE_INFINITY));
-    double rows = groups.length == 0 ? 1 : Math.max(1, input.rows() / 3);
-    return filtered(
-        new Planned(
-            aggregateNode(aggregate, aggregate.getGroupSet(), input.node(), rows),
-            rows,
-            input.cost() + input.rows(),
-            groups.length == 0),
-        request.conditions());
-  }
-
-  private Planned rollup(Aggregate aggregate, int[] groups, Request request) {
-    List<Request.FieldOrder> order =
-        Arrays.stream(groups).mapToObj(g -> new Request.FieldOrder(g, false)).toList();
-    Needs needs = Needs.evaluated(aggregateNeeds(aggregate));
-    Planned input =
-        plan(aggregate.getInput(), new Request(needs, List.of(), order, Double.POSITIVE_INFINITY));
-    PlanNode sorted =
-        input.ordered()
-            ? input.node()
-            : new SortNode(
-                input.node(),
-                rowOrder(aggregate.getInput().getRowType(), order),
-                new Limits(null, null));
-    AggregateNode plain =
-        (AggregateNode) aggregateNode(aggregate, aggregate.getGroupSet(), sorted, input.rows());
-    PlanNode node =
-        new RollupNode(
-            sorted, groups, plain.orders(), plain.calls(), Math.max(1, input.rows() / 2));
-    return filtered(
-        new Planned(node, node.estimatedRows(), input.cost() * 2, false), request.conditions());
-  }
-
-  static ImmutableBitSet aggregateNeeds(Aggregate aggregate) {
-    ImmutableBitSet.Builder needed = ImmutableBitSet.builder();
-    needed.addAll(aggregate.getGroupSet());
-    for (AggregateCall call : aggregate.getAggCallList()) {
-      call.getArgList().forEach(needed::set);
-      call.getCollation().getFieldCollations().forEach(c -> needed.set(c.getFieldIndex()));
-      if (call.filterArg >= 0) {
-        needed.set(call.filterArg);
-      }
-    }
-    return needed.build();
-  }
-
-  /** Groups by the given set, which may be a part of the aggregate's. */
-  PlanNode aggregateNode(
-      Aggregate aggregate, ImmutableBitSet groupSet, PlanNode input, double rows) {
-    RelDataType type = aggregate.getInput().getRowType();
-    int[] groups = groupSet.toArray();
-    ValueOrder[] orders =
-        Arrays.stream(groups).mapToObj(g -> valueOrder(type, g)).toArray(ValueOrder[]::new);
-    List<AggregateNode.Call> calls = new ArrayList<>();
-    for (AggregateCall call : aggregate.getAggCallList()) {
-      List<Integer> arguments = new ArrayList<>(call.getArgList());
-      call.getCollation().getFieldCollations().forEach(c -> arguments.add(c.getFieldIndex()));
-      int filter = call.filterArg;
-      calls.add(
-          new AggregateNode.Call(
-              Aggregates.accumulator(call, aggregate.getInput()),
-              arguments.stream().mapToInt(Integer::intValue).toArray(),
-              filter < 0 ? null : (row, execution) -> row[filter]));
-    }
-    return new AggregateNode(input, groups, orders, calls, rows);
   }
 
   private Planned setOperation(SetOp setOp, Request request) {

@@ -10,7 +10,6 @@ import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.calcite.rex.RexCall;
@@ -78,7 +77,7 @@ final class RowSample {
   private final PlanContext context;
   private final List<Row> rows;
   private final int columns;
-  private final Map<RexNode, Optional<BitSet>> matches = new IdentityHashMap<>();
+  private final IdentityHashMap<RexNode, Optional<BitSet>> matches = new IdentityHashMap<>();
 
   RowSample(PlanContext context, List<Row> rows, int columns) {
     this.context = context;

@@ -49,7 +49,7 @@ final class SubQueries implements SubQueryCompiler {
       case SCALAR_QUERY -> rows(subQuery.rel, 2).scalar();
       case EXISTS -> {
         Expr grouped = grouped(subQuery, operands);
-        yield grouped != null ? grouped : rows(subQuery.rel, 1).exists();
+        yield grouped != null ? grouped : rows(subQuery.rel, singleRun(subQuery)).exists();
       }
       case IN -> in(subQuery, operands);
       case NOT_IN -> {
@@ -71,11 +71,36 @@ final class SubQueries implements SubQueryCompiler {
     return comparands(subQuery.rel, comparisons(subQuery)).column();
   }
 
-  private SubQueryRows rows(RelNode rel, double rowsRead) {
-    Map<Integer, ImmutableBitSet> free = References.freeVariables(rel);
+  /** The correlation variables that are set while the subquery runs. */
+  private Set<Integer> visible(RelNode rel) {
     Set<Integer> visible = new TreeSet<>(outer);
-    visible.addAll(free.keySet());
-    PlanNode node = QueryPlanner.subQuery(context, rel, visible, rowsRead).node();
+    visible.addAll(References.freeVariables(rel).keySet());
+    return visible;
+  }
+
+  /** The plan for one outer row of an EXISTS or IN. */
+  private Planned singleRun(RexSubQuery subQuery) {
+    return subQuery.getKind() == SqlKind.EXISTS
+        ? QueryPlanner.existence(context, subQuery.rel, visible(subQuery.rel))
+        : QueryPlanner.subQuery(context, subQuery.rel, visible(subQuery.rel), 1);
+  }
+
+  double estimatedRows(RexSubQuery subQuery) {
+    return context.subQueryRows(
+        subQuery.rel, () -> plan(subQuery.rel, Double.POSITIVE_INFINITY).rows());
+  }
+
+  private Planned plan(RelNode rel, double rowsRead) {
+    return QueryPlanner.subQuery(context, rel, visible(rel), rowsRead);
+  }
+
+  private SubQueryRows rows(RelNode rel, double rowsRead) {
+    return rows(rel, plan(rel, rowsRead));
+  }
+
+  private SubQueryRows rows(RelNode rel, Planned planned) {
+    Map<Integer, ImmutableBitSet> free = References.freeVariables(rel);
+    PlanNode node = planned.node();
     List<int[]> read = new ArrayList<>();
     free.forEach((id, fields) -> fields.forEach(f -> read.add(new int[] {id, f})));
     int[] own = free.keySet().stream().filter(id -> !outer.contains(id)).mapToInt(i -> i).toArray();
@@ -133,10 +158,7 @@ final class SubQueries implements SubQueryCompiler {
     if (decorrelated == null) {
       return null;
     }
-    Set<Integer> visible = new TreeSet<>(outer);
-    visible.addAll(References.freeVariables(subQuery.rel).keySet());
-    Planned single = QueryPlanner.subQuery(context, subQuery.rel, visible, 1);
-    if (single.cost() <= CHEAP_RUN) {
+    if (singleRun(subQuery).cost() <= CHEAP_RUN) {
       return null;
     }
     RexCompiler compiler = new RexCompiler(this);

@@ -123,6 +123,26 @@ class PlanEstimatesTest {
   }
 
   @Test
+  void subqueryBecomesIndexLookupsOnlyIfItHasFewRows() {
+    String few = "SELECT SUM(kind) FROM item WHERE id IN (SELECT b FROM small WHERE id < 5)";
+    assertThat(plan(few)).contains("Index lookup on item using PRIMARY");
+    assertThat(db.query(few)).isEqualTo("8");
+    assertThat(plan("SELECT SUM(b) FROM small WHERE id IN (SELECT kind FROM item)"))
+        .doesNotContain("lookup");
+  }
+
+  @Test
+  void groupsFollowAnIndexOnlyIfThatOrderIsFree() {
+    String ordered = "SELECT a, COUNT(DISTINCT b), SUM(id) FROM small GROUP BY a ORDER BY a";
+    assertThat(plan(ordered)).contains("in index order").doesNotContain("Sort");
+    assertThat(db.query(ordered)).isEqualTo("null|9|345 0|9|45 1|9|145 2|9|245 4|9|445 5|9|545");
+    assertThat(db.query(ordered + " DESC LIMIT 1")).isEqualTo("5|9|545");
+    assertThat(db.query("SELECT a, COUNT(*) FROM small WHERE a > 9 GROUP BY a")).isEmpty();
+    assertThat(plan("SELECT twin, SUM(kind) FROM item GROUP BY twin"))
+        .doesNotContain("in index order");
+  }
+
+  @Test
   void volatileConditionStaysInEachBranch() {
     assertThat(
             Long.parseLong(

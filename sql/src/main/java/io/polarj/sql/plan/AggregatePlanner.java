@@ -1,0 +1,159 @@
+package io.polarj.sql.plan;
+
+import io.polarj.sql.expr.Aggregates;
+import io.polarj.sql.operator.AggregateNode;
+import io.polarj.sql.operator.Limits;
+import io.polarj.sql.operator.OrderedAggregateNode;
+import io.polarj.sql.operator.PlanNode;
+import io.polarj.sql.operator.RollupNode;
+import io.polarj.sql.operator.SortNode;
+import io.polarj.sql.operator.ValueOrder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.AggregateCall;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.util.ImmutableBitSet;
+
+/** Plans GROUP BY, DISTINCT and aggregates: by hash, in index order, or sorted for ROLLUP. */
+final class AggregatePlanner {
+  private final QueryPlanner planner;
+
+  AggregatePlanner(QueryPlanner planner) {
+    this.planner = planner;
+  }
+
+  Planned plan(Aggregate aggregate, Request request) {
+    int[] groups = aggregate.getGroupSet().toArray();
+    if (aggregate.getGroupType() != Aggregate.Group.SIMPLE) {
+      return rollup(aggregate, groups, request);
+    }
+    Planned extreme =
+        request.conditions().isEmpty() ? ExtremePlanner.plan(planner, aggregate) : null;
+    if (extreme != null) {
+      return extreme;
+    }
+    Planned input =
+        planner.plan(
+            aggregate.getInput(),
+            new Request(
+                Needs.evaluated(aggregateNeeds(aggregate)),
+                List.of(),
+                List.of(),
+                Double.POSITIVE_INFINITY));
+    double rows = groups.length == 0 ? 1 : Math.max(1, input.rows() / 3);
+    Planned streamed = groups.length == 0 ? null : streamed(aggregate, input.cost(), rows, request);
+    return planner.filtered(
+        streamed != null
+            ? streamed
+            : new Planned(
+                aggregateNode(aggregate, aggregate.getGroupSet(), input.node(), rows),
+                rows,
+                input.cost() + input.rows(),
+                groups.length == 0),
+        request.conditions());
+  }
+
+  /**
+   * Aggregates a table in index order if that order costs nothing, and returns null otherwise.
+   * Hashing is faster than looking up every row through a secondary index.
+   */
+  private Planned streamed(Aggregate aggregate, double inputCost, double rows, Request request) {
+    if (!readsOneTable(aggregate.getInput())) {
+      return null;
+    }
+    Needs needs = Needs.evaluated(aggregateNeeds(aggregate));
+    List<Request.FieldOrder> order = ascending(aggregate.getGroupSet());
+    Planned input =
+        planner.plan(
+            aggregate.getInput(), new Request(needs, List.of(), order, Double.POSITIVE_INFINITY));
+    if (!input.ordered() || input.cost() > inputCost) {
+      return null;
+    }
+    AggregateNode plain = aggregateNode(aggregate, aggregate.getGroupSet(), input.node(), rows);
+    return new Planned(
+        new OrderedAggregateNode(
+            input.node(), plain.groupFields(), plain.orders(), plain.calls(), rows),
+        rows,
+        input.cost() + input.rows(),
+        QueryPlanner.begins(ascending(ImmutableBitSet.range(order.size())), request.order()));
+  }
+
+  /** Subqueries are excluded, because planning each level twice would take exponential time. */
+  private static boolean readsOneTable(RelNode rel) {
+    return switch (rel) {
+      case Project project ->
+          project.getProjects().stream().allMatch(LogicalRewrites::plain)
+              && readsOneTable(project.getInput());
+      case Filter filter ->
+          LogicalRewrites.plain(filter.getCondition()) && readsOneTable(filter.getInput());
+      default -> rel instanceof TableScan;
+    };
+  }
+
+  private static List<Request.FieldOrder> ascending(ImmutableBitSet fields) {
+    return fields.asList().stream().map(field -> new Request.FieldOrder(field, false)).toList();
+  }
+
+  private Planned rollup(Aggregate aggregate, int[] groups, Request request) {
+    List<Request.FieldOrder> order = ascending(aggregate.getGroupSet());
+    Needs needs = Needs.evaluated(aggregateNeeds(aggregate));
+    Planned input =
+        planner.plan(
+            aggregate.getInput(), new Request(needs, List.of(), order, Double.POSITIVE_INFINITY));
+    PlanNode sorted =
+        input.ordered()
+            ? input.node()
+            : new SortNode(
+                input.node(),
+                QueryPlanner.rowOrder(aggregate.getInput().getRowType(), order),
+                new Limits(null, null));
+    AggregateNode plain = aggregateNode(aggregate, aggregate.getGroupSet(), sorted, input.rows());
+    PlanNode node =
+        new RollupNode(
+            sorted, groups, plain.orders(), plain.calls(), Math.max(1, input.rows() / 2));
+    return planner.filtered(
+        new Planned(node, node.estimatedRows(), input.cost() * 2, false), request.conditions());
+  }
+
+  static ImmutableBitSet aggregateNeeds(Aggregate aggregate) {
+    ImmutableBitSet.Builder needed = ImmutableBitSet.builder();
+    needed.addAll(aggregate.getGroupSet());
+    for (AggregateCall call : aggregate.getAggCallList()) {
+      call.getArgList().forEach(needed::set);
+      call.getCollation().getFieldCollations().forEach(c -> needed.set(c.getFieldIndex()));
+      if (call.filterArg >= 0) {
+        needed.set(call.filterArg);
+      }
+    }
+    return needed.build();
+  }
+
+  /** Groups by the given set, which may be a part of the aggregate's. */
+  static AggregateNode aggregateNode(
+      Aggregate aggregate, ImmutableBitSet groupSet, PlanNode input, double rows) {
+    RelDataType type = aggregate.getInput().getRowType();
+    int[] groups = groupSet.toArray();
+    ValueOrder[] orders =
+        Arrays.stream(groups)
+            .mapToObj(g -> QueryPlanner.valueOrder(type, g))
+            .toArray(ValueOrder[]::new);
+    List<AggregateNode.Call> calls = new ArrayList<>();
+    for (AggregateCall call : aggregate.getAggCallList()) {
+      List<Integer> arguments = new ArrayList<>(call.getArgList());
+      call.getCollation().getFieldCollations().forEach(c -> arguments.add(c.getFieldIndex()));
+      int filter = call.filterArg;
+      calls.add(
+          new AggregateNode.Call(
+              Aggregates.accumulator(call, aggregate.getInput()),
+              arguments.stream().mapToInt(Integer::intValue).toArray(),
+              filter < 0 ? null : (row, execution) -> row[filter]));
+    }
+    return new AggregateNode(input, groups, orders, calls, rows);
+  }
+}
