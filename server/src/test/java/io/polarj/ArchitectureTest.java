@@ -98,6 +98,7 @@ class ArchitectureTest {
     "io.polarj.polarctrl.state..",
     "io.polarj.polarctrl.protocol..",
     "io.polarj.polarctrl.topology..",
+    "io.polarj.server.proxy.routing..",
     "io.polarj.replication.protocol..",
     "io.polarj.replication.shipping.."
   };

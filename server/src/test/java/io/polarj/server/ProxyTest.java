@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.mysql.cj.jdbc.JdbcConnection;
 import io.polarj.server.security.CertificateAuthority;
 import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -276,6 +279,28 @@ final class ProxyTest {
       assertThat(session.run("SELECT IS_FREE_LOCK('reset')")).isEqualTo("1");
       session.run("INSERT INTO t (v) VALUES ('writable')");
     }
+  }
+
+  @Test
+  void theCommandLineClientWorks() throws Exception {
+    assumeTrue(
+        Stream.of(System.getenv("PATH").split(File.pathSeparator))
+            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "mysql"))),
+        "the program mysql is not installed");
+    String script =
+        "USE shop; INSERT INTO t (v) VALUES ('cli'); SELECT v, @@server_id <> "
+            + primary
+            + " FROM t WHERE id = LAST_INSERT_ID()";
+    assertThat(
+            Program.run(
+                "mysql",
+                "--no-defaults",
+                "-h127.0.0.1",
+                "-P" + cluster.proxyPort(),
+                "-uroot",
+                "-Ne",
+                script))
+        .endsWith("cli\t1\n");
   }
 
   @Test

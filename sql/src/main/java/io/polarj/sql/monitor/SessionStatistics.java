@@ -74,6 +74,12 @@ public final class SessionStatistics {
     return cost;
   }
 
+  /** Ends a statement that another node will run and record instead. */
+  public void abandon() {
+    text = null;
+    running.setOpaque(false);
+  }
+
   /** Sets the session's values to zero. The node's values keep what the session has counted. */
   public void reset() {
     atReset = counters.copy();

@@ -175,8 +175,8 @@ final class LinkConnection implements ServedConnection, Runnable {
     boolean ranAside = aside != null;
     boolean endedTransaction = ranAside && !endAside();
     if (!placement.holdsNode()) {
-      if (outcome == Outcome.DONE) {
-        placement.observe();
+      if (outcome == Outcome.DONE || rest != null) {
+        observe();
       }
       state.checkpoint(placement.offloaded() || ranAside);
     } else if (placement.offloaded()) {
@@ -185,6 +185,15 @@ final class LinkConnection implements ServedConnection, Runnable {
     int restSequence = mark.sequence() - 1;
     packets.send(
         new Report(outcome, status(), state.takeChanges(), endedTransaction, rest, restSequence));
+  }
+
+  /** A replica that has lost its lease since the read must still deliver the result. */
+  private void observe() {
+    try {
+      placement.observe();
+    } catch (EngineException e) {
+      LOG.debug("connection {} keeps its earlier log position", session.connectionId(), e);
+    }
   }
 
   private void prepareFor(LinkFrame.Command command) {
@@ -212,7 +221,9 @@ final class LinkConnection implements ServedConnection, Runnable {
   }
 
   private Outcome abandon(Redirect redirect) {
-    placement.abandonStatement();
+    if (redirect.reason() != Redirect.Reason.REROUTE) {
+      placement.abandonStatement();
+    }
     if (!packets.writer().rewind(mark)) {
       session.warnings().add(Warnings.Entry.of(redirect.error()));
       commands.fail(redirect.error());
@@ -263,6 +274,11 @@ final class LinkConnection implements ServedConnection, Runnable {
       frame = io.read(LEAVE_TIMEOUT_SECONDS, () -> false);
       LinkServer.release(frame);
     } while (frame != Signal.CLOSE);
+  }
+
+  @Override
+  public boolean shipsRedo() {
+    return client.shipsRedo();
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.ProcessInfo;
+import io.polarj.sql.session.Redirect;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.SlowLogVariables;
 import io.polarj.sql.variable.VariableValues;
@@ -43,20 +44,26 @@ final class MeasuredStatements {
     } catch (SqlException e) {
       end(sql, digest(schema).failedWith(e.error()), true);
       throw e;
+    } catch (Redirect e) {
+      session.statistics().abandon();
+      throw e;
     }
     end(sql, digest(schema), false);
   }
 
   void execute(PreparedHandle handle, Object[] parameters, ResultSink sink) {
     String sql = handle.statement().sql();
-    boolean failed = true;
     begin(sql);
     try {
       executor.execute(handle.statement(), parameters, sink);
-      failed = false;
-    } finally {
-      end(sql, handle.digest(), failed);
+    } catch (SqlException e) {
+      end(sql, handle.digest(), true);
+      throw e;
+    } catch (Redirect e) {
+      session.statistics().abandon();
+      throw e;
     }
+    end(sql, handle.digest(), false);
   }
 
   private StatementDigest digest(String schema) {

@@ -131,7 +131,7 @@ public final class SessionPlacement {
 
   /** Ends the transaction that a redirected statement has begun. */
   public void abandonStatement() {
-    if (offloaded() && !startedInTransaction && session.transactions().open()) {
+    if (!startedInTransaction && session.transactions().open()) {
       session.transactions().rollback();
     }
   }
