@@ -31,7 +31,6 @@ final class ReadAhead implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReadAhead.class);
   private static final int THREADS = 4;
   private static final int QUEUED_RUNS = 1024;
-  private static final int MAX_RUN_PAGES = 64;
 
   /** Reading this many unwanted pages between two wanted ones is cheaper than another request. */
   private static final int MAX_GAP_PAGES = 3;
@@ -51,7 +50,7 @@ final class ReadAhead implements AutoCloseable {
     this.loader = loader;
     this.tablespaces = tablespaces;
     this.arena = arena;
-    this.runPages = Math.clamp(pool.frameCount() / (4 * THREADS), 1, MAX_RUN_PAGES);
+    this.runPages = Math.clamp(pool.frameCount() / (4 * THREADS), 1, Tablespace.MAX_REQUEST_PAGES);
     this.threads =
         new ThreadPoolExecutor(
             THREADS,

@@ -10,6 +10,9 @@ import java.io.IOException;
 
 /** A file of pages. Grown in steps ahead of use, so that page writes change no metadata (F3). */
 public final class Tablespace {
+  /** Storage copies a request into an array, and G1 handles arrays of 512 KiB and more slowly. */
+  static final int MAX_REQUEST_PAGES = 31;
+
   private static final long MIN_STEP_BYTES = 1 << 20;
   private static final long MAX_STEP_BYTES = 8 << 20;
 
