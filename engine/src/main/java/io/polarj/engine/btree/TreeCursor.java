@@ -79,7 +79,11 @@ public final class TreeCursor {
     remaining = 0;
     position = boundary;
     byte[] to = ended ? high : boundary;
-    return () -> new TreeCursor(tree, search, from, to, false);
+    return () -> {
+      TreeCursor part = new TreeCursor(tree, search, from, to, false);
+      part.ahead.openFully();
+      return part;
+    };
   }
 
   /** A separator above {@code from} in the parent of its leaf, or null for the last leaf. */

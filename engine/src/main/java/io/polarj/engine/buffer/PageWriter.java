@@ -257,7 +257,9 @@ public final class PageWriter implements AutoCloseable {
   private static List<List<Copy>> runs(List<Copy> copies) {
     List<List<Copy>> runs = new ArrayList<>();
     for (int from = 0, to = 1; from < copies.size(); to++) {
-      if (to == copies.size() || to - from == Tablespace.MAX_REQUEST_PAGES || copies.get(to).pageId != copies.get(to - 1).pageId + 1) {
+      if (to == copies.size()
+          || to - from == Tablespace.MAX_REQUEST_PAGES
+          || copies.get(to).pageId != copies.get(to - 1).pageId + 1) {
         runs.add(copies.subList(from, to));
         from = to;
       }

@@ -87,6 +87,13 @@ class ReadAheadTest {
   }
 
   @Test
+  void aPartOfAParallelScanIsReadAheadFromItsFirstLeaf() {
+    BufferPool pool = restart();
+    skip(tree.ascending(null, null).splitOff().get(), 1);
+    await().until(() -> pool.pagesReadAhead() == 127);
+  }
+
+  @Test
   void aScanReadsNoLeafBeyondItsRange() {
     BufferPool pool = restart();
     long before = pool.reads();
