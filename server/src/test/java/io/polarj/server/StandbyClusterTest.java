@@ -122,6 +122,38 @@ class StandbyClusterTest {
     }
   }
 
+  @Test
+  void statisticsReachReplicasAndStandbys(@TempDir Path first, @TempDir Path second)
+      throws Exception {
+    try (Site east = new Site(first);
+        Site west = new Site(second)) {
+      east.configure("");
+      east.up(1, null);
+      execute(
+          east.port,
+          "SET GLOBAL innodb_stats_auto_recalc = OFF",
+          "CREATE DATABASE app",
+          "CREATE TABLE app.t (id INT PRIMARY KEY, k INT)",
+          "INSERT INTO app.t VALUES (1, 5), (2, 5), (3, 5), (4, 6)");
+      west.configure("");
+      west.up(1, east);
+      execute(east.port, "SET GLOBAL innodb_stats_auto_recalc = ON");
+      List<Integer> followers = List.of(east.port + 1, west.port);
+      followers.forEach(port -> awaitTableRows(port, 4));
+      execute(east.port, "INSERT INTO app.t VALUES (5, 5)", "ANALYZE TABLE app.t");
+      for (int port : followers) {
+        awaitTableRows(port, 5);
+        assertThat(query(port, "EXPLAIN SELECT * FROM app.t WHERE k < 6", "rows")).isEqualTo(4);
+        execute(port, "ANALYZE TABLE app.t");
+      }
+    }
+  }
+
+  private static void awaitTableRows(int port, int rows) {
+    String sql = "SELECT SUM(table_rows) n FROM information_schema.tables WHERE table_schema = 'app'";
+    await().atMost(LIMIT).until(() -> query(port, sql, "n") == rows);
+  }
+
   /** The waiting commit holds the only connection that {@code max_connections} allows. */
   private static void assertRemovalUnblocksCommits(Site source, Site standby) throws Exception {
     standby.awaitStatus("streaming, synchronous");
