@@ -16,7 +16,11 @@
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-pfs</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-sql</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>io.trino.tpch</groupId><artifactId>tpch</artifactId></dependency>
+    <dependency>
+      <groupId>io.trino.tpch</groupId><artifactId>tpch</artifactId>
+      <!-- Calcite decides the version of Guava. -->
+      <exclusions><exclusion><groupId>com.google.guava</groupId><artifactId>guava</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
   </dependencies>
   <build>

@@ -150,7 +150,8 @@ class StandbyClusterTest {
   }
 
   private static void awaitTableRows(int port, int rows) {
-    String sql = "SELECT SUM(table_rows) n FROM information_schema.tables WHERE table_schema = 'app'";
+    String sql =
+        "SELECT SUM(table_rows) n FROM information_schema.tables WHERE table_schema = 'app'";
     await().atMost(LIMIT).until(() -> query(port, sql, "n") == rows);
   }
 

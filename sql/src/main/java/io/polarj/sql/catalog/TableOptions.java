@@ -14,7 +14,9 @@ import java.util.StringJoiner;
 
 /** Interprets the options of a table's definition. */
 public final class TableOptions {
-  /** Storage hints that are kept and reported but have no effect, in MySQL's order. */
+  /**
+   * Storage hints in MySQL's order. Only STATS_AUTO_RECALC and STATS_SAMPLE_PAGES have an effect.
+   */
   private static final List<String> HINTS =
       List.of(
           "MIN_ROWS",
