@@ -14,12 +14,15 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.fault.SmallVolume;
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.TableDef;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +57,32 @@ final class FullVolumeTest {
       assertThat(value(again, -1)).isEqualTo(-1);
       assertThat(value(again, 0)).isPositive();
       again.close();
+    }
+  }
+
+  @Test
+  void buildThatFillsTheVolumeReleasesItsPagesAndCanBeRepeated() throws Exception {
+    try (SmallVolume volume = new SmallVolume(48 << 20)) {
+      PrimaryEngine engine = PrimaryEngine.create(volume.mounted(), CONFIG);
+      Fixture.createTable(engine);
+      for (long id = 0; id < 1200; id += 100) {
+        LongStream ids = LongStream.range(id, id + 100);
+        run(engine, transaction -> ids.forEach(next -> insertLong(engine, transaction, next)));
+      }
+      TableDef table = engine.catalog().table(Fixture.SCHEMA, Fixture.TABLE);
+      IndexDef index = new IndexDef(0, "again", false, false, table.indexes().get(2).columns());
+      volume.fill();
+      assertThatThrownBy(() -> engine.createIndex(Fixture.SCHEMA, Fixture.TABLE, index, 2))
+          .isInstanceOf(EngineException.NoSpace.class);
+      assertThatThrownBy(
+              () -> engine.rebuildTable(Fixture.SCHEMA, Fixture.TABLE, table, row -> row, 2))
+          .isInstanceOf(EngineException.NoSpace.class);
+      assertThat(engine.catalog().tables(Fixture.SCHEMA)).containsExactly(table);
+      assertThat(engine.unreachablePages()).isEmpty();
+      volume.makeRoom();
+      engine.createIndex(Fixture.SCHEMA, Fixture.TABLE, index, 2);
+      assertThat(engine.check()).isEmpty();
+      engine.close();
     }
   }
 
