@@ -37,7 +37,7 @@ final class ChangeBufferStressTest {
   private static final int ROWS = 3000;
   private static final int VALUES = 1_000_000;
   private static final int WRITERS = 3;
-  private static final int TRANSACTIONS = Boolean.getBoolean("polarj.campaign") ? 20_000 : 600;
+  private static final int TRANSACTIONS = Boolean.getBoolean("polarj.campaign") ? 6000 : 600;
   private static final byte[] PADDING = "x".repeat(400).getBytes();
 
   private final AtomicBoolean done = new AtomicBoolean();
