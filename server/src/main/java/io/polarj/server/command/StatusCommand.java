@@ -1,5 +1,9 @@
 package io.polarj.server.command;
 
+import io.polarj.server.security.ClusterSecurity;
+import io.polarj.server.config.Settings;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLContext;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -18,7 +22,6 @@ import io.polarj.server.config.StartException;
 import io.polarj.server.node.NodeRow;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,6 +37,7 @@ import picocli.CommandLine.Option;
     description = "Show a cluster's nodes, roles and lag. Exits with 1 if no node takes writes.")
 public final class StatusCommand implements Callable<Integer> {
   private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
+ private static final int HANDSHAKE_TIMEOUT_MILLIS = 5_000;
 
   @Mixin private DataOption data;
 
@@ -79,8 +83,8 @@ public final class StatusCommand implements Callable<Integer> {
     }
   }
 
-  /** A standby answers no request, so only its open port shows that it is running. */
-  private static Map<Address, String> instances(ClusterIdentity cluster, Address active) {
+  /** A standby answers no request, so only a TLS handshake shows that it is running. */
+  private Map<Address, String> instances(ClusterIdentity cluster, Address active) {
     Map<Address, String> states = new TreeMap<>(Map.of(active, "active"));
     cluster
         .polarCtrlInstances()
@@ -89,10 +93,13 @@ public final class StatusCommand implements Callable<Integer> {
     return states;
   }
 
-  private static boolean listens(Address address) {
-    try (Socket socket = new Socket()) {
+  private boolean listens(Address address) {
+    SSLContext tls = ClusterSecurity.tls(Settings.read(data.path())).orElseThrow().context();
+    try (SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket()) {
       socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_TIMEOUT_MILLIS);
-      return true;
+ socket.setSoTimeout(HANDSHAKE_TIMEOUT_MILLIS);
+ socket.startHandshake();
+ return true;
     } catch (IOException e) {
       return false;
     }
