@@ -1,9 +1,5 @@
 package io.polarj.server.command;
 
-import io.polarj.server.security.ClusterSecurity;
-import io.polarj.server.config.Settings;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLContext;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -18,14 +14,18 @@ import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.config.ByteSize;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.node.NodeRow;
+import io.polarj.server.security.ClusterSecurity;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
     description = "Show a cluster's nodes, roles and lag. Exits with 1 if no node takes writes.")
 public final class StatusCommand implements Callable<Integer> {
   private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
- private static final int HANDSHAKE_TIMEOUT_MILLIS = 5_000;
+  private static final int HANDSHAKE_TIMEOUT_MILLIS = 5_000;
 
   @Mixin private DataOption data;
 
@@ -97,9 +97,9 @@ public final class StatusCommand implements Callable<Integer> {
     SSLContext tls = ClusterSecurity.tls(Settings.read(data.path())).orElseThrow().context();
     try (SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket()) {
       socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_TIMEOUT_MILLIS);
- socket.setSoTimeout(HANDSHAKE_TIMEOUT_MILLIS);
- socket.startHandshake();
- return true;
+      socket.setSoTimeout(HANDSHAKE_TIMEOUT_MILLIS);
+      socket.startHandshake();
+      return true;
     } catch (IOException e) {
       return false;
     }

@@ -1,4 +1,4 @@
-package io.polarj.server.command;
+package io.polarj.server.ctl;
 
 import io.polarj.polarctrl.state.NodeAdmin;
 import io.polarj.polarctrl.topology.Member;
@@ -9,12 +9,13 @@ import io.polarj.polarctrl.view.ClusterView;
 import io.polarj.polarctrl.view.NodeState;
 import io.polarj.polarctrl.view.NodeView;
 import io.polarj.server.cluster.TopologyConnection;
+import io.polarj.server.command.DataOption;
+import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.Host;
 import io.polarj.server.config.Hosts;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
-import io.polarj.server.ctl.StorageAdmin;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
