@@ -52,7 +52,10 @@ final class FailoverTest {
           "jdbc:mariadb:sequential://%s,%s,%s/shop",
           "jdbc:mariadb:replication://%s,%s,%s/shop",
           "jdbc:mysql://%s/shop",
-          "jdbc:mysql:replication://%s,%s,%s/shop");
+          "jdbc:mysql:replication://%s,%s,%s/shop",
+          "jdbc:mariadb://%4$s/shop",
+          "jdbc:mysql://%4$s/shop");
+  private static final int PROXY_OFFSET = 99;
 
   private final boolean processes;
   @TempDir Path data;
@@ -186,6 +189,7 @@ final class FailoverTest {
     List<HikariDataSource> pools = URLS.stream().map(this::pool).toList();
     try {
       assertAllWrite(pools);
+      assertReplicationUrlsSwitchNodes(pools);
       tool("switchover").done();
       assertAllWrite(pools);
       takeTheVolumeOver();
@@ -205,6 +209,7 @@ final class FailoverTest {
           .untilAsserted(() ->
               assertThat(nodes().findValuesAsText("role"))
                   .containsExactly("primary", "replica", "replica"));
+      assertReplicationUrlsSwitchNodes(pools);
     } finally {
       pools.forEach(HikariDataSource::close);
     }
@@ -229,7 +234,7 @@ final class FailoverTest {
 
   private HikariDataSource pool(String url) {
     HikariDataSource pool = new HikariDataSource();
-    pool.setJdbcUrl(url.formatted(host(0), host(1), host(2)) + "?user=root");
+    pool.setJdbcUrl(url.formatted(host(0), host(1), host(2), host(PROXY_OFFSET)) + "?user=root");
     pool.setMaximumPoolSize(2);
     return pool;
   }
@@ -247,6 +252,26 @@ final class FailoverTest {
               query(second, "INSERT INTO t VALUES (NULL)");
             }
           });
+    }
+  }
+
+  /** {@code setReadOnly(true)} must reach a replica, and {@code false} the primary again. */
+  private void assertReplicationUrlsSwitchNodes(List<HikariDataSource> pools) {
+    for (HikariDataSource pool : pools) {
+      if (pool.getJdbcUrl().contains(":replication:")) {
+        await()
+            .alias(pool.getJdbcUrl())
+            .ignoreExceptionsInstanceOf(SQLException.class)
+            .untilAsserted(() -> {
+              try (Connection connection = pool.getConnection()) {
+                connection.setReadOnly(true);
+                assertThat(query(connection, "SELECT @@read_only, COUNT(*) > 0 FROM t")).isEqualTo("1 1");
+                assertThat(query(connection, "SELECT @@server_id")).isNotEqualTo(query(port, "SELECT @@server_id"));
+                connection.setReadOnly(false);
+                query(connection, "INSERT INTO t VALUES (NULL)");
+              }
+            });
+      }
     }
   }
 

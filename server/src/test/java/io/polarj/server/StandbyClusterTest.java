@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two embedded clusters, driven through their SQL ports and the command line. */
 class StandbyClusterTest {
   private static final String PASSWORD = "it's secret";
+  private static final int PROXY_OFFSET = 99;
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
   private final List<String> progress = new CopyOnWriteArrayList<>();
@@ -55,6 +56,10 @@ class StandbyClusterTest {
               .map(site ->
                   new StandbySetup(new Address("127.0.0.1", site.port), false, progress::add));
       cluster = new ClusterStart(data, readers, port, false, standby).run(progress::add);
+    }
+
+    SqlSession throughProxy() throws SQLException {
+      return new SqlSession(connect(port + PROXY_OFFSET));
     }
 
     Tool tool(String... line) {
@@ -145,6 +150,38 @@ class StandbyClusterTest {
         awaitTableRows(port, 5);
         assertThat(query(port, "EXPLAIN SELECT * FROM app.t WHERE k < 6", "rows")).isEqualTo(4);
         execute(port, "ANALYZE TABLE app.t");
+      }
+    }
+  }
+
+  @Test
+  void proxiedSessionsFollowARoleSwapAndAPromotion(@TempDir Path first, @TempDir Path second)
+      throws Exception {
+    String insert = "INSERT INTO app.t VALUES ()";
+    String read = "SELECT CONCAT(@site, COUNT(*)) FROM app.t";
+    try (Site east = new Site(first);
+        Site west = new Site(second)) {
+      east.configure("read.consistency = strict");
+      east.up(1, null);
+      execute(
+          east.port,
+          "CREATE DATABASE app",
+          "CREATE TABLE app.t (id INT AUTO_INCREMENT PRIMARY KEY)");
+      west.configure("read.consistency = strict");
+      west.up(1, east);
+      try (SqlSession inEast = east.throughProxy();
+          SqlSession inWest = west.throughProxy()) {
+        inEast.run("SET @site = 'east'", insert);
+        assertThat(inWest.run("SET @site = 'west'", read)).isEqualTo("west1");
+        assertThat(inWest.fails(1290, insert)).contains(":" + east.port);
+
+        west.tool("standby", "switchover").done();
+        assertThat(inWest.run(insert, read)).isEqualTo("west2");
+        assertThat(inEast.run(read)).isEqualTo("east2");
+        assertThat(inEast.fails(1290, insert)).contains(":" + west.port);
+
+        east.tool("standby", "promote").done();
+        assertThat(inEast.run(insert, read)).isEqualTo("east3");
       }
     }
   }
