@@ -285,13 +285,21 @@ public final class EngineTable implements Table {
   public long rowCountEstimate() {
     return writable
         ? Math.max(0, table.counters().rows.sum())
-        : table.clustered().tree().estimate(null, null);
+        : estimate(table.clustered(), null, null);
   }
 
   @Override
   public long rangeEstimate(IndexDef index, KeyRange range) {
     IndexTree tree = table.index(index);
     KeyBounds bounds = tree.codec().bounds(range);
-    return bounds.empty() ? 0 : tree.tree().estimate(bounds.low(), bounds.high());
+    return bounds.empty() ? 0 : estimate(tree, bounds.low(), bounds.high());
+  }
+
+  private long estimate(IndexTree index, byte[] low, byte[] high) {
+    try {
+      return index.tree().estimate(low, high);
+    } catch (EngineException e) {
+      throw reader.explained(e, index);
+    }
   }
 }

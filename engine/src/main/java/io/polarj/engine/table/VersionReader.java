@@ -68,9 +68,7 @@ final class VersionReader {
    * followed.
    */
   EngineException explained(EngineException met, IndexTree index, long snapshot) {
-    boolean unreadable =
-        met instanceof EngineException.Corruption || met instanceof EngineException.StorageFailure;
-    if (transactions.writable() || !unreadable) {
+    if (!mayBeStale(met)) {
       return met;
     }
     try {
@@ -78,9 +76,20 @@ final class VersionReader {
     } catch (EngineException.SnapshotTooOld e) {
       return e;
     }
-    return definitions.has(table.id(), index.id())
+    return explained(met, index);
+  }
+
+  /** The same for a read of the index that uses no snapshot. */
+  EngineException explained(EngineException met, IndexTree index) {
+    return !mayBeStale(met) || definitions.has(table.id(), index.id())
         ? met
         : new EngineException.TableChanged(table.def().schema() + "." + table.def().name());
+  }
+
+  private boolean mayBeStale(EngineException met) {
+    return !transactions.writable()
+        && (met instanceof EngineException.Corruption
+            || met instanceof EngineException.StorageFailure);
   }
 
   void requireReadable(long snapshot) {

@@ -277,10 +277,17 @@ public final class SqlEngine {
 
   private StatementPlan planned(
       SessionContext session, Supplier<BoundStatement> binding, Object[] parameters, long version) {
-    for (int attempt = 0; attempt < PLAN_ATTEMPTS; attempt++) {
+    for (int attempt = 1; attempt <= PLAN_ATTEMPTS; attempt++) {
       BoundStatement bound = binding.get();
-      if (StatementTables.lock(engine, session, bound)) {
-        return planner.plan(bound, session, parameters, version);
+      try {
+        if (StatementTables.lock(engine, session, bound)) {
+          return planner.plan(bound, session, parameters, version);
+        }
+      } catch (EngineException.TableChanged e) {
+        // On a standby, DDL can arrive while the statement is planned.
+        if (attempt == PLAN_ATTEMPTS) {
+          throw e;
+        }
       }
     }
     throw SqlError.TABLE_DEF_CHANGED.with();

@@ -88,7 +88,7 @@ final class StatementPlanner {
             def ->
                 def.temporary()
                     ? session.temporaryTables().open(def)
-                    : engine.openTable(transaction, def.schema(), def.name()),
+                    : StatementTables.reopen(engine, transaction, def),
             this::virtualScan);
     return switch (bound) {
       case BoundQuery query

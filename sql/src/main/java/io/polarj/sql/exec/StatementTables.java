@@ -5,6 +5,7 @@ import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.error.EngineException;
 import io.polarj.sql.bind.BoundDelete;
 import io.polarj.sql.bind.BoundInsert;
 import io.polarj.sql.bind.BoundJoinChange;
@@ -73,10 +74,25 @@ final class StatementTables {
           def.temporary()
               ? session.temporaryTables().open(def)
               : openPermanent(engine, session, transaction, def, written.test(def));
-      TableDef current = tables[i].def();
-      unchanged &= current.id() == def.id() && current.version() == def.version();
+      unchanged &= matches(tables[i], def);
     }
     return unchanged ? tables : null;
+  }
+
+  /**
+   * Opens a locked table for the planner. Throws {@code TableChanged} if it no longer has that
+   * definition, which happens only on a standby: its locks do not delay the source's DDL.
+   */
+  static Table reopen(Engine engine, Transaction transaction, TableDef def) {
+    Table table = engine.openTable(transaction, def.schema(), def.name());
+    if (!matches(table, def)) {
+      throw new EngineException.TableChanged(ObjectName.of(def).toString());
+    }
+    return table;
+  }
+
+  private static boolean matches(Table table, TableDef def) {
+    return table.def().id() == def.id() && table.def().version() == def.version();
   }
 
   private static Table openPermanent(
