@@ -186,6 +186,38 @@ class StandbyClusterTest {
     }
   }
 
+  @Test
+  void aPreparedTransactionSurvivesASwitchoverARoleSwapAndAPromotion(
+      @TempDir Path first, @TempDir Path second) throws Exception {
+    String count = "SELECT COUNT(*) n FROM app.t";
+    try (Site east = new Site(first);
+        Site west = new Site(second)) {
+      east.configure("");
+      east.up(1, null);
+      execute(
+          east.port,
+          "CREATE DATABASE app",
+          "CREATE TABLE app.t (id INT PRIMARY KEY)",
+          "XA START 'x'",
+          "INSERT INTO app.t VALUES (1)",
+          "XA END 'x'",
+          "XA PREPARE 'x'");
+      west.configure("");
+      west.up(0, east);
+
+      east.tool("switchover").done();
+      west.tool("standby", "switchover").done();
+      assertThat(query(west.port, "XA RECOVER", "gtrid_length")).isOne();
+      assertThat(query(east.port, count, "n")).isZero();
+
+      west.close();
+      east.tool("standby", "promote").done();
+      assertThat(query(east.port, count, "n")).isZero();
+      execute(east.port, "XA COMMIT 'x'");
+      assertThat(query(east.port + 1, count, "n")).isOne();
+    }
+  }
+
   private static void awaitTableRows(int port, int rows) {
     String sql =
         "SELECT SUM(table_rows) n FROM information_schema.tables WHERE table_schema = 'app'";
