@@ -265,8 +265,10 @@ final class FailoverTest {
             .untilAsserted(() -> {
               try (Connection connection = pool.getConnection()) {
                 connection.setReadOnly(true);
-                assertThat(query(connection, "SELECT @@read_only, COUNT(*) > 0 FROM t")).isEqualTo("1 1");
-                assertThat(query(connection, "SELECT @@server_id")).isNotEqualTo(query(port, "SELECT @@server_id"));
+                assertThat(query(connection, "SELECT @@read_only, COUNT(*) > 0 FROM t"))
+                    .isEqualTo("1 1");
+                assertThat(query(connection, "SELECT @@server_id"))
+                    .isNotEqualTo(query(port, "SELECT @@server_id"));
                 connection.setReadOnly(false);
                 query(connection, "INSERT INTO t VALUES (NULL)");
               }

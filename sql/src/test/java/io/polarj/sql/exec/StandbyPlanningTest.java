@@ -95,6 +95,7 @@ class StandbyPlanningTest {
           }
         };
     return (Engine)
-        Proxy.newProxyInstance(Engine.class.getClassLoader(), new Class<?>[] {Engine.class}, handler);
+        Proxy.newProxyInstance(
+            Engine.class.getClassLoader(), new Class<?>[] {Engine.class}, handler);
   }
 }
