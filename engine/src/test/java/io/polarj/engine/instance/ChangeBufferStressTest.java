@@ -57,10 +57,11 @@ final class ChangeBufferStressTest {
       primary.flushBound(replica::appliedLsn);
       primary.purgeBound(replica::oldestSnapshot);
       Random random = new Random(0);
+      CompletableFuture<Void> replicaReader = repeat(() -> compare(replica));
       List<CompletableFuture<Void>> others =
           List.of(
+              replicaReader,
               repeat(() -> follow(replica)),
-              repeat(() -> compare(replica)),
               repeat(() -> compare(primary)),
               repeat(() -> lockRange(random.nextInt(VALUES))));
       try {
@@ -70,7 +71,8 @@ final class ChangeBufferStressTest {
             .forEach(CompletableFuture::join);
       } finally {
         done.set(true);
-        primary.flushBound(() -> Long.MAX_VALUE);
+        // Without the bound, a reader on the replica could load a page that is ahead of it.
+        replicaReader.whenComplete((_, _) -> primary.flushBound(() -> Long.MAX_VALUE)).join();
         others.forEach(CompletableFuture::join);
       }
       primary.purgeBound(() -> Long.MAX_VALUE);

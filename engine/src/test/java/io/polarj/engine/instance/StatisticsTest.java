@@ -94,6 +94,7 @@ class StatisticsTest {
   @Test
   void largeTableIsEstimatedFromFewPages() {
     load(0, 20_000, 1000, 300);
+    primary.purgeNow(); // Background purge would add its own page requests.
     long before = primary.status().counters().get("Innodb_buffer_pool_read_requests");
     TableStatistics statistics = analyze();
     long pageReads = primary.status().counters().get("Innodb_buffer_pool_read_requests") - before;
