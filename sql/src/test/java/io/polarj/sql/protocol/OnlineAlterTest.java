@@ -131,6 +131,34 @@ class OnlineAlterTest {
     assertThat(other.value("CHECK TABLE child")).isEqualTo("OK");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "DROP n, ADD n INT DEFAULT 7",
+        "RENAME COLUMN n TO old, ADD n INT DEFAULT 7",
+        "RENAME COLUMN n TO m, RENAME COLUMN seven TO n"
+      })
+  void generatedValuesFollowAnInputThatIsReplacedUnderItsName(String change) throws SQLException {
+    ddl.run(
+        "ALTER TABLE child ADD seven INT DEFAULT 7, ADD KEY k ((n + 1))",
+        "ALTER TABLE child " + change);
+    assertThat(ddl.value("SELECT GROUP_CONCAT(twice) FROM child")).isEqualTo("14,14");
+    assertThat(ddl.value("SELECT COUNT(*) FROM child FORCE INDEX (k) WHERE n + 1 = 8"))
+        .isEqualTo("2");
+  }
+
+  @Test
+  void secondIndexOnAnExpressionHasTheExistingRows() throws SQLException {
+    ddl.run(
+        "ALTER TABLE child ADD KEY a ((n + 1))",
+        "ALTER TABLE child ADD KEY b ((N+1), p)",
+        "ALTER TABLE child ADD extra INT");
+    for (String index : new String[] {"a", "b"}) {
+      assertThat(ddl.value("SELECT COUNT(*) FROM child FORCE INDEX (" + index + ") WHERE n + 1 = 6"))
+          .isEqualTo("2");
+    }
+  }
+
   /** The duplicate shows whether the build began while the other transaction was open. */
   @Test
   void lockClauseDecidesWhichTransactionsDelayTheBuild() throws SQLException {

@@ -153,7 +153,23 @@ final class TableAlteration {
 
   /** Dropping and re-adding an index upgrades its sort keys, which only a copy can do. */
   boolean rebuildRequested() {
-    return rebuildRequested || (dropsOutdatedIndex && addsIndex);
+    return rebuildRequested || (dropsOutdatedIndex && addsIndex) || replacesGeneratedInput();
+  }
+
+  /** Expressions name their inputs, so stored results are outdated if a name changes columns. */
+  private boolean replacesGeneratedInput() {
+    ColumnExpressions expressions = new ColumnExpressions(old, session);
+    return parts.stream()
+        .filter(part -> part.source() >= 0 && part.column().generated())
+        .map(part -> old.columns().get(part.source()))
+        .flatMap(column -> expressions.inputs(column).stream())
+        .anyMatch(input -> namesAnotherColumn(input.name()));
+  }
+
+  private boolean namesAnotherColumn(String oldName) {
+    return parts.stream()
+        .filter(part -> part.column().name().equalsIgnoreCase(oldName))
+        .anyMatch(part -> part.source() != old.column(oldName));
   }
 
   private void dropIndex(String name) {
