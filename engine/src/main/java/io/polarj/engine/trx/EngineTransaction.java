@@ -345,6 +345,7 @@ public final class EngineTransaction implements Transaction {
 
   @Override
   public void beginParallelReads() {
+    deferral.write(); // Otherwise a worker that reads their table would write deferred rows.
     parallelReads++;
   }
 

@@ -229,6 +229,20 @@ class BulkWriteTest {
     writer.rollback();
   }
 
+  /** A stored function can start a parallel scan whose workers read the statement's table. */
+  @Test
+  void deferredRowsAreWrittenBeforeOtherThreadsUseTheTransaction() {
+    Transaction writer = begin(engine);
+    change(writer, 100, BulkWriteTest::negateN);
+    writer.beginParallelReads();
+    Transaction reader = engine.begin(IsolationLevel.READ_UNCOMMITTED, true);
+    List<Long> written = negated(reader);
+    reader.commit();
+    writer.endParallelReads();
+    writer.rollback();
+    assertThat(written).hasSize(100);
+  }
+
   @Test
   void aBatchWaitsForALockedEntryAtItsRow() {
     Transaction holder = begin(engine);

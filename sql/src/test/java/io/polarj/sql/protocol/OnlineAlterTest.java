@@ -154,7 +154,8 @@ class OnlineAlterTest {
         "ALTER TABLE child ADD KEY b ((N+1), p)",
         "ALTER TABLE child ADD extra INT");
     for (String index : new String[] {"a", "b"}) {
-      assertThat(ddl.value("SELECT COUNT(*) FROM child FORCE INDEX (" + index + ") WHERE n + 1 = 6"))
+      assertThat(
+              ddl.value("SELECT COUNT(*) FROM child FORCE INDEX (" + index + ") WHERE n + 1 = 6"))
           .isEqualTo("2");
     }
   }
