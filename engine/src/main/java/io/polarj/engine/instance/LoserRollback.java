@@ -1,6 +1,7 @@
 package io.polarj.engine.instance;
 
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.kernel.Threads;
 import io.polarj.engine.trx.Transactions;
 import io.polarj.engine.trx.UndoSegments;
 import java.util.List;
@@ -84,16 +85,6 @@ final class LoserRollback implements AutoCloseable {
   @Override
   public void close() {
     stop();
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Threads.joinUninterruptibly(thread);
   }
 }

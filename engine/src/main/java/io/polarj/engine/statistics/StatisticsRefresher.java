@@ -5,6 +5,7 @@ import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.TableStatistics;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.kernel.Threads;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.table.TableRegistry;
@@ -152,16 +153,6 @@ public final class StatisticsRefresher implements AutoCloseable {
   @Override
   public void close() {
     stop();
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Threads.joinUninterruptibly(thread);
   }
 }
