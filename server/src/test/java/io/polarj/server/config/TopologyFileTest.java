@@ -72,8 +72,10 @@ final class TopologyFileTest {
 
   @Test
   void theLocalHostIsTheOneWithAnAddressOfThisMachine() throws IOException {
-    assertThat(read(TOPOLOGY).localHostName()).isEqualTo("c");
-    assertThatThrownBy(read(TOPOLOGY.replace("192.0.2.1", "127.0.0.1"))::localHostName)
+    // Virtual machines use the documentation range, but not the reserved one.
+    String topology = TOPOLOGY.replace("192.0.2.", "240.0.0.");
+    assertThat(read(topology).localHostName()).isEqualTo("c");
+    assertThatThrownBy(read(topology.replace("240.0.0.1", "127.0.0.1"))::localHostName)
         .hasMessageContaining("[a, c]");
   }
 
