@@ -80,7 +80,8 @@ public record OrderedAggregateNode(
 
   @Override
   public String label() {
-    return calls.isEmpty() ? "Distinct in index order" : "Group aggregate in index order";
+    return (calls.isEmpty() ? "Distinct" : "Group aggregate")
+        + (input instanceof SortNode ? " of sorted rows" : " in index order");
   }
 
   @Override

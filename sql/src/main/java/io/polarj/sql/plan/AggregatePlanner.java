@@ -22,6 +22,9 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /** Plans GROUP BY, DISTINCT and aggregates: by hash, in index order, or sorted for ROLLUP. */
 final class AggregatePlanner {
+  /** Up to this many rows, sorting the duplicates too costs less than hashing every row. */
+  private static final int MAX_SORTED_DISTINCT_ROWS = 1000;
+
   private final QueryPlanner planner;
 
   AggregatePlanner(QueryPlanner planner) {
@@ -48,6 +51,9 @@ final class AggregatePlanner {
                 Double.POSITIVE_INFINITY));
     double rows = groups.length == 0 ? 1 : Math.max(1, input.rows() / 3);
     Planned streamed = groups.length == 0 ? null : streamed(aggregate, input.cost(), rows, request);
+    if (streamed == null) {
+      streamed = sortedDistinct(aggregate, input, rows, request.order());
+    }
     return planner.filtered(
         streamed != null
             ? streamed
@@ -82,6 +88,34 @@ final class AggregatePlanner {
         rows,
         input.cost() + input.rows(),
         QueryPlanner.begins(ascending(ImmutableBitSet.range(order.size())), request.order()));
+  }
+
+  /** Lets one sort serve both DISTINCT and an ORDER BY of all its fields. Returns null otherwise. */
+  private static Planned sortedDistinct(
+      Aggregate aggregate, Planned input, double rows, List<Request.FieldOrder> order) {
+    ImmutableBitSet groups = aggregate.getGroupSet();
+    if (order.isEmpty()
+        || !aggregate.getAggCallList().isEmpty()
+        || input.rows() > MAX_SORTED_DISTINCT_ROWS
+        || order.stream().map(Request.FieldOrder::field).distinct().count()
+            != groups.cardinality()) {
+      return null;
+    }
+    List<Request.FieldOrder> inputOrder =
+        order.stream()
+            .map(key -> new Request.FieldOrder(groups.nth(key.field()), key.descending()))
+            .toList();
+    PlanNode sorted =
+        new SortNode(
+            input.node(),
+            QueryPlanner.rowOrder(aggregate.getInput().getRowType(), inputOrder),
+            new Limits(null, null));
+    AggregateNode plain = aggregateNode(aggregate, groups, sorted, rows);
+    return new Planned(
+        new OrderedAggregateNode(sorted, plain.groupFields(), plain.orders(), List.of(), rows),
+        rows,
+        input.cost() + input.rows(),
+        true);
   }
 
   /** Subqueries are excluded, because planning each level twice would take exponential time. */

@@ -143,6 +143,16 @@ class PlanEstimatesTest {
   }
 
   @Test
+  void oneSortServesDistinctAndOrderOnlyForFewRows() {
+    String few = "SELECT DISTINCT id % 3 AS x, id % 2 AS y FROM small ORDER BY y DESC, x";
+    assertThat(plan(few)).contains("Distinct of sorted rows").containsOnlyOnce("Sort");
+    assertThat(db.query(few)).isEqualTo("0|1 1|1 2|1 0|0 1|0 2|0");
+    assertThat(db.query(few + " LIMIT 2, 2")).isEqualTo("2|1 0|0");
+    assertThat(plan(few.replace("y DESC, x", "y"))).contains("Distinct on");
+    assertThat(plan(few.replace("small", "item"))).contains("Distinct on");
+  }
+
+  @Test
   void volatileConditionStaysInEachBranch() {
     assertThat(
             Long.parseLong(
