@@ -42,7 +42,8 @@ public final class JavaCommand {
             // Both spare a start a tenth of its time: methods called by reflection get no compiled
             // handles, and Netty makes no events for recordings.
             "-Djdk.reflect.useNativeAccessorOnly=true",
-            "-Dio.netty.jfr.enabled=false"));
+            "-Dio.netty.jfr.enabled=false",
+            "-Dio.netty.leakDetection.level=disabled"));
     command.addAll(classCache(arguments.contains("chunkserver") ? "chunkserver" : "up"));
     // Under test or on a small machine, a limit on the JIT compiler is meant for all roles.
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()

@@ -90,7 +90,9 @@ final class AggregatePlanner {
         QueryPlanner.begins(ascending(ImmutableBitSet.range(order.size())), request.order()));
   }
 
-  /** Lets one sort serve both DISTINCT and an ORDER BY of all its fields. Returns null otherwise. */
+  /**
+   * Lets one sort serve both DISTINCT and an ORDER BY of all its fields. Returns null otherwise.
+   */
   private static Planned sortedDistinct(
       Aggregate aggregate, Planned input, double rows, List<Request.FieldOrder> order) {
     ImmutableBitSet groups = aggregate.getGroupSet();

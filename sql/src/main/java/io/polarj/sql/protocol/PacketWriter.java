@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.util.ReferenceCountUtil;
 import io.polarj.sql.monitor.SessionStatistics;
 import io.polarj.sql.monitor.StatusCounter;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,7 @@ import java.util.function.Consumer;
 final class PacketWriter {
   private static final int MAX_PAYLOAD = 0xffffff;
   private static final int FULL_BYTES = 128 * 1024;
+  private static final int MAX_REUSED_BYTES = 32 * 1024;
 
   /** A point between packets. */
   record Mark(long handOvers, int offset, int sequence) {}
@@ -26,6 +28,7 @@ final class PacketWriter {
   private final SessionStatistics statistics;
   private final Runnable awaitWritable;
   private ByteBuf buffer;
+  private ByteBuf previous; // retained for reuse, or null
   private int packetStart = -1;
   private int sequence;
   private long handOvers;
@@ -147,12 +150,20 @@ final class PacketWriter {
     }
     statistics.add(StatusCounter.BYTES_SENT, buffer.readableBytes());
     ByteBuf full = buffer;
-    buffer = allocator.directBuffer(4096);
+    if (previous != null && previous.refCnt() == 1) {
+      buffer = previous.clear(); // The sink has released it.
+    } else {
+      ReferenceCountUtil.release(previous);
+      buffer = allocator.directBuffer(4096);
+    }
+    previous = full.capacity() <= MAX_REUSED_BYTES ? full.retain() : null;
     handOvers++;
     sink.accept(full);
   }
 
   void release() {
+    ReferenceCountUtil.release(previous);
+    previous = null;
     buffer.release();
     buffer = Unpooled.EMPTY_BUFFER;
   }
