@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Plays the nodes of a cluster by hand, in virtual time. Node {@code a} starts as the primary. */
+/** Scripts the nodes of a cluster in virtual time. Node {@code a} starts as the primary. */
 final class ProxySessionTest {
   private static final Status IDLE = new Status(false, false, true, false, 3600, 1 << 20);
   private static final Status IN_TRANSACTION = new Status(true, false, true, false, 3600, 1 << 20);
