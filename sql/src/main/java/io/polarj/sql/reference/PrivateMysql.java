@@ -1,0 +1,190 @@
+package io.polarj.sql.reference;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * A disposable MySQL server: the {@code mysqld} on the PATH, listening on loopback, with its files
+ * in a temporary directory. It syncs nothing and reads no option file. The account is {@code root}
+ * without a password. Closing it, or the exit of the JVM, kills the server and deletes its files.
+ *
+ * <p>Not thread-safe.
+ */
+public final class PrivateMysql implements AutoCloseable {
+  private static final String HOST = "127.0.0.1";
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+  private static final List<String> OPTIONS =
+      List.of(
+          "--bind-address=" + HOST,
+          "--socket=mysqld.sock", // relative, because a socket path has at most 107 bytes
+          "--loose-mysqlx=OFF",
+          "--loose-mysql-native-password=ON",
+          "--skip-log-bin",
+          "--performance-schema=OFF",
+          "--innodb-buffer-pool-size=64M",
+          "--innodb-redo-log-capacity=32M",
+          "--innodb-doublewrite=OFF",
+          "--innodb-flush-log-at-trx-commit=0",
+          "--innodb-flush-method=nosync",
+          "--innodb-use-native-aio=OFF");
+
+  private final int port;
+  private final List<String> extraOptions;
+  private final Path directory;
+  private final Thread exitHook = new Thread(this::destroy, "private-mysql-exit");
+  private volatile Process process;
+
+  private PrivateMysql(int port, List<String> extraOptions) throws IOException {
+    this.port = port;
+    this.extraOptions = extraOptions;
+    directory = Files.createTempDirectory("polarj-mysql");
+    Runtime.getRuntime().addShutdownHook(exitHook);
+  }
+
+  /** Starts a server on a free port. The options are added to mysqld's command line. */
+  public static PrivateMysql start(String... options) throws IOException {
+    return startOn(freePort(), options);
+  }
+
+  /** Starts a server on the given port, and returns when it accepts connections. */
+  public static PrivateMysql startOn(int port, String... options) throws IOException {
+    PrivateMysql server = new PrivateMysql(port, List.of(options));
+    try {
+      server.restart();
+      return server;
+    } catch (IOException | RuntimeException e) {
+      server.close();
+      throw e;
+    }
+  }
+
+  public int port() {
+    return port;
+  }
+
+  /** Returns root's JDBC URL for the driver {@code mariadb} or {@code mysql}. */
+  public String url(String driver) {
+    return "jdbc:" + driver + "://" + HOST + ":" + port + "/?user=root";
+  }
+
+  public boolean isAlive() {
+    return process.isAlive();
+  }
+
+  /** Returns the error log since the last start. After a crash, it names the statement. */
+  public String log() {
+    try {
+      return Files.readString(logFile(), ISO_8859_1);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Replaces the server, running or crashed, with an empty one on the same port. The old data is
+   * dropped because its recovery could repeat the crash.
+   */
+  public void restart() throws IOException {
+    kill();
+    deleteRecursively(directory.resolve("data"));
+    Files.writeString(logFile(), "");
+    launch("--initialize-insecure");
+    await(() -> !process.isAlive() && process.exitValue() == 0);
+    launch("--port=" + port);
+    // The log proves that this process owns the port. A successful connection would not.
+    await(() -> log().contains("ready for connections"));
+  }
+
+  private void launch(String mode) throws IOException {
+    List<String> command = new ArrayList<>(List.of("mysqld", "--no-defaults", mode));
+    command.add("--user=" + System.getProperty("user.name"));
+    command.add("--datadir=" + directory.resolve("data"));
+    command.add("--tmpdir=" + directory);
+    command.addAll(OPTIONS);
+    command.addAll(extraOptions);
+    try {
+      process =
+          new ProcessBuilder(command)
+              .directory(directory.toFile())
+              .redirectErrorStream(true)
+              .redirectOutput(Redirect.appendTo(logFile().toFile()))
+              .start();
+    } catch (IOException e) {
+      throw new IOException("Cannot run mysqld. Install MySQL 8.4 and put it on the PATH.", e);
+    }
+  }
+
+  private void await(BooleanSupplier done) throws IOException {
+    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+    try {
+      while (!done.getAsBoolean()) {
+        if (process.waitFor(POLL_INTERVAL) && !done.getAsBoolean()) {
+          throw new IOException("mysqld exited with " + process.exitValue() + ":\n" + log());
+        }
+        if (System.nanoTime() - deadline > 0) {
+          throw new IOException(
+              "mysqld did not start in " + START_TIMEOUT.toSeconds() + " s:\n" + log());
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("Interrupted while waiting for mysqld to start");
+    }
+  }
+
+  @Override
+  public void close() {
+    Runtime.getRuntime().removeShutdownHook(exitHook);
+    destroy();
+  }
+
+  private void destroy() {
+    kill();
+    try {
+      deleteRecursively(directory);
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot delete MySQL's files in " + directory, e);
+    }
+  }
+
+  private void kill() {
+    if (process != null) {
+      process.destroyForcibly().onExit().join();
+    }
+  }
+
+  private Path logFile() {
+    return directory.resolve("mysqld.log");
+  }
+
+  private static int freePort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    }
+  }
+
+  private static void deleteRecursively(Path root) throws IOException {
+    if (Files.exists(root)) {
+      try (Stream<Path> paths = Files.walk(root)) {
+        for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
+          Files.delete(path);
+        }
+      }
+    }
+  }
+}
