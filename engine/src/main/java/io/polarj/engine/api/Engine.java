@@ -4,6 +4,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.platform.FormatLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -201,6 +202,16 @@ public interface Engine extends TableStore, AutoCloseable {
    * statement fails with {@code Interrupted} and changes nothing.
    */
   default void interruptDefinition(Thread thread) {}
+
+  /** Limits what may be stored, so that older nodes and standbys can still read it. */
+  FormatLevel formatLevel();
+
+  /** Throws {@code NotSupported} if the feature needs a higher level than the database has. */
+  default void requireFormat(FormatLevel needed, String feature) {
+    if (!formatLevel().atLeast(needed)) {
+      throw new EngineException.NotSupported(feature, needed);
+    }
+  }
 
   /** Figures for SHOW STATUS, {@code polarj status} and metrics. */
   EngineStatus status();

@@ -46,6 +46,10 @@ public final class Dictionary {
   public static final long FIRST_ID = 16;
 
   private static final int FORMAT = 2;
+
+  /** Format 2 in a database with a format level, which release 0.2 would not check. */
+  private static final int LEVELED_FORMAT = 3;
+
   private final BTree tree;
   private final ObjectRows objects;
   private long version;
@@ -95,18 +99,23 @@ public final class Dictionary {
     return tree.put(key('M'), number(FORMAT));
   }
 
+  /** Makes the releases that do not know format levels refuse the database. */
+  public void markLeveled() {
+    tree.put(key('M'), number(LEVELED_FORMAT));
+  }
+
   public void requireComplete() {
     byte[] mark = tree.get(key('M'));
     if (mark == null) {
       throw new EngineException.Corruption(
           "the volume was not made completely; format it and create it again");
     }
-    if (number(mark) < 1 || number(mark) > FORMAT) {
+    if (number(mark) < 1 || number(mark) > LEVELED_FORMAT) {
       throw new EngineException.Corruption(
           "the volume has dictionary format "
               + number(mark)
               + ", this program reads 1 to "
-              + FORMAT);
+              + LEVELED_FORMAT);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.polarj.engine.error;
 
+import io.polarj.platform.FormatLevel;
 import java.time.Duration;
 import java.util.List;
 
@@ -211,6 +212,14 @@ public sealed class EngineException extends RuntimeException {
 
     public NotSupported(String what) {
       super(what + " is not supported yet");
+    }
+
+    public NotSupported(String what, FormatLevel needed) {
+      super(
+          what
+              + " needs format level "
+              + needed
+              + "; upgrade all hosts and standbys, then run `polarj upgrade finalize`");
     }
   }
 }

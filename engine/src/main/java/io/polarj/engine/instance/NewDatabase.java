@@ -12,6 +12,7 @@ import io.polarj.engine.trx.UndoSegments;
 import io.polarj.pfs.file.FileStat;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
+import io.polarj.platform.FormatLevel;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -38,7 +39,7 @@ final class NewDatabase {
   }
 
   /** Durable on return. */
-  static void make(FileSystem fileSystem, EngineConfig config) {
+  static void make(FileSystem fileSystem, EngineConfig config, FormatLevel level) {
     try {
       if (fileSystem.exists(MARK)) {
         removeFiles(fileSystem);
@@ -46,7 +47,7 @@ final class NewDatabase {
         requireNoFiles(fileSystem);
         fileSystem.open(MARK, Set.of(OpenMode.WRITE, OpenMode.CREATE)).close();
       }
-      makeFiles(fileSystem, config);
+      makeFiles(fileSystem, config, level);
       fileSystem.unlink(MARK);
     } catch (IOException e) {
       throw new EngineException.StorageFailure("the database cannot be created", e);
@@ -78,7 +79,7 @@ final class NewDatabase {
     }
   }
 
-  private static void makeFiles(FileSystem fileSystem, EngineConfig config) {
+  private static void makeFiles(FileSystem fileSystem, EngineConfig config, FormatLevel level) {
     UUID id = UUID.randomUUID();
     Kernel.format(
         fileSystem, config.kernel(), id.getMostSignificantBits(), id.getLeastSignificantBits());
@@ -94,7 +95,9 @@ final class NewDatabase {
       } finally {
         mtr.close();
       }
-      kernel.waitDurable(new Dictionary(PrimaryEngine.dictionaryTree(kernel), 0).markComplete());
+      Dictionary dictionary = new Dictionary(PrimaryEngine.dictionaryTree(kernel), 0);
+      kernel.waitDurable(dictionary.markComplete());
+      FormatUpgrade.raise(kernel, dictionary, level);
     }
   }
 }

@@ -55,6 +55,7 @@ import io.polarj.engine.trx.Transactions;
 import io.polarj.engine.trx.UndoLog;
 import io.polarj.engine.trx.UndoSegments;
 import io.polarj.pfs.file.FileSystem;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.spill.SpillSpace;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -129,7 +130,13 @@ public final class PrimaryEngine implements Engine {
 
   /** Makes the files of a new database on an empty volume and opens it. */
   public static PrimaryEngine create(FileSystem fileSystem, EngineConfig config) {
-    NewDatabase.make(fileSystem, config);
+    return create(fileSystem, config, FormatLevel.NEWEST);
+  }
+
+  /** Creates a database that releases from {@code level} on can read. */
+  public static PrimaryEngine create(
+      FileSystem fileSystem, EngineConfig config, FormatLevel level) {
+    NewDatabase.make(fileSystem, config, level);
     return open(fileSystem, config);
   }
 
@@ -201,6 +208,7 @@ public final class PrimaryEngine implements Engine {
     this.bounds = bounds;
     dictionary = new Dictionary(dictionaryTree(kernel), kernel.recoveredLsn());
     dictionary.requireComplete();
+    kernel.formatLevel(); // Refuses the level of a later release.
     maintenance = new PageMaintenance(kernel, config);
     UndoLog undo = new UndoLog(Tablespaces.UNDO, kernel);
     List<UndoSegments.Recovered> found = new ArrayList<>(1);
@@ -516,6 +524,16 @@ public final class PrimaryEngine implements Engine {
   @Override
   public LockMonitor lockMonitor() {
     return transactions.rowLocks().monitor();
+  }
+
+  @Override
+  public FormatLevel formatLevel() {
+    return kernel.formatLevel();
+  }
+
+  /** Durable on return. Older releases refuse the database from then on. Never lowers the level. */
+  public void raiseFormatLevel(FormatLevel level) {
+    FormatUpgrade.raise(kernel, dictionary, level);
   }
 
   @Override

@@ -23,6 +23,7 @@ import io.polarj.engine.lock.DdlLock;
 import io.polarj.engine.lock.ReplicaMetadataLocks;
 import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
+import io.polarj.engine.space.DatabaseHeader;
 import io.polarj.engine.statistics.StatisticsStore;
 import io.polarj.engine.table.AutoIncrement;
 import io.polarj.engine.table.TableRegistry;
@@ -31,6 +32,7 @@ import io.polarj.engine.trx.TransactionTable;
 import io.polarj.engine.trx.Transactions;
 import io.polarj.engine.trx.UndoLog;
 import io.polarj.pfs.file.FileSystem;
+import io.polarj.platform.FormatLevel;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -363,6 +365,11 @@ public final class ReplicaEngine implements ReadOnlyEngine {
       throw new EngineException.NoSuchTable(schema, name);
     }
     return tables.of(stored);
+  }
+
+  @Override
+  public FormatLevel formatLevel() {
+    return DatabaseHeader.formatLevel(kernel);
   }
 
   @Override

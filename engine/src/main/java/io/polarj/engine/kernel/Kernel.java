@@ -26,8 +26,10 @@ import io.polarj.engine.redo.LogWriter;
 import io.polarj.engine.redo.RedoFiles;
 import io.polarj.engine.redo.Timelines;
 import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.engine.space.DatabaseHeader;
 import io.polarj.engine.space.SpaceAllocator;
 import io.polarj.pfs.file.FileSystem;
+import io.polarj.platform.FormatLevel;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.concurrent.locks.LockSupport;
@@ -182,6 +184,10 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     Mtr mtr = innerMtr();
     mtr.logical(type, LogicalPayload.of(value));
     return mtr.commit();
+  }
+
+  public FormatLevel formatLevel() {
+    return DatabaseHeader.formatLevel(this);
   }
 
   /** The history of the log, including the timeline that this start began. */

@@ -1,22 +1,37 @@
 package io.polarj.engine.space;
 
 import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.page.PageLayout;
+import io.polarj.platform.FormatLevel;
 
 /** The u32 fields that page 0 of the dictionary's tablespace holds for the whole database. */
 public enum DatabaseHeader {
   /** 1 from a clean shutdown without leaked pages until the next start, and otherwise 0. */
   NO_LEAKS(PageLayout.BODY + 16),
   /** The root page of the change buffer in this tablespace, or 0. */
-  CHANGE_BUFFER_ROOT(PageLayout.BODY + 20);
+  CHANGE_BUFFER_ROOT(PageLayout.BODY + 20),
+  /** The code of the database's {@link FormatLevel}. */
+  FORMAT_LEVEL(PageLayout.BODY + 24);
 
   private final int offset;
 
   DatabaseHeader(int offset) {
     this.offset = offset;
+  }
+
+  /** Throws {@code Corruption} for a level that this release does not know. */
+  public static FormatLevel formatLevel(MtrSource mtrs) {
+    int code = FORMAT_LEVEL.read(mtrs);
+    return FormatLevel.ofCode(code)
+        .orElseThrow(() ->
+            new EngineException.Corruption(
+                "a later release has raised the database's format level to "
+                    + code
+                    + "; run that release"));
   }
 
   public int read(MtrSource mtrs) {

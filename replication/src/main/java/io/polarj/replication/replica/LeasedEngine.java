@@ -16,6 +16,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.ReplicaEngine;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.platform.FormatLevel;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -207,6 +208,11 @@ final class LeasedEngine implements ReadOnlyEngine {
   @Override
   public void awaitLatestCommit(Duration timeout, Runnable cancelCheck) {
     consistentReads.awaitLatest(timeout, cancelCheck);
+  }
+
+  @Override
+  public FormatLevel formatLevel() {
+    return instance().engine().formatLevel();
   }
 
   @Override

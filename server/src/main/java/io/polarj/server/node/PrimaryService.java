@@ -7,6 +7,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.pfs.file.FileSystem;
+import io.polarj.platform.FormatLevel;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.replication.primary.PrimaryReplication;
 import io.polarj.replication.standby.RedoSource;
@@ -45,6 +46,10 @@ final class PrimaryService implements WriterService {
                   context.access().fileSystem(),
                   context.access().volume().sizeBytes(),
                   node.settings());
+      // The nodes of one host always run the same release. Other hosts and standbys may be older.
+      if (!node.cluster().multiHost() && shipper.standbys().isEmpty()) {
+        engine.raiseFormatLevel(FormatLevel.NEWEST);
+      }
     } catch (IOException | RuntimeException e) {
       engine.abandon();
       throw e;

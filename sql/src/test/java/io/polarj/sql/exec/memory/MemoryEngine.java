@@ -13,6 +13,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.platform.FormatLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -232,6 +233,11 @@ public final class MemoryEngine implements Engine, Catalog {
       throw new IllegalArgumentException("no index " + index);
     }
     indexes(found, indexes);
+  }
+
+  @Override
+  public FormatLevel formatLevel() {
+    return FormatLevel.NEWEST;
   }
 
   @Override
