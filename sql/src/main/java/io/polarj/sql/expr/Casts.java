@@ -104,7 +104,7 @@ final class Casts {
     if (type.kind() == TypeKind.DATE) {
       return ((LocalDateTime) converted).toLocalDate();
     }
-    Object rounded = TemporalConversion.rounded(converted, type.scale(), context.session());
+    Object rounded = TemporalConversion.rounded(converted, type.scale(), context.settings());
     return rounded instanceof LocalDateTime time && time.getYear() > 9999 ? null : rounded;
   }
 }

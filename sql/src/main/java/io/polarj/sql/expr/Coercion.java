@@ -115,7 +115,7 @@ enum Coercion {
   }
 
   private static Object dateNumber(Object value, EvalContext context) {
-    TemporalParser.ParsedDate date = TemporalConversion.parseDate(value, context.session());
+    TemporalParser.ParsedDate date = TemporalConversion.parseDate(value, context.settings());
     if (date == null) {
       return value;
     }
@@ -170,7 +170,7 @@ enum Coercion {
   private static Converter integral(ColumnType type) {
     if (MySqlTypes.isTemporal(type)) {
       return (value, context) ->
-          Values.toNumber(TemporalConversion.rounded(value, 0, context.session()));
+          Values.toNumber(TemporalConversion.rounded(value, 0, context.settings()));
     }
     return numeric(type)
         .andThen((value, context) ->

@@ -77,7 +77,7 @@ final class ComparedConstants {
   private static Object date(BigDecimal number, ColumnType column, EvalContext context) {
     TemporalParser.ParsedDate parsed = TemporalParser.date(number);
     if (parsed == null
-        || !TemporalConversion.isAllowed(parsed.fields(), context.session())
+        || !TemporalConversion.isAllowed(parsed.fields(), context.settings())
         || (column.kind() == TypeKind.TIMESTAMP && !parsed.fields().isCalendarDate())) {
       return number;
     }
@@ -87,12 +87,12 @@ final class ComparedConstants {
     }
     return fields.isCalendarDate()
         ? Values.toNumber(
-            TemporalConversion.rounded(fields.toDateTime(), column.scale(), context.session()))
+            TemporalConversion.rounded(fields.toDateTime(), column.scale(), context.settings()))
         : (Object) (fields.dateNumber() * 1_000_000);
   }
 
   private static Object time(Object value, ColumnType column, EvalContext context) {
-    TemporalParser.ParsedTime parsed = TemporalConversion.parseTime(value, context.session());
+    TemporalParser.ParsedTime parsed = TemporalConversion.parseTime(value, context.settings());
     if (value instanceof Number number && (parsed == null || !Temporals.inRange(parsed.value()))) {
       return Values.decimal(number);
     }
@@ -104,6 +104,6 @@ final class ComparedConstants {
       return Values.toText(value).compareTo("0") < 0 ? Long.MIN_VALUE : Long.MAX_VALUE;
     }
     return Values.toNumber(
-        TemporalConversion.rounded(parsed.value(), column.scale(), context.session()));
+        TemporalConversion.rounded(parsed.value(), column.scale(), context.settings()));
   }
 }

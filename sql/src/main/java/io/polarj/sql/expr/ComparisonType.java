@@ -128,7 +128,7 @@ public record ComparisonType(
         return date.atStartOfDay();
       }
       DateFields fields = TemporalConversion.fields(value, context);
-      if (fields != null && TemporalConversion.isAllowed(fields, context.session())) {
+      if (fields != null && TemporalConversion.isAllowed(fields, context.settings())) {
         return position(fields);
       }
       if (fields != null) {

@@ -169,7 +169,7 @@ final class DateArithmetic {
       return overflow("datetime", context);
     }
     return Interval.isDateUnit(unit)
-            && !TemporalConversion.parseDate(value, context.session()).hasTime()
+            && !TemporalConversion.parseDate(value, context.settings()).hasTime()
         ? sum.toLocalDate()
         : sum;
   }
@@ -181,7 +181,7 @@ final class DateArithmetic {
 
   /** A LocalDateTime if the value has a date, otherwise a Duration. */
   private static Object dateOrTime(Object value, EvalContext context) {
-    TemporalParser.ParsedTime parsed = TemporalConversion.parseTime(value, context.session());
+    TemporalParser.ParsedTime parsed = TemporalConversion.parseTime(value, context.settings());
     return parsed != null && parsed.date() != null
         ? TemporalConversion.calendarDateTime(value, context)
         : TemporalConversion.time(value, context);

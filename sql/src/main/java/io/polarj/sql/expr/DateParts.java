@@ -76,7 +76,7 @@ final class DateParts {
   }
 
   private static long defaultWeekMode(EvalContext context) {
-    return context.session().variable(Variables.DEFAULT_WEEK_FORMAT);
+    return context.settings().variable(Variables.DEFAULT_WEEK_FORMAT);
   }
 
   private static long yearWeek(Object date, long mode) {
@@ -115,7 +115,7 @@ final class DateParts {
     if (time == null) {
       return null;
     }
-    TemporalParser.ParsedDate date = TemporalConversion.parseTime(value, context.session()).date();
+    TemporalParser.ParsedDate date = TemporalConversion.parseTime(value, context.settings()).date();
     long day = date == null ? 0 : date.fields().day();
     long digits = 0;
     for (String part : Interval.parts(unit).reversed()) {

@@ -1,6 +1,7 @@
 package io.polarj.sql.expr;
 
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.session.EvalSettings;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.spill.StatementMemory;
 import io.polarj.sql.variable.SqlMode;
@@ -12,6 +13,7 @@ import java.util.function.Supplier;
 public class EvalContext {
   private static final Object[] NONE = new Object[0];
   private final Object[] parameters;
+  private final EvalSettings settings;
   private final SessionContext session;
   private Object[][] outerRows = new Object[0][];
   private IdentityHashMap<Object, Object> states;
@@ -21,17 +23,17 @@ public class EvalContext {
 
   public EvalContext(Object[] parameters, SessionContext session) {
     this.parameters = parameters == null ? NONE : parameters;
+    this.settings = session;
     this.session = session;
   }
 
   /** For a worker: copies the outer rows of {@code parent}, and forks its memory. */
-  protected final void inherit(EvalContext parent) {
+  protected EvalContext(EvalSettings workerSettings, EvalContext parent) {
+    parameters = parent.parameters;
+    settings = workerSettings;
+    session = null;
     outerRows = parent.outerRows.clone();
-    memory = parent.memory().fork(session);
-  }
-
-  protected final Object[] parameters() {
-    return parameters;
+    memory = parent.memory().fork(workerSettings);
   }
 
   /** Called before using state that spans rows. It fails on a worker of a parallel scan. */
@@ -41,7 +43,14 @@ public class EvalContext {
     return parameters[index];
   }
 
+  /** Null while constants are folded. */
+  public EvalSettings settings() {
+    return settings;
+  }
+
+  /** Fails on a worker of a parallel scan, so use {@link #settings} where that suffices. */
   public SessionContext session() {
+    requireSessionThread();
     return session;
   }
 
@@ -49,7 +58,7 @@ public class EvalContext {
    * The rows that are computed will be stored: in strict mode what is lost on the way is an error.
    */
   public void strict(boolean stores) {
-    strict = stores && session.strictMode();
+    strict = stores && settings.strictMode();
   }
 
   /** Marks the statement as INSERT, UPDATE or DELETE with IGNORE. */
@@ -62,15 +71,15 @@ public class EvalContext {
     if (!ignore) {
       throw error.with();
     }
-    session.warn(error);
+    session().warn(error);
   }
 
   /** Something of a value was lost: a warning, or the statement's error. */
   void lost(SqlError error, Object... arguments) {
-    if (strict || session == null) {
+    if (strict || settings == null) {
       throw error.with(arguments);
     }
-    session.warn(error, arguments);
+    session().warn(error, arguments);
   }
 
   public void memory(StatementMemory statementMemory) {
@@ -79,7 +88,7 @@ public class EvalContext {
 
   public StatementMemory memory() {
     if (memory == null) {
-      memory = StatementMemory.unlimited(session);
+      memory = StatementMemory.unlimited(settings);
     }
     return memory;
   }
@@ -91,7 +100,7 @@ public class EvalContext {
 
   /** The NULL that a division by zero gives. */
   Object dividedByZero() {
-    if (session == null || session.sqlMode(SqlMode.ERROR_FOR_DIVISION_BY_ZERO)) {
+    if (settings == null || settings.sqlMode(SqlMode.ERROR_FOR_DIVISION_BY_ZERO)) {
       lost(SqlError.DIVISION_BY_ZERO);
     }
     return null;

@@ -81,7 +81,7 @@ final class GroupConcat implements Accumulator {
   }
 
   private static long limit(EvalContext context) {
-    return context.session().variable(Variables.GROUP_CONCAT_MAX_LEN);
+    return context.settings().variable(Variables.GROUP_CONCAT_MAX_LEN);
   }
 
   @Override
@@ -121,7 +121,7 @@ final class GroupConcat implements Accumulator {
   private byte[] bytes(Object value, ColumnType type, EvalContext context) {
     Object local =
         type.kind() == TypeKind.TIMESTAMP
-            ? Temporals.local((LocalDateTime) value, context.session().timeZone())
+            ? Temporals.local((LocalDateTime) value, context.settings().timeZone())
             : value;
     Object string =
         MySqlTypes.isString(type)

@@ -65,7 +65,7 @@ public final class JsonExtraction {
         throw failure == null ? SqlError.MISSING_JSON_VALUE.with() : failure;
       }
       return Aggregates.operand(
-          StoreConversion.exactly(values[fallback + 1], column, context.session()), column.type());
+          StoreConversion.exactly(values[fallback + 1], column, context), column.type());
     };
   }
 
@@ -118,7 +118,6 @@ public final class JsonExtraction {
       return null;
     }
     boolean printed = MySqlTypes.isString(column.type()) && !node.isTextual();
-    return StoreConversion.exactly(
-        printed ? text : JsonValues.scalar(text), column, context.session());
+    return StoreConversion.exactly(printed ? text : JsonValues.scalar(text), column, context);
   }
 }

@@ -71,7 +71,7 @@ final class MiscellaneousFunctions {
         return null;
       }
       for (long i = Math.round(times); i > 0; i--) {
-        context.session().checkInterrupted();
+        context.settings().checkInterrupted();
         operands.get(1).eval(row, context);
       }
       return 0L;

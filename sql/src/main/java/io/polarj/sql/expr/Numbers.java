@@ -137,7 +137,7 @@ final class Numbers {
   }
 
   static BigDecimal divide(BigDecimal a, BigDecimal b, EvalContext context) {
-    int increment = context.session().variable(Variables.DIV_PRECISION_INCREMENT).intValue();
+    int increment = context.settings().variable(Variables.DIV_PRECISION_INCREMENT).intValue();
     return a.divide(
         b,
         NumericTypes.quotientScale(Math.max(0, a.scale()), Math.max(0, b.scale()), increment),

@@ -125,7 +125,7 @@ public final class RexCompiler {
 
   private static Object toUtc(Object value, EvalContext context) {
     LocalDateTime local = (LocalDateTime) value;
-    return local == null ? null : Temporals.utc(local, context.session().timeZone());
+    return local == null ? null : Temporals.utc(local, context.settings().timeZone());
   }
 
   /** Whether it reads no row, here or outside; parameters and session values are allowed. */
@@ -219,7 +219,7 @@ public final class RexCompiler {
       case TIMESTAMP ->
           (row, context) ->
               expr.eval(row, context) instanceof LocalDateTime utc
-                  ? Temporals.local(utc, context.session().timeZone())
+                  ? Temporals.local(utc, context.settings().timeZone())
                   : null;
       default -> expr;
     };
@@ -268,7 +268,7 @@ public final class RexCompiler {
   /** Literals only: computed once, unless it fails or needs the session. */
   private static Expr folded(Expr expr) {
     try {
-      Object value = expr.eval(new Object[0], new EvalContext(null, null));
+      Object value = expr.eval(new Object[0], new EvalContext(new Object[0], null));
       return (row, context) -> value;
     } catch (RuntimeException e) {
       // It fails when it is evaluated, as it should, and not when nothing is.

@@ -35,13 +35,13 @@ final class SessionFunctions {
     alias("SESSION_USER", "USER");
     alias("SYSTEM_USER", "USER");
     unstable("CURRENT_ROLE", 0, 0, text(1024), (a, c) -> currentRole(c.session()));
-    unstable("VERSION", 0, 0, text(64), (a, c) -> c.session().variable(Variables.VERSION));
+    unstable("VERSION", 0, 0, text(64), (a, c) -> c.settings().variable(Variables.VERSION));
     unstable(
         "CONNECTION_ID",
         0,
         0,
         always(MySqlTypes.UNSIGNED_BIGINT),
-        (a, c) -> c.session().variable(Variables.PSEUDO_THREAD_ID));
+        (a, c) -> c.settings().variable(Variables.PSEUDO_THREAD_ID));
     unstable(
         "LAST_INSERT_ID",
         0,

@@ -9,7 +9,9 @@ import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.geometry.Geometries;
 import io.polarj.sql.json.JsonText;
+import io.polarj.sql.session.EvalSettings;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.StatementEffects;
 import io.polarj.sql.temporal.DateFields;
 import io.polarj.sql.temporal.TemporalParser;
 import io.polarj.sql.type.MySqlTypes;
@@ -25,22 +27,30 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Converts values to what a column stores, with MySQL's errors and warnings. Stateless. */
 public final class StoreConversion {
   private final ColumnDef column;
   private final ColumnType type;
-  private final SessionContext session;
+  private final EvalSettings session;
+  private final Supplier<StatementEffects> effects;
   private final int rowNumber;
   private final boolean strict;
 
   /** The character set of the value, for error messages. */
   private CharacterSet source = CharacterSet.UTF8MB4;
 
-  private StoreConversion(ColumnDef column, SessionContext session, int rowNumber, boolean strict) {
+  private StoreConversion(
+      ColumnDef column,
+      EvalSettings session,
+      Supplier<StatementEffects> effects,
+      int rowNumber,
+      boolean strict) {
     this.column = column;
     this.type = column.type();
     this.session = session;
+    this.effects = effects;
     this.rowNumber = rowNumber;
     this.strict = strict;
   }
@@ -62,13 +72,15 @@ public final class StoreConversion {
       return value;
     }
     Object operand = fromColumn(value, sourceType);
-    return new StoreConversion(column, session, rowNumber, session.strictMode() && !ignore)
+    return new StoreConversion(
+            column, session, () -> session, rowNumber, session.strictMode() && !ignore)
         .convert(operand, ignore);
   }
 
   /** Converts a value of an expression, and fails in any sql_mode if it does not fit. */
-  public static Object exactly(Object value, ColumnDef column, SessionContext session) {
-    return new StoreConversion(column, session, 1, true).convert(value, false);
+  public static Object exactly(Object value, ColumnDef column, EvalContext context) {
+    return new StoreConversion(column, context.settings(), context::session, 1, true)
+        .convert(value, false);
   }
 
   /** Prepares a value from a row for the {@code toColumn} that takes no source type. */
@@ -122,7 +134,7 @@ public final class StoreConversion {
       if (!ignore) {
         throw SqlError.BAD_NULL.with(column.name());
       }
-      session.warn(SqlError.BAD_NULL, column.name());
+      effects.get().warn(SqlError.BAD_NULL, column.name());
       return zero();
     }
     return switch (type.kind()) {
@@ -168,7 +180,7 @@ public final class StoreConversion {
     if (strict) {
       throw error.with(arguments);
     }
-    session.warn(error, arguments);
+    effects.get().warn(error, arguments);
     return nearest;
   }
 
@@ -259,7 +271,7 @@ public final class StoreConversion {
     BigDecimal given = Values.toDecimal(value);
     BigDecimal number = given.setScale(type.scale(), RoundingMode.HALF_UP);
     if (given.scale() > type.scale() && given.compareTo(number) != 0) {
-      session.note(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
+      effects.get().note(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
     }
     if (type.unsigned() && given.signum() < 0) {
       return outOfRange(BigDecimal.ZERO.setScale(type.scale()));
@@ -337,7 +349,7 @@ public final class StoreConversion {
     int end = text.offsetByCodePoints(0, limit);
     String cut = text.substring(0, end);
     if (text.substring(end).chars().allMatch(c -> c == ' ' || (c >= '\t' && c <= '\r'))) {
-      session.note(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
+      effects.get().note(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
       return cut;
     }
     return tooLong(cut);
@@ -456,7 +468,7 @@ public final class StoreConversion {
     if (strict) {
       throw new io.polarj.sql.error.SqlException(SqlError.WRONG_VALUE, message);
     }
-    session.warn(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
+    effects.get().warn(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
     return nearest;
   }
 

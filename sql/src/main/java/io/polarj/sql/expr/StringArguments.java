@@ -77,9 +77,9 @@ final class StringArguments {
   /** Whether a result of this size is within max_allowed_packet. Warns if it is not. */
   boolean fits(double bytes) {
     long limit =
-        bytes <= MIN_PACKET_BYTES || context.session() == null
+        bytes <= MIN_PACKET_BYTES || context.settings() == null
             ? MIN_PACKET_BYTES
-            : context.session().variable(Variables.MAX_ALLOWED_PACKET);
+            : context.settings().variable(Variables.MAX_ALLOWED_PACKET);
     if (bytes > limit) {
       context.lost(SqlError.WARN_ALLOWED_PACKET_OVERFLOWED, function, limit);
     }

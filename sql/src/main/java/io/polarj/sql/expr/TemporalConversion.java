@@ -1,7 +1,7 @@
 package io.polarj.sql.expr;
 
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.EvalSettings;
 import io.polarj.sql.temporal.DateFields;
 import io.polarj.sql.temporal.DateFormatter;
 import io.polarj.sql.temporal.TemporalParser;
@@ -27,28 +27,28 @@ final class TemporalConversion {
    * Reads a date in the session's time zone, rounded to microseconds. A TIME counts from the start
    * of the current day. Returns null if the value is invalid; zero parts are left to the caller.
    */
-  static ParsedDate parseDate(Object value, SessionContext session) {
+  static ParsedDate parseDate(Object value, EvalSettings settings) {
     ParsedDate parsed =
         switch (value) {
           case LocalDateTime time -> exactly(time, true);
           case LocalDate date -> exactly(date.atStartOfDay(), false);
           case Duration time ->
               exactly(
-                  LocalDate.ofInstant(session.statementTime(), session.timeZone())
+                  LocalDate.ofInstant(settings.statementTime(), settings.timeZone())
                       .atStartOfDay()
                       .plus(time),
                   true);
           case Number number -> TemporalParser.date(Values.decimal(number));
           default -> TemporalParser.date(Values.toText(value));
         };
-    return parsed == null ? null : normalized(parsed, session);
+    return parsed == null ? null : normalized(parsed, settings);
   }
 
   private static ParsedDate exactly(LocalDateTime time, boolean hasTime) {
     return new ParsedDate(DateFields.of(time), hasTime, 0, null, false);
   }
 
-  private static ParsedDate normalized(ParsedDate parsed, SessionContext session) {
+  private static ParsedDate normalized(ParsedDate parsed, EvalSettings settings) {
     DateFields fields = parsed.fields();
     if (!fields.isCalendarDate()) {
       return parsed.offset() != null || fields.isPastEndOfMonth() ? null : parsed;
@@ -56,11 +56,11 @@ final class TemporalConversion {
     if (parsed.offset() == null && fields.time().get(ChronoField.NANO_OF_SECOND) % 1000 == 0) {
       return parsed;
     }
-    LocalDateTime time = (LocalDateTime) rounded(fields.toDateTime(), 6, session);
+    LocalDateTime time = (LocalDateTime) rounded(fields.toDateTime(), 6, settings);
     ZoneOffset offset = null;
     if (parsed.offset() != null) {
       Instant instant = time.toInstant(parsed.offset());
-      offset = session.timeZone().getRules().getOffset(instant);
+      offset = settings.timeZone().getRules().getOffset(instant);
       time = LocalDateTime.ofInstant(instant, offset);
     }
     return Temporals.inRange(time)
@@ -70,23 +70,23 @@ final class TemporalConversion {
   }
 
   /** Reads a time, which can be beyond TIME's range. Returns null if the value is invalid. */
-  static ParsedTime parseTime(Object value, SessionContext session) {
+  static ParsedTime parseTime(Object value, EvalSettings settings) {
     ParsedTime parsed =
         switch (value) {
           case Duration time -> new ParsedTime(time, null, 0, false);
-          case LocalDateTime _, LocalDate _ -> ParsedTime.of(parseDate(value, session));
+          case LocalDateTime _, LocalDate _ -> ParsedTime.of(parseDate(value, settings));
           case Number number -> TemporalParser.time(Values.decimal(number));
           default -> TemporalParser.time(Values.toText(value));
         };
     return parsed == null || parsed.date() == null
         ? parsed
-        : ParsedTime.of(normalized(parsed.date(), session));
+        : ParsedTime.of(normalized(parsed.date(), settings));
   }
 
   /** Whether NO_ZERO_DATE and NO_ZERO_IN_DATE permit the date. */
-  static boolean isAllowed(DateFields fields, SessionContext session) {
+  static boolean isAllowed(DateFields fields, EvalSettings settings) {
     return !fields.hasZeroPart()
-        || !session.sqlMode(
+        || !settings.sqlMode(
             fields.equals(DateFields.ZERO) ? SqlMode.NO_ZERO_DATE : SqlMode.NO_ZERO_IN_DATE);
   }
 
@@ -105,11 +105,11 @@ final class TemporalConversion {
 
   /** A date whose month or day can be zero. */
   static DateFields fields(Object value, EvalContext context) {
-    ParsedDate parsed = parseDate(value, context.session());
+    ParsedDate parsed = parseDate(value, context.settings());
     if (parsed == null
         || (Values.isString(value)
             && parsed.fields().equals(DateFields.ZERO)
-            && !isAllowed(parsed.fields(), context.session()))) {
+            && !isAllowed(parsed.fields(), context.settings()))) {
       warnInvalid(value, context);
       return null;
     }
@@ -134,7 +134,7 @@ final class TemporalConversion {
   /** The result of a CAST: any date that sql_mode permits. */
   static LocalDateTime dateTime(Object value, EvalContext context) {
     DateFields fields = fields(value, context);
-    if (fields != null && !Comparison.isTemporal(value) && !isAllowed(fields, context.session())) {
+    if (fields != null && !Comparison.isTemporal(value) && !isAllowed(fields, context.settings())) {
       warnInvalid(value, context);
       return null;
     }
@@ -147,14 +147,14 @@ final class TemporalConversion {
 
   /** A TIME. A string beyond the range is limited to it; such a number is invalid. */
   static Duration time(Object value, EvalContext context) {
-    ParsedTime parsed = parseTime(value, context.session());
+    ParsedTime parsed = parseTime(value, context.settings());
     boolean valid = parsed != null && Temporals.inRange(parsed.value());
     if (!valid || parsed.truncated()) {
       context.lost(SqlError.TRUNCATED_WRONG_VALUE, "time", Values.toText(value));
     }
     return parsed == null || (!valid && value instanceof Number)
         ? null
-        : (Duration) rounded(Temporals.clamp(parsed.value()), 6, context.session());
+        : (Duration) rounded(Temporals.clamp(parsed.value()), 6, context.settings());
   }
 
   /** Limits a computed time to the range of TIME, with a warning. */
@@ -166,22 +166,22 @@ final class TemporalConversion {
   }
 
   /** Rounds fractional seconds, or truncates them under TIME_TRUNCATE_FRACTIONAL. */
-  static Object rounded(Object value, int digits, SessionContext session) {
+  static Object rounded(Object value, int digits, EvalSettings settings) {
     return switch (value) {
       case LocalDateTime time ->
-          time.plusNanos(roundingStep(time.get(ChronoField.NANO_OF_SECOND), digits, session));
+          time.plusNanos(roundingStep(time.get(ChronoField.NANO_OF_SECOND), digits, settings));
       case Duration time ->
           time.plusNanos(
-              roundingStep(time.abs().toNanosPart(), digits, session)
+              roundingStep(time.abs().toNanosPart(), digits, settings)
                   * (time.isNegative() ? -1 : 1));
       default -> value;
     };
   }
 
-  private static long roundingStep(int nanos, int digits, SessionContext session) {
+  private static long roundingStep(int nanos, int digits, EvalSettings settings) {
     long unit = Math.powExact(10L, 9 - digits);
     long excess = nanos % unit;
-    return excess * 2 < unit || session.sqlMode(SqlMode.TIME_TRUNCATE_FRACTIONAL)
+    return excess * 2 < unit || settings.sqlMode(SqlMode.TIME_TRUNCATE_FRACTIONAL)
         ? -excess
         : unit - excess;
   }

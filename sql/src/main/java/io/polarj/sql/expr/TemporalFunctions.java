@@ -17,7 +17,7 @@ import static io.polarj.sql.expr.FunctionLibrary.unstable;
 
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.EvalSettings;
 import io.polarj.sql.temporal.DateFields;
 import io.polarj.sql.temporal.DateFormatParser;
 import io.polarj.sql.temporal.DateFormatter;
@@ -71,7 +71,7 @@ final class TemporalFunctions {
     clock(
         "SYSDATE",
         TypeKind.DATETIME,
-        (c, digits) -> Temporals.truncated(LocalDateTime.now(c.session().timeZone()), digits));
+        (c, digits) -> Temporals.truncated(LocalDateTime.now(c.settings().timeZone()), digits));
   }
 
   private static void clock(
@@ -150,13 +150,13 @@ final class TemporalFunctions {
 
   static String format(DateFields date, String format, EvalContext context) {
     return DateFormatter.format(
-        date, format, TimeNames.of(context.session().variable(Variables.LC_TIME_NAMES)));
+        date, format, TimeNames.of(context.settings().variable(Variables.LC_TIME_NAMES)));
   }
 
   private static Object strToDate(
       String text, String format, boolean timeOnly, EvalContext context) {
     TemporalParser.ParsedDate parsed = DateFormatParser.parse(text, format);
-    if (parsed == null || !(timeOnly || isAcceptable(parsed.fields(), context.session()))) {
+    if (parsed == null || !(timeOnly || isAcceptable(parsed.fields(), context.settings()))) {
       context.lost(SqlError.WRONG_VALUE_FOR_TYPE, "datetime", text, "str_to_date");
       return null;
     }
@@ -167,10 +167,10 @@ final class TemporalFunctions {
   }
 
   /** In STR_TO_DATE, NO_ZERO_DATE forbids a zero in any part. */
-  private static boolean isAcceptable(DateFields date, SessionContext session) {
+  private static boolean isAcceptable(DateFields date, EvalSettings settings) {
     return !date.isPastEndOfMonth()
-        && TemporalConversion.isAllowed(date, session)
-        && !((date.year() == 0 || date.hasZeroPart()) && session.sqlMode(SqlMode.NO_ZERO_DATE));
+        && TemporalConversion.isAllowed(date, settings)
+        && !((date.year() == 0 || date.hasZeroPart()) && settings.sqlMode(SqlMode.NO_ZERO_DATE));
   }
 
   private static void zones() {
@@ -186,7 +186,7 @@ final class TemporalFunctions {
     CallCompiler unixTime =
         (call, operands) ->
             operands.isEmpty()
-                ? (row, c) -> c.session().statementTime().getEpochSecond()
+                ? (row, c) -> c.settings().statementTime().getEpochSecond()
                 : CallCompiler.of(List.of(SCALAR), (a, c) -> unixTimestamp(a[0], c))
                     .compile(
                         call,
@@ -227,18 +227,18 @@ final class TemporalFunctions {
     return unixTimestamp(
         time == null
             ? Instant.EPOCH
-            : Temporals.utc(time, context.session().timeZone()).toInstant(ZoneOffset.UTC),
+            : Temporals.utc(time, context.settings().timeZone()).toInstant(ZoneOffset.UTC),
         context);
   }
 
   private static Object fromUnixTime(Object[] arguments, EvalContext context) {
     Duration elapsed =
-        (Duration) TemporalConversion.rounded(seconds(arguments[0]), 6, context.session());
+        (Duration) TemporalConversion.rounded(seconds(arguments[0]), 6, context.settings());
     if (elapsed.isNegative() || elapsed.toSeconds() > MAX_UNIX_SECONDS) {
       return null;
     }
     LocalDateTime time =
-        LocalDateTime.ofInstant(Instant.EPOCH.plus(elapsed), context.session().timeZone());
+        LocalDateTime.ofInstant(Instant.EPOCH.plus(elapsed), context.settings().timeZone());
     return arguments.length == 1
         ? time
         : format(DateFields.of(time), (String) arguments[1], context);

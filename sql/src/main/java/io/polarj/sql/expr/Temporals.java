@@ -130,13 +130,13 @@ public final class Temporals {
 
   static LocalDateTime now(EvalContext context, int digits) {
     return truncated(
-        LocalDateTime.ofInstant(context.session().statementTime(), context.session().timeZone()),
+        LocalDateTime.ofInstant(context.settings().statementTime(), context.settings().timeZone()),
         digits);
   }
 
   static LocalDateTime utcNow(EvalContext context, int digits) {
     return truncated(
-        LocalDateTime.ofInstant(context.session().statementTime(), ZoneOffset.UTC), digits);
+        LocalDateTime.ofInstant(context.settings().statementTime(), ZoneOffset.UTC), digits);
   }
 
   static LocalDateTime truncated(LocalDateTime time, int digits) {

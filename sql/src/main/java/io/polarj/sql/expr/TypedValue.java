@@ -5,7 +5,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.charset.TextCodec;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.EvalSettings;
 import io.polarj.sql.spill.CompoundValue;
 import io.polarj.sql.type.MySqlTypes;
 import java.math.BigInteger;
@@ -48,7 +48,7 @@ record TypedValue(Object value, ColumnType type, boolean hexLiteral) implements 
   }
 
   /** The form of the value that a column of the given type takes. */
-  Object toward(ColumnType column, SessionContext session) {
+  Object toward(ColumnType column, EvalSettings settings) {
     boolean takesBytes =
         MySqlTypes.isBinary(column) || (column.kind() == TypeKind.BIT && type.members().isEmpty());
     if (value instanceof String text && isOutsideUtf8(type) && takesBytes) {
@@ -78,7 +78,7 @@ record TypedValue(Object value, ColumnType type, boolean hexLiteral) implements 
     }
     return ValueText.string(
         value instanceof Instant instant
-            ? LocalDateTime.ofInstant(instant, session.timeZone())
+            ? LocalDateTime.ofInstant(instant, settings.timeZone())
             : value,
         type);
   }

@@ -45,9 +45,8 @@ public final class Execution extends EvalContext implements SearchContext {
     this.workerCounts = null;
   }
 
-  private Execution(Execution parent, SessionContext workerSession) {
-    super(parent.parameters(), workerSession);
-    inherit(parent);
+  private Execution(Execution parent, WorkerSettings settings) {
+    super(settings, parent);
     this.transaction = parent.transaction;
     this.tables = parent.tables;
     this.workerCounts = new long[COUNTERS.length];
@@ -64,13 +63,13 @@ public final class Execution extends EvalContext implements SearchContext {
 
   /** The execution of one part of a parallel scan. The caller closes its memory. */
   Execution fork(BooleanSupplier cancelled) {
-    return new Execution(this, WorkerSession.of(session(), cancelled));
+    return new Execution(this, new WorkerSettings(settings(), cancelled));
   }
 
   @Override
   protected void requireSessionThread() {
     if (workerCounts != null) {
-      throw new WorkerSession.NeedsSessionThread("state of the statement");
+      throw new NeedsSessionThread("state of the statement");
     }
   }
 
@@ -103,7 +102,7 @@ public final class Execution extends EvalContext implements SearchContext {
   @Override
   public void tick() {
     if ((++ticks & INTERRUPT_CHECK_MASK) == 0) {
-      session().checkInterrupted();
+      settings().checkInterrupted();
     }
   }
 

@@ -75,7 +75,7 @@ public record JsonTableNode(PlanNode input, ColumnType documentType, JsonTable d
         case JsonColumn.Ordinality _ -> ordinal;
         case JsonColumn.Exists exists ->
             StoreConversion.exactly(
-                exists.path().find(item).isEmpty() ? 0L : 1L, exists.column(), execution.session());
+                exists.path().find(item).isEmpty() ? 0L : 1L, exists.column(), execution);
         case JsonColumn.Value value -> JsonExtraction.value(value, item, execution);
         case JsonTable _ -> null;
       };

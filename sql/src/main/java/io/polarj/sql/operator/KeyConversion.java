@@ -191,7 +191,7 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
           column.kind() == TypeKind.DATE ? bound.toLocalDate() : bound, inclusive || moved);
     }
     // A local time occurs twice when the clocks go back: the range covers both occurrences.
-    ZoneId zone = context.session().timeZone();
+    ZoneId zone = context.settings().timeZone();
     ZoneOffsetTransition change = zone.getRules().getTransition(bound);
     LocalDateTime utc = Temporals.utc(bound, zone);
     return new Limit(

@@ -99,7 +99,7 @@ final class ParallelScan implements RowSource, StatementMemory.Resource {
   /** Reserves memory on a worker, which cannot spill. */
   static void reserve(Reservation reservation, long bytes) {
     if (!reservation.tryGrow(bytes)) {
-      throw new WorkerSession.NeedsSessionThread("out of work memory");
+      throw new NeedsSessionThread("out of work memory");
     }
   }
 

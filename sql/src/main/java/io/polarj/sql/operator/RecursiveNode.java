@@ -78,7 +78,7 @@ public record RecursiveNode(
       if (working.size() == 0) {
         return false;
       }
-      if (++depth > execution.session().variable(Variables.CTE_MAX_RECURSION_DEPTH)) {
+      if (++depth > execution.settings().variable(Variables.CTE_MAX_RECURSION_DEPTH)) {
         throw SqlError.CTE_MAX_RECURSION_DEPTH.with(depth);
       }
       execution.slot(slot, working);

@@ -2,39 +2,24 @@ package io.polarj.sql.session;
 
 import io.polarj.engine.api.LockMonitor;
 import io.polarj.engine.api.MetadataLockInfo;
-import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionStatus;
-import io.polarj.engine.schema.Collation;
 import io.polarj.engine.temporary.TemporaryTables;
 import io.polarj.sql.account.Account;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privileges;
-import io.polarj.sql.error.SqlError;
-import io.polarj.sql.monitor.StatusCounter;
-import io.polarj.sql.variable.SqlMode;
-import io.polarj.sql.variable.SystemVariable;
-import io.polarj.sql.variable.VariableReference;
 import io.polarj.sql.variable.Variables;
-import java.time.Instant;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** What running statements see of their session. One thread at a time. */
-public interface SessionContext {
+/**
+ * A session as its running statement sees it. Only the session's thread uses it. A default method
+ * here only derives its result from other methods, so an implementation cannot omit a check.
+ */
+public interface SessionContext extends EvalSettings, StatementEffects, DdlSession {
   long connectionId();
-
-  /** Adds one to a status counter. */
-  default void count(StatusCounter counter) {}
-
-  default void count(StatusCounter counter, long amount) {}
-
-  /** Reports the text under which the plan of {@code sql} is cached. */
-  default void parameterized(String sql, String planText) {}
 
   /** {@code name@host} as MySQL's USER() gives it. */
   String user();
@@ -42,135 +27,48 @@ public interface SessionContext {
   /**
    * The current privileges: those of the account that logged in, or of a running routine's definer.
    */
-  default Privileges privileges() {
-    return Privileges.SYSTEM;
-  }
+  Privileges privileges();
 
   /** Throws error 1449 if the account does not exist. */
-  default Privileges privilegesOf(AccountName definer) {
-    return Privileges.all(definer);
-  }
+  Privileges privilegesOf(AccountName definer);
 
   /** The users of the settings file. */
-  default List<Account> configuredAccounts() {
-    return List.of();
-  }
+  List<Account> configuredAccounts();
 
   /** The current database, or null. */
   String currentSchema();
 
-  /** The value in effect for this session. Cheap enough to read for each row. */
-  <T> T variable(SystemVariable<T> variable);
+  /** Runs the work with this current database, or none, in place of the session's. */
+  void inSchema(String schema, Runnable work);
 
   /**
    * The SQL value of {@code @@name}; the name may have a scope prefix. Server code uses {@link
    * #variable}.
    */
-  default Object systemVariable(String name) {
-    return sqlValue(VariableReference.parse(name).variable());
-  }
-
-  private <T> Object sqlValue(SystemVariable<T> variable) {
-    return variable.type().toSql(variable(variable));
-  }
+  Object systemVariable(String name);
 
   /** Runs the work as if every session variable had its built-in default. */
-  default <T> T withDefaultVariables(Supplier<T> work) {
-    return work.get();
-  }
-
-  /** The value of @name, null when unset. */
-  Object userVariable(String name);
-
-  void userVariable(String name, UserVariable value);
-
-  /** The collation of @name, null unless it holds text. */
-  default Collation userVariableCollation(String name) {
-    return null;
-  }
-
-  /** LAST_INSERT_ID(). */
-  long lastInsertId();
-
-  void lastInsertId(long value);
-
-  /** LAST_INSERT_ID(value): the client is told this value by the statement's OK. */
-  default void giveLastInsertId(long value) {
-    lastInsertId(value);
-  }
-
-  /** Whether the running statement called LAST_INSERT_ID with a value. */
-  default boolean lastInsertIdGiven() {
-    return false;
-  }
-
-  /** ROW_COUNT() of the statement before. */
-  long rowCount();
+  <T> T withDefaultVariables(Supplier<T> work);
 
   /** Whether the client wants an UPDATE's affected rows to be those matched, not those changed. */
-  default boolean countsFoundRows() {
-    return false;
-  }
+  boolean countsFoundRows();
 
-  /**
-   * Whether this session may not write although the node could: it came in through a read-only
-   * listener.
-   */
-  default boolean refusesWrites() {
-    return false;
-  }
+  /** Whether the node is a replica, or the session arrived on a read-only port. */
+  boolean refusesWrites();
 
-  default TemporaryTables temporaryTables() {
-    return TemporaryTables.none();
-  }
+  TemporaryTables temporaryTables();
 
-  /** Whether LOCK TABLES is in force: each table is to be asked for before it is used. */
-  default boolean tablesLocked() {
-    return false;
-  }
+  /** Whether LOCK TABLES is in force, so that each table needs {@link #requireTable}. */
+  boolean tablesLocked();
 
-  /** Throws when LOCK TABLES is in force and does not let the session use the table so. */
-  default void requireTable(String schema, String table, boolean writes) {}
+  /** Throws if LOCK TABLES is in force and does not allow this use of the table. */
+  void requireTable(String schema, String table, boolean writes);
 
-  /** Throws when the session itself keeps everybody from writing. */
-  default void requireNoReadLock() {}
-
-  /** Runs a DDL statement under metadata locks on the names and returns its affected rows. */
-  default long runDdl(List<ObjectName> names, boolean exclusive, LongSupplier ddl) {
-    return ddl.getAsLong();
-  }
-
-  /** FOUND_ROWS() of the statement before. */
-  long foundRows();
-
-  void foundRows(long rows);
-
-  /** NOW(): fixed for the statement. */
-  Instant statementTime();
-
-  default ZoneId timeZone() {
-    return variable(Variables.TIME_ZONE).zone();
-  }
-
-  /** STRICT_TRANS_TABLES or STRICT_ALL_TABLES is on (the default). */
-  default boolean strictMode() {
-    return variable(Variables.SQL_MODE).strict();
-  }
-
-  default boolean sqlMode(SqlMode flag) {
-    return variable(Variables.SQL_MODE).has(flag);
-  }
+  /** Throws if this session holds the global read lock. */
+  void requireNoReadLock();
 
   /** A key of everything in the session that a cached plan depends on (database and variables). */
   String planKey();
-
-  /** Adds a warning for SHOW WARNINGS. */
-  void warn(SqlError error, Object... arguments);
-
-  /** A note-level warning. */
-  void note(SqlError error, Object... arguments);
-
-  int warningCount();
 
   /**
    * The session's transaction. Begun on demand: with autocommit on and no explicit transaction it
@@ -178,62 +76,40 @@ public interface SessionContext {
    */
   Transaction transaction();
 
-  /** Part of the {@link #planKey}. */
-  default ReadLocking readLocking() {
-    return ReadLocking.ALL_DML;
-  }
+  /** The transaction, ready to open a statement's tables at the session's read consistency. */
+  Transaction statementTransaction();
 
-  default LockMonitor lockMonitor() {
-    return LockMonitor.NONE;
-  }
+  /** The point to which a plan that is about to write rolls back if it fails. */
+  Savepoint beforeWrites();
+
+  /** Part of the {@link #planKey}. */
+  ReadLocking readLocking();
+
+  LockMonitor lockMonitor();
 
   /** The metadata locks of all sessions on this node. */
-  default List<MetadataLockInfo> metadataLocks() {
-    return List.of();
-  }
+  List<MetadataLockInfo> metadataLocks();
 
   /** The transactions of this node that have used a table, by their reported id. */
-  default Map<Long, TransactionStatus> activeTransactions() {
-    return Map.of();
-  }
-
-  /** The transaction, ready to open a statement's tables at the session's read consistency. */
-  default Transaction statementTransaction() {
-    Transaction transaction = transaction();
-    transaction.beginStatement();
-    return transaction;
-  }
+  Map<Long, TransactionStatus> activeTransactions();
 
   /** Waits until this node is as current as polarj_read_consistency requires. */
-  default void awaitReadable() {}
-
-  /** Ends an open transaction by commit, as MySQL does before DDL. */
-  void implicitCommit();
+  void awaitReadable();
 
   /** Sends the statement to the primary if the proxy has offloaded it to a replica. */
-  default void requirePrimary() {}
+  void requirePrimary();
 
   /** Like {@link #requirePrimary}, except inside a read-only transaction. */
-  default void preferPrimary() {}
+  void preferPrimary();
 
   /** Lets a proxied statement follow the lock that it waits for to the next primary. */
-  default void waitsForMovedLock() {}
+  void waitsForMovedLock();
 
-  /** The locks of GET_LOCK, which all sessions share. */
-  default UserLocks userLocks() {
-    throw SqlError.NOT_SUPPORTED_YET.with("GET_LOCK here");
-  }
+  /** Starts the timer of max_execution_time for a query. */
+  void limitTime();
 
-  /** Runs something with this current database, or none, in place of the session's. */
-  default void inSchema(String schema, Runnable work) {
-    work.run();
-  }
-
-  /** The current database is none any more when it was that one. */
-  default void schemaDropped(String schema) {}
-
-  /** Sets collation_database from the current database. */
-  default void refreshDatabaseCollation() {}
+  /** Null for a session without an executor. */
+  StoredPrograms programs();
 
   /** How many rows a query without a LIMIT gives the client. */
   default long selectLimit() {
@@ -245,24 +121,5 @@ public interface SessionContext {
   /** Whether rows are changed only where a key leads to them, or up to a LIMIT. */
   default boolean safeUpdates() {
     return variable(Variables.SQL_SAFE_UPDATES);
-  }
-
-  /** A query begins that max_execution_time limits. */
-  default void limitTime() {}
-
-  /**
-   * Throws QUERY_INTERRUPTED once KILL was called for the statement; long loops call it now and
-   * then.
-   */
-  void checkInterrupted();
-
-  /** Null for a session without an executor. */
-  default StoredPrograms programs() {
-    return null;
-  }
-
-  /** The point to which a plan that is about to write rolls back if it fails. */
-  default Savepoint beforeWrites() {
-    return transaction().savepoint();
   }
 }

@@ -3,7 +3,9 @@ package io.polarj.sql.spill;
 import io.polarj.platform.spill.SpillSpace;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.monitor.StatusCounter;
+import io.polarj.sql.session.EvalSettings;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.StatementEffects;
 import io.polarj.sql.variable.QueryVariables;
 import java.util.HashSet;
 import java.util.List;
@@ -30,8 +32,12 @@ public final class StatementMemory implements AutoCloseable {
   }
 
   private final MemoryPool pool;
+  private final EvalSettings settings;
+
+  /** Both null if the collections cannot spill. */
   private final SpillSpace space;
-  private final SessionContext session;
+
+  private final StatementEffects effects;
   private final long bufferLimitBytes;
   private Set<Resource> resources;
   private long takenBytes;
@@ -40,32 +46,43 @@ public final class StatementMemory implements AutoCloseable {
   private boolean closed;
 
   private StatementMemory(
-      MemoryPool pool, SpillSpace space, SessionContext session, long bufferLimitBytes) {
+      MemoryPool pool,
+      EvalSettings settings,
+      SpillSpace space,
+      StatementEffects effects,
+      long bufferLimitBytes) {
     this.pool = pool;
     this.space = space;
-    this.session = session;
+    this.settings = settings;
+    this.effects = effects;
     this.bufferLimitBytes = bufferLimitBytes;
   }
 
   public static StatementMemory ofStatement(
       MemoryPool pool, SpillSpace space, SessionContext session) {
-    return new StatementMemory(pool, space, session, session.variable(QueryVariables.WORK_MEMORY));
+    return new StatementMemory(
+        pool, session, space, session, session.variable(QueryVariables.WORK_MEMORY));
   }
 
   public static StatementMemory ofCursor(
       MemoryPool pool, SpillSpace space, SessionContext session) {
     return new StatementMemory(
-        pool, space, session, Math.min(CURSOR_BYTES, session.variable(QueryVariables.WORK_MEMORY)));
+        pool,
+        session,
+        space,
+        session,
+        Math.min(CURSOR_BYTES, session.variable(QueryVariables.WORK_MEMORY)));
   }
 
   /** For expressions that run outside a statement's plan. It never spills and needs no closing. */
-  public static StatementMemory unlimited(SessionContext session) {
-    return new StatementMemory(new MemoryPool(Long.MAX_VALUE), null, session, Long.MAX_VALUE);
+  public static StatementMemory unlimited(EvalSettings settings) {
+    return new StatementMemory(
+        new MemoryPool(Long.MAX_VALUE), settings, null, null, Long.MAX_VALUE);
   }
 
   /** A separate account for a parallel worker. A collection that would spill fails instead. */
-  public StatementMemory fork(SessionContext workerSession) {
-    return new StatementMemory(pool, null, workerSession, bufferLimitBytes);
+  public StatementMemory fork(EvalSettings workerSettings) {
+    return new StatementMemory(pool, workerSettings, null, null, bufferLimitBytes);
   }
 
   public Reservation newReservation() {
@@ -137,18 +154,18 @@ public final class StatementMemory implements AutoCloseable {
     if (space == null) {
       throw SqlError.OUT_OF_SORTMEMORY.with();
     }
-    session.count(StatusCounter.POLARJ_SPILLS);
+    effects.count(StatusCounter.POLARJ_SPILLS);
     register(collection);
     spills++;
     return space;
   }
 
   void countMerge() {
-    session.count(StatusCounter.SORT_MERGE_PASSES);
+    effects.count(StatusCounter.SORT_MERGE_PASSES);
   }
 
   void checkInterrupted() {
-    session.checkInterrupted();
+    settings.checkInterrupted();
   }
 
   @Override

@@ -2,7 +2,7 @@ package io.polarj.sql.front;
 
 import io.polarj.engine.api.Transaction;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.DetachedSession;
 import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SqlModes;
@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A session for tests of the front end: fixed time, no transaction. */
-final class FrontSession implements SessionContext {
+final class FrontSession extends DetachedSession {
   final List<String> warnings = new ArrayList<>();
   final Map<String, Object> variables = new HashMap<>();
   VariableValues systemVariables =

@@ -4,7 +4,7 @@ import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Transaction;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.DetachedSession;
 import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SqlModes;
@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A session without a connection. */
-public final class TestSession implements SessionContext {
+public final class TestSession extends DetachedSession {
   private final Engine engine;
   private final Map<String, Object> userVariables = new HashMap<>();
   public VariableValues systemVariables =

@@ -1,0 +1,35 @@
+package io.polarj.sql.session;
+
+import io.polarj.sql.variable.SqlMode;
+import io.polarj.sql.variable.SystemVariable;
+import io.polarj.sql.variable.Variables;
+import java.time.Instant;
+import java.time.ZoneId;
+
+/**
+ * The read-only part of a session that expressions need. It is all that the workers of a parallel
+ * scan see, and they may call it concurrently while the statement runs.
+ */
+public interface EvalSettings {
+  /** The value in effect for this session. Cheap enough to read for each row. */
+  <T> T variable(SystemVariable<T> variable);
+
+  /** NOW(): fixed for the statement. */
+  Instant statementTime();
+
+  /** Throws QUERY_INTERRUPTED after a KILL of the statement. Long loops call it periodically. */
+  void checkInterrupted();
+
+  default ZoneId timeZone() {
+    return variable(Variables.TIME_ZONE).zone();
+  }
+
+  /** Whether STRICT_TRANS_TABLES or STRICT_ALL_TABLES is on. */
+  default boolean strictMode() {
+    return variable(Variables.SQL_MODE).strict();
+  }
+
+  default boolean sqlMode(SqlMode flag) {
+    return variable(Variables.SQL_MODE).has(flag);
+  }
+}
