@@ -1,9 +1,11 @@
 package io.polarj.bench.differential;
 
+import io.polarj.bench.history.HistoryOptions;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code polarj bench differential}. */
@@ -13,6 +15,7 @@ import picocli.CommandLine.Option;
     showDefaultValues = true,
     description = {
       "Check a server's answers to random queries against each other and against MySQL.",
+      "With --histories, compare whole sequences of DDL, DML, transactions and grants.",
       "Works in a temporary database on each server. Exits with 1 if answers differ."
     })
 public final class DifferentialCommand implements Callable<Integer> {
@@ -22,7 +25,7 @@ public final class DifferentialCommand implements Callable<Integer> {
   @Option(names = "--reference", paramLabel = "URL", description = "JDBC URL of a MySQL 8 server.")
   private String referenceUrl;
 
-  @Option(names = "--seed", description = "Seed for the rows and queries.")
+  @Option(names = "--seed", description = "Seed for the rows and queries, or of the first history.")
   private long seed = 1;
 
   @Option(names = "--rounds", description = "Rounds of one query, one predicate and one join.")
@@ -33,8 +36,13 @@ public final class DifferentialCommand implements Callable<Integer> {
       description = "Also use operands of unsuitable types and extreme values.")
   private boolean anyTypes;
 
+  @Mixin private HistoryOptions histories = new HistoryOptions();
+
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
+    if (histories.selected()) {
+      return histories.run(url, referenceUrl, seed, System.out, System.err);
+    }
     if (rounds < 1) {
       System.err.println("--rounds must be at least 1.");
       return 2;

@@ -1,0 +1,191 @@
+package io.polarj.bench.history;
+
+import io.polarj.bench.history.Outcome.Failure;
+import io.polarj.bench.history.Step.Client;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * Interleaves the transactions of two sessions, which read and write directly and through stored
+ * programs. One statement runs at a time, so a lock wait ends with error 1205.
+ *
+ * <p>Locks depend on the plan, so conditions use the primary key or no index at all.
+ */
+final class SessionHistory {
+  private static final int STATEMENTS = 14;
+  private static final int MAX_LOCK_WAITS = 2;
+  private static final int SUBQUERY_READS_TARGET = 1093;
+  private static final List<Client> CLIENTS = List.of(Client.A, Client.B);
+
+  private final Dice dice;
+  private final Recording history;
+  private boolean hasFunction;
+  private boolean hasProcedure;
+
+  SessionHistory(Dice dice, Recording history) {
+    this.dice = dice;
+    this.history = history;
+  }
+
+  void generate() throws SQLException {
+    createTables();
+    createPrograms();
+    for (Client client : CLIENTS) {
+      String level =
+          dice.percent(55)
+              ? "REPEATABLE READ"
+              : dice.pick("READ COMMITTED", "READ COMMITTED", "SERIALIZABLE", "READ UNCOMMITTED");
+      history.run(client, "SET SESSION TRANSACTION ISOLATION LEVEL " + level);
+      if (dice.percent(65)) {
+        history.run(client, dice.pick("BEGIN", "START TRANSACTION WITH CONSISTENT SNAPSHOT"));
+      }
+    }
+    interleave();
+    for (Client client : CLIENTS) {
+      history.run(client, "COMMIT");
+    }
+    history.run("SELECT * FROM stock");
+    history.run("SELECT * FROM sale");
+  }
+
+  private void interleave() throws SQLException {
+    int lockWaits = 0;
+    for (int i = 0; i < STATEMENTS && lockWaits < MAX_LOCK_WAITS; i++) {
+      Client client = dice.pick(CLIENTS);
+      String sql = statement();
+      Outcome outcome = history.run(client, sql);
+      if (outcome.error() == SUBQUERY_READS_TARGET) {
+        // PolarJ accepts these statements.
+        history.retract();
+        continue;
+      }
+      if (outcome.error() == Failure.LOCK_WAIT_TIMEOUT) {
+        lockWaits++;
+      }
+      if (outcome.failed() && !sql.startsWith("SELECT")) {
+        // The keys of undone inserts stay locked in PolarJ, and their gaps in InnoDB.
+        history.run(client, dice.pick("COMMIT", "ROLLBACK") + dice.maybe(50, " AND CHAIN"));
+      } else if (sql.startsWith("CALL") || sql.startsWith("SET")) {
+        history.run(client, "SELECT @x + 0");
+      }
+    }
+  }
+
+  private void createTables() throws SQLException {
+    history.run("CREATE TABLE stock (id INT PRIMARY KEY, n INT)");
+    String action = dice.pick("", " ON DELETE CASCADE", " ON DELETE SET NULL");
+    history.run(
+        "CREATE TABLE sale (id INT PRIMARY KEY, n INT, r INT%s)"
+            .formatted(dice.maybe(30, ", FOREIGN KEY (r) REFERENCES stock (id)" + action)));
+    history.run("INSERT INTO stock (id, n) VALUES (2, 1), (4, 2), (6, 3)");
+    history.run("INSERT INTO sale (id, n, r) VALUES (2, 1, 2), (6, 2, 4)");
+  }
+
+  private void createPrograms() throws SQLException {
+    hasFunction = dice.percent(40);
+    if (hasFunction) {
+      String body =
+          dice.pick(
+              "RETURN " + subquery(),
+              "BEGIN DECLARE x INT; " + read("x") + "; RETURN x; END",
+              "BEGIN UPDATE stock SET n = n + 1 WHERE id = 4; RETURN " + subquery() + "; END");
+      history.run("CREATE FUNCTION f() RETURNS INT READS SQL DATA " + body);
+    }
+    hasProcedure = dice.percent(55);
+    if (hasProcedure) {
+      history.run(
+          "CREATE PROCEDURE p(a INT) BEGIN DECLARE x INT DEFAULT %s; %s; SET @x = x; END"
+              .formatted(
+                  dice.percent(25) ? subquery() : "a", dice.percent(85) ? read("x") : "DO 0"));
+    }
+    if (dice.percent(40)) {
+      history.run(
+          "CREATE TRIGGER g BEFORE %s ON sale FOR EACH ROW BEGIN DECLARE x INT; %s; SET NEW.n = x; END"
+              .formatted(dice.pick("INSERT", "INSERT", "UPDATE"), read("x")));
+    }
+  }
+
+  /** A statement of a stored program that assigns to a variable what it reads from a table. */
+  private String read(String variable) {
+    String form =
+        dice.pick(
+            "SET $ = %s",
+            "SET $ = %s",
+            "SELECT %s INTO $",
+            "IF %s > 2 THEN SET $ = 10; ELSE SET $ = 20; END IF",
+            "CASE %s WHEN 1 THEN SET $ = 10; WHEN 2 THEN SET $ = 20; ELSE SET $ = 30; END CASE",
+            "SET $ = 0; WHILE $ < LEAST(%s, 9) DO SET $ = $ + 1; END WHILE",
+            "SET $ = 0; REPEAT SET $ = $ + 1; UNTIL $ >= IFNULL(LEAST(%s, 9), 0) END REPEAT");
+    return form.replace("$", variable).formatted(subquery());
+  }
+
+  private String subquery() {
+    return switch (dice.below(4)) {
+      case 0 -> "(SELECT MAX(n) FROM " + table() + ")";
+      case 1 -> "(SELECT COUNT(n) FROM stock WHERE id >= " + key() + ")";
+      default -> "(SELECT n FROM stock WHERE id = " + 2 * dice.between(1, 3) + ")";
+    };
+  }
+
+  private String statement() {
+    String table = table();
+    return switch (dice.below(20)) {
+      case 0, 1 -> dice.pick("BEGIN", "COMMIT", "COMMIT", "ROLLBACK");
+      case 2, 3, 4 -> "SELECT id, n FROM " + table + where();
+      case 5 ->
+          "SELECT id, n FROM %s%s FOR %s%s"
+              .formatted(
+                  table,
+                  where(),
+                  dice.pick("UPDATE", "SHARE"),
+                  dice.pick("", " NOWAIT", " SKIP LOCKED"));
+      case 6, 7, 8, 9 -> "UPDATE " + table + " SET n = " + dice.pick("n + 1", value()) + where();
+      case 10 -> "DELETE FROM " + table + where();
+      case 11, 12, 13 -> insert(table);
+      case 14 ->
+          "INSERT INTO sale (id, n) SELECT id + %d, n FROM stock%s"
+              .formatted(10 * dice.between(1, 9), where());
+      case 15 -> "SET @x = " + (hasFunction ? "f()" : subquery());
+      case 16 -> "SELECT " + (hasFunction ? "f()" : subquery());
+      default -> hasProcedure ? "CALL p(" + dice.pick("1", subquery()) + ")" : insert("sale");
+    };
+  }
+
+  private String insert(String table) {
+    String row =
+        table.equals("sale")
+            ? "sale (id, n, r) VALUES (%d, %s, %d)"
+                .formatted(key(), value(), 2 * dice.between(1, 3))
+            : "stock (id, n) VALUES (%d, %s)".formatted(key(), value());
+    return switch (dice.below(6)) {
+      case 0 -> "REPLACE INTO " + row;
+      case 1 -> "INSERT INTO " + row + " ON DUPLICATE KEY UPDATE n = n + 1";
+      default -> "INSERT INTO " + row;
+    };
+  }
+
+  private String value() {
+    if (dice.percent(25)) {
+      return hasFunction ? "f()" : subquery();
+    }
+    return String.valueOf(dice.below(6));
+  }
+
+  private String where() {
+    return switch (dice.below(8)) {
+      case 0 -> "";
+      case 1 -> " WHERE n = " + dice.between(1, 3);
+      case 2 -> " WHERE id " + dice.pick("> ", ">= ", "< ", "<= ") + key();
+      case 3 -> " WHERE id = " + key();
+      default -> " WHERE id = " + 2 * dice.between(1, 3);
+    };
+  }
+
+  private String table() {
+    return dice.percent(65) ? "stock" : "sale";
+  }
+
+  private int key() {
+    return dice.between(1, 8);
+  }
+}
