@@ -67,6 +67,7 @@ class ArchitectureTest {
           "schema",
           "error",
           "api",
+          "background",
           "page",
           "redo",
           "buffer",

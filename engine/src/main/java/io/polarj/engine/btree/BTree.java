@@ -8,6 +8,7 @@ import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageLayout;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -273,6 +274,18 @@ public final class BTree {
   /** Walks the whole tree and says what is wrong with it and which pages it has. */
   public TreeCheck.Report check() {
     return new TreeCheck(tree, search).run();
+  }
+
+  /** The bytes of overflow pages that a value of this length takes. */
+  public static long overflowBytes(int length) {
+    return length > NodeLayout.MAX_INLINE
+        ? (long) Math.ceilDiv(length, OverflowChain.PAGE_DATA) * PageLayout.PAGE_BYTES
+        : 0;
+  }
+
+  /** The bytes that a value of this length takes in its leaf. */
+  public static int leafBytes(int length) {
+    return length > NodeLayout.MAX_INLINE ? OverflowChain.REFERENCE_BYTES : length;
   }
 
   static void checkKey(byte[] key) {

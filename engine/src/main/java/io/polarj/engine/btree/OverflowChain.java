@@ -17,6 +17,7 @@ import io.polarj.engine.page.PageType;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.zip.CRC32C;
@@ -29,7 +30,7 @@ import java.util.zip.CRC32C;
  * <p>A chain is written before its record, in mtrs of its own and from its end, and freed after its
  * record is gone; a crash in between leaves pages that no record refers to: lost room, never a
  * wrong value. {@code TreeCheck} tells which pages are referred to. It is read under the leaf's
- * latch.
+ * latch. A change that affects only the first page replaces that page and keeps the others.
  */
 final class OverflowChain {
   static final int REFERENCE_BYTES = 12;
@@ -51,6 +52,9 @@ final class OverflowChain {
     int next = NO_PAGE;
     try {
       for (int end = pages; end > 0; end -= Math.min(PAGES_PER_MTR, end)) {
+        if (end < pages) {
+          tree.mtrs().awaitSpaceToContinue();
+        }
         next = writePart(value, Math.max(0, end - PAGES_PER_MTR), end, next);
       }
     } catch (RuntimeException e) {
@@ -59,14 +63,59 @@ final class OverflowChain {
       }
       throw e;
     }
+    return reference(value, next);
+  }
+
+  private static byte[] reference(byte[] value, int firstPage) {
     CRC32C crc = new CRC32C();
     crc.update(value);
     return ByteBuffer.allocate(REFERENCE_BYTES)
         .order(ByteOrder.LITTLE_ENDIAN)
         .putInt(value.length)
-        .putInt(next)
+        .putInt(firstPage)
         .putInt((int) crc.getValue())
         .array();
+  }
+
+  /** Whether two values need chains that differ in their first page at most. */
+  static boolean sameTail(byte[] a, byte[] b) {
+    int head = Math.min(a.length, PAGE_DATA);
+    return a.length == b.length && Arrays.equals(a, head, a.length, b, head, b.length);
+  }
+
+  /**
+   * Writes a new first page for a value with the {@link #sameTail}, and returns the new reference.
+   * The caller frees the old page in a later mtr: a replica's reader may still be about to load it.
+   */
+  byte[] replaceHead(Mtr mtr, byte[] reference, byte[] value) {
+    PageRef old = mtr.fix(tree.page(first(reference)), Latch.SHARED);
+    int next = old.getInt(NEXT);
+    mtr.release(old);
+    PageRef page = mtr.allocate(tree.spaceId(), PageType.OVERFLOW);
+    fill(mtr, page, value, 0, next);
+    return reference(value, PageId.pageNo(page.pageId()));
+  }
+
+  /** Frees the page that {@link #replaceHead} has replaced. */
+  void freeHead(byte[] reference) {
+    Mtr mtr = tree.mtrs().begin();
+    try {
+      mtr.free(mtr.fix(tree.page(first(reference)), Latch.EXCLUSIVE));
+      mtr.commit();
+    } finally {
+      mtr.close();
+    }
+  }
+
+  private void fill(Mtr mtr, PageRef page, byte[] value, int position, int next) {
+    int offset = position * PAGE_DATA;
+    int length = Math.min(PAGE_DATA, value.length - offset);
+    mtr.putInt(page, PREVIOUS, NO_PAGE);
+    mtr.putInt(page, NEXT, next);
+    mtr.putLong(page, TYPE_HEADER, tree.indexId());
+    mtr.putInt(page, LENGTH, length);
+    mtr.putInt(page, POSITION, position);
+    mtr.putBytes(page, BODY, value, offset, length);
   }
 
   private int writePart(byte[] value, int from, int to, int next) {
@@ -78,16 +127,8 @@ final class OverflowChain {
       }
       int first = PageId.pageNo(pages.get(0).pageId());
       for (int i = from; i < to; i++) {
-        PageRef page = pages.get(i - from);
-        int offset = i * PAGE_DATA;
-        int length = Math.min(PAGE_DATA, value.length - offset);
-        boolean last = i + 1 == to;
-        mtr.putInt(page, PREVIOUS, NO_PAGE);
-        mtr.putInt(page, NEXT, last ? next : PageId.pageNo(pages.get(i + 1 - from).pageId()));
-        mtr.putLong(page, TYPE_HEADER, tree.indexId());
-        mtr.putInt(page, LENGTH, length);
-        mtr.putInt(page, POSITION, i);
-        mtr.putBytes(page, BODY, value, offset, length);
+        int following = i + 1 == to ? next : PageId.pageNo(pages.get(i + 1 - from).pageId());
+        fill(mtr, pages.get(i - from), value, i, following);
       }
       mtr.commit();
       return first;

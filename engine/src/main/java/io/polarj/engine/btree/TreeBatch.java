@@ -126,6 +126,7 @@ final class TreeBatch {
       }
     }
     for (int position : withChains) {
+      tree.mtrs().awaitSpaceToContinue();
       Modifier removal = value -> value != null && test.removes(position, value) ? null : value;
       new TreeWrite(tree, search, keys.get(position), removal).run();
     }

@@ -40,6 +40,7 @@ final class TreeWrite {
 
   private byte[] chainedValue;
   private byte[] replacedChain;
+  private byte[] replacedHead;
   private boolean merge;
   private boolean changed;
   private long commitLsn;
@@ -78,6 +79,9 @@ final class TreeWrite {
     }
     if (replacedChain != null) {
       chains.free(replacedChain);
+    }
+    if (replacedHead != null) {
+      chains.freeHead(replacedHead);
     }
     if (merge) {
       new TreeMerge(tree, search).shrink(key);
@@ -152,6 +156,12 @@ final class TreeWrite {
       tree.listener().removed(leaf.pageId(), slot);
       replacedChain = wasLong ? stored : null;
       merge = leaf.pageId() != tree.root() && TreeMerge.crossed(before, NodeLayout.used(leaf));
+      return Result.DONE;
+    }
+    if (wasLong && OverflowChain.sameTail(current, wanted)) {
+      NodeEdit.replace(mtr, leaf, slot, chains.replaceHead(mtr, stored, wanted), true);
+      changed = true;
+      replacedHead = stored;
       return Result.DONE;
     }
     boolean isLong = wanted.length > NodeLayout.MAX_INLINE;

@@ -423,11 +423,14 @@ public final class BufferPool implements AutoCloseable {
       frame.pageId = PageId.NONE;
       free.add(frame);
     }
-    if (unlink) {
-      tablespaces.unlink(spaceId);
-    }
-    if (space != null) {
-      Tablespaces.closeFile(space);
+    try {
+      if (unlink) {
+        tablespaces.remove(spaceId);
+      }
+    } finally {
+      if (space != null) {
+        Tablespaces.closeFile(space);
+      }
     }
   }
 

@@ -13,7 +13,8 @@ public final class Tablespace {
   /** Storage copies a request into an array, and G1 handles arrays of 512 KiB and more slowly. */
   static final int MAX_REQUEST_PAGES = 31;
 
-  private static final long MIN_STEP_BYTES = 1 << 20;
+  private static final long FIRST_STEP_BYTES = 64 << 10;
+  private static final long STEP_BYTES = 1 << 20;
   private static final long MAX_STEP_BYTES = 8 << 20;
 
   private final int id;
@@ -43,32 +44,54 @@ public final class Tablespace {
     return file;
   }
 
+  /** Whether the first pages have space. */
+  public boolean hasPages(int pages) {
+    return bytes(pages) <= allocatedBytes;
+  }
+
+  private static long bytes(int pages) {
+    return Integer.toUnsignedLong(pages) * PageLayout.PAGE_BYTES;
+  }
+
   /** Makes sure that the first pages have space. Throws {@code NoSpace}. */
   public void ensurePages(int pages) {
-    long needed = Integer.toUnsignedLong(pages) * PageLayout.PAGE_BYTES;
-    if (needed <= allocatedBytes) {
+    if (hasPages(pages)) {
       return;
     }
     synchronized (this) {
-      long now = allocatedBytes;
-      if (needed <= now) {
-        return;
-      }
-      long step = Math.clamp(now / 8, MIN_STEP_BYTES, MAX_STEP_BYTES);
-      step -= step % PageLayout.PAGE_BYTES;
-      long target = Math.max(needed, now + step);
-      try {
-        file.allocate(now, target - now);
-      } catch (PfsException e) {
-        if (e.errno() == Errno.ENOSPC) {
-          throw new EngineException.NoSpace(
-              file.path() + " cannot grow to " + target + " bytes: " + e.reason(), e);
+      for (long step = stepBytes(); !hasPages(pages); step /= 4) {
+        try {
+          growTo(Math.max(bytes(pages), allocatedBytes + step - step % FIRST_STEP_BYTES));
+        } catch (EngineException.NoSpace e) {
+          if (step < FIRST_STEP_BYTES) {
+            throw e;
+          }
         }
-        throw new EngineException.StorageFailure(file.path() + " cannot grow", e);
-      } catch (IOException e) {
-        throw new EngineException.StorageFailure(file.path() + " cannot grow", e);
       }
-      allocatedBytes = target;
     }
+  }
+
+  /** A small table doubles, so that it stays small. Undo and the dictionary begin larger. */
+  private long stepBytes() {
+    long min =
+        id < Tablespaces.FIRST_TABLE
+            ? STEP_BYTES
+            : Math.clamp(allocatedBytes, FIRST_STEP_BYTES, STEP_BYTES);
+    return Math.clamp(allocatedBytes / 8, min, MAX_STEP_BYTES);
+  }
+
+  private void growTo(long target) {
+    try {
+      file.allocate(allocatedBytes, target - allocatedBytes);
+    } catch (PfsException e) {
+      if (e.errno() == Errno.ENOSPC) {
+        throw new EngineException.NoSpace(
+            file.path() + " cannot grow to " + target + " bytes: " + e.reason(), e);
+      }
+      throw new EngineException.StorageFailure(file.path() + " cannot grow", e);
+    } catch (IOException e) {
+      throw new EngineException.StorageFailure(file.path() + " cannot grow", e);
+    }
+    allocatedBytes = target;
   }
 }

@@ -1,6 +1,7 @@
 package io.polarj.engine.buffer;
 
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.redo.Shortage;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
@@ -15,10 +16,14 @@ public final class Tablespaces implements AutoCloseable {
   public static final int DICTIONARY = 1;
   public static final int UNDO = 2;
 
+  /** Lower ids are the engine's own. */
+  public static final int FIRST_TABLE = 16;
+
   private final FileSystem fileSystem;
   private final boolean readOnly;
   private final ConcurrentHashMap<Integer, Tablespace> open = new ConcurrentHashMap<>();
   private final Set<Integer> dropped = ConcurrentHashMap.newKeySet();
+  private final Set<Integer> toRemove = ConcurrentHashMap.newKeySet();
 
   public Tablespaces(FileSystem fileSystem, boolean readOnly) {
     this.fileSystem = fileSystem;
@@ -111,7 +116,30 @@ public final class Tablespaces implements AutoCloseable {
     fileSystem.refresh();
   }
 
-  void unlink(int spaceId) {
+  /**
+   * Removes a dropped tablespace's file. Full disks postpone that to {@link #removeDroppedFiles}.
+   */
+  void remove(int spaceId) {
+    toRemove.add(spaceId);
+    try {
+      unlink(spaceId);
+      toRemove.remove(spaceId);
+    } catch (EngineException.StorageFailure e) {
+      if (Shortage.outOfSpaceMessage(e) == null) {
+        throw e;
+      }
+    }
+  }
+
+  /** Repeats the removals that have failed. */
+  public void removeDroppedFiles() {
+    for (int spaceId : toRemove) {
+      unlink(spaceId);
+      toRemove.remove(spaceId);
+    }
+  }
+
+  private void unlink(int spaceId) {
     try {
       fileSystem.unlink(path(spaceId));
     } catch (PfsException e) {
@@ -127,7 +155,10 @@ public final class Tablespaces implements AutoCloseable {
     try {
       space.file().close();
     } catch (IOException e) {
-      throw new EngineException.StorageFailure(space.path() + " cannot be closed", e);
+      // Closing stores the modification time, which the engine does not need.
+      if (Shortage.outOfSpaceMessage(e) == null) {
+        throw new EngineException.StorageFailure(space.path() + " cannot be closed", e);
+      }
     }
   }
 

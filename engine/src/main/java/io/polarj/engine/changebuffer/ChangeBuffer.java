@@ -41,7 +41,7 @@ public final class ChangeBuffer {
   private final Kernel kernel;
   private final long limitBytes;
   private final BufferedLeaves leaves = new BufferedLeaves();
-  private final LeafMerger merger = new LeafMerger(this);
+  private final LeafMerger merger;
   private final AtomicLong bytes = new AtomicLong();
   private final LongAdder buffered = new LongAdder();
   private final LongAdder merges = new LongAdder();
@@ -60,6 +60,7 @@ public final class ChangeBuffer {
   public ChangeBuffer(Kernel kernel, long limitBytes) {
     this.kernel = kernel;
     this.limitBytes = limitBytes;
+    this.merger = new LeafMerger(this);
     int root = DatabaseHeader.CHANGE_BUFFER_ROOT.read(kernel);
     if (root == 0 && limitBytes > 0) {
       root = createTree();

@@ -1,17 +1,13 @@
 package io.polarj.engine.changebuffer;
 
-import io.polarj.engine.error.EngineException;
+import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.kernel.Kernel;
-import io.polarj.engine.kernel.Threads;
 import io.polarj.engine.page.PageId;
 import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The thread that empties the change buffer. It first takes the leaves that have been loaded
@@ -19,10 +15,10 @@ import org.slf4j.LoggerFactory;
  * each leaf collects changes for a whole sweep and adjacent leaves share their I/O.
  */
 final class LeafMerger {
-  private static final Logger LOG = LoggerFactory.getLogger(LeafMerger.class);
+
   private static final int BATCH = 64;
   private static final long POLL_NANOS = 20_000_000L;
-  private static final long RETRY_NANOS = 1_000_000_000L;
+
   private static final long IDLE_NANOS = 10_000_000_000L;
 
   private final ChangeBuffer buffer;
@@ -31,9 +27,7 @@ final class LeafMerger {
   /** Fair, so that a pause begins after the current round. */
   private final ReentrantLock round = new ReentrantLock(true);
 
-  private final Thread thread =
-      Thread.ofPlatform().daemon().name("change-merger").unstarted(this::run);
-  private volatile boolean stopped;
+  private final BackgroundThread thread;
 
   // Guarded by the lock.
   private long sweepFrom;
@@ -42,6 +36,7 @@ final class LeafMerger {
 
   LeafMerger(ChangeBuffer buffer) {
     this.buffer = buffer;
+    this.thread = buffer.kernel().threads().retrying("change-merger", this::step);
   }
 
   void start() {
@@ -53,20 +48,12 @@ final class LeafMerger {
     loaded.add(pageId);
   }
 
-  private void run() {
+  private long step() {
     Kernel kernel = buffer.kernel();
-    while (!stopped && !kernel.closing()) {
-      try {
-        if (kernel.lacksRoom() || !paused(this::mergeSome)) {
-          LockSupport.parkNanos(this, POLL_NANOS);
-        }
-      } catch (EngineException e) {
-        if (!stopped && !kernel.closing()) {
-          LOG.error("buffered changes cannot be merged now and are kept: {}", e.getMessage());
-          LockSupport.parkNanos(this, RETRY_NANOS);
-        }
-      }
+    if (kernel.closing()) {
+      return BackgroundThread.FINISHED;
     }
+    return kernel.lacksRoom() || !paused(this::mergeSome) ? POLL_NANOS : 0;
   }
 
   /** Returns whether more work may be due at once. */
@@ -138,8 +125,6 @@ final class LeafMerger {
   }
 
   void stop() {
-    stopped = true;
-    LockSupport.unpark(thread);
-    Threads.joinUninterruptibly(thread);
+    thread.close();
   }
 }

@@ -5,6 +5,7 @@ import io.polarj.engine.api.ObjectKey;
 import io.polarj.engine.btree.BTree;
 import io.polarj.engine.btree.Modifier;
 import io.polarj.engine.btree.TreeCursor;
+import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.LogicalPayload;
@@ -43,7 +44,7 @@ public final class Dictionary {
   public static final long INDEX_ID = 1;
 
   /** Ids below are the engine's own. */
-  public static final long FIRST_ID = 16;
+  public static final long FIRST_ID = Tablespaces.FIRST_TABLE;
 
   private static final int FORMAT = 2;
 

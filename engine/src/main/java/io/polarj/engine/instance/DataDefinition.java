@@ -23,6 +23,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.space.SpaceReserve;
 import io.polarj.engine.table.TableContents;
 import io.polarj.engine.table.TableRegistry;
 import io.polarj.engine.trx.Purge;
@@ -57,7 +58,7 @@ final class DataDefinition {
   private final CatalogCache catalog;
   private final TableRegistry tables;
 
-  private final LoserRollback losers;
+  private final TreePages treePages;
   private final Purge purge;
   private final DdlRunner statements;
   private final Object dictionaryLock = new Object();
@@ -69,7 +70,7 @@ final class DataDefinition {
       Dictionary dictionary,
       CatalogCache catalog,
       TableRegistry tables,
-      LoserRollback losers,
+      TreePages treePages,
       Purge purge,
       DdlRunner statements,
       SortSpace sortSpace) {
@@ -79,7 +80,7 @@ final class DataDefinition {
     this.catalog = catalog;
     this.tables = tables;
 
-    this.losers = losers;
+    this.treePages = treePages;
     this.purge = purge;
     this.statements = statements;
     this.sortSpace = sortSpace;
@@ -281,7 +282,6 @@ final class DataDefinition {
 
   void truncateTable(String schema, String table, long waitMillis) {
     require(schema, table);
-    losers.await(waitMillis);
     long id =
         change(
             waitMillis,
@@ -371,7 +371,7 @@ final class DataDefinition {
         waitMillis,
         statement -> {
           Collection<PreparedChange> prepared = prepare(statement, changes, verifier, waitMillis);
-          commit(statement, () -> store(prepared));
+          SpaceReserve.use(() -> commit(statement, () -> store(prepared)));
           prepared.forEach(change ->
               change.releaseOld(statement, catalog.view().byId().get(change.result().id())));
         });
@@ -394,14 +394,17 @@ final class DataDefinition {
         PreparedChange storage = new PreparedChange(this, kernel, tables, change, old);
         prepared.put(ObjectName.of(change.definition()), storage);
         if (storage.touchesData()) {
-          losers.await(waitMillis);
+          awaitBackgroundRollbacks(statement, waitMillis);
         }
         storage.create().ifPresent(target -> builds.load(storage, target));
       }
       builds.finish(names);
+      if (prepared.values().stream().anyMatch(PreparedChange::touchesData)) {
+        awaitBackgroundRollbacks(statement, waitMillis); // A writer may have left one meanwhile.
+      }
       verifier.verify(name -> {
         statement.lock(List.of(name), MetadataMode.SHARED_NO_WRITE);
-        losers.await(waitMillis);
+        awaitBackgroundRollbacks(statement, waitMillis);
         TableContents contents =
             prepared.containsKey(name)
                 ? prepared.get(name).contents()
@@ -415,6 +418,16 @@ final class DataDefinition {
       throw e;
     }
     return prepared.values();
+  }
+
+  /** They hold no metadata locks, but need the indexes that their changes were made with. */
+  private void awaitBackgroundRollbacks(DdlStatement statement, long waitMillis) {
+    transactions.backgroundRollbacks().await(waitMillis, statement::checkInterrupted);
+  }
+
+  /** Frees the pages of a tree that is no longer in use. */
+  void freeTree(BTree tree) {
+    treePages.free(tree);
   }
 
   private static void abandon(Collection<PreparedChange> changes, Throwable cause) {

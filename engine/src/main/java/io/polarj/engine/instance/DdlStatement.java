@@ -131,7 +131,9 @@ final class DdlStatement implements AutoCloseable {
     loggedLocks.add(id);
     owner.waitState("Waiting for table metadata lock on replicas");
     try {
-      awaitReplicas(id, flushLog());
+      long lsn = services.kernel.newestLsn();
+      services.kernel.waitDurable(lsn, () -> owner.takeInterrupt() || owner.killed());
+      awaitReplicas(id, lsn);
     } finally {
       owner.waitState(null);
     }

@@ -17,12 +17,14 @@ import java.util.TreeMap;
 final class PageMaintenance {
   final PageReclaimer reclaimer;
   final ChangeBuffer changeBuffer;
+  final TreePages treePages;
   private final Kernel kernel;
   private final int changeBufferRoot;
 
   /** Must be created before any page is changed and any table is read. */
   PageMaintenance(Kernel kernel, EngineConfig config) {
     this.kernel = kernel;
+    treePages = new TreePages(kernel);
     changeBufferRoot = DatabaseHeader.CHANGE_BUFFER_ROOT.read(kernel);
     reclaimer = new PageReclaimer(kernel);
     changeBuffer = new ChangeBuffer(kernel, config.changeBufferBytes());
@@ -51,7 +53,7 @@ final class PageMaintenance {
   void close() {
     reclaimer.stop();
     changeBuffer.stop();
-    if (kernel.healthy()) {
+    if (kernel.healthy() && treePages.allFreed()) {
       reclaimer.recordCleanShutdown();
     }
   }

@@ -190,8 +190,7 @@ final class PreparedChange {
   }
 
   private void free(StoredIndex root) {
-    TreePages.free(
-        kernel,
+    ddl.freeTree(
         new BTree(kernel, kernel.treeLatches(), old.spaceId(), root.rootPageNo(), root.indexId()));
     kernel.treeLatches().remove(root.indexId());
   }

@@ -38,6 +38,7 @@ import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.space.SpaceReserve;
 import io.polarj.engine.statistics.StatisticsRefresher;
 import io.polarj.engine.statistics.StatisticsStore;
 import io.polarj.engine.table.AutoIncrement;
@@ -45,7 +46,7 @@ import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.table.RowHistory;
 import io.polarj.engine.table.TableData;
 import io.polarj.engine.table.TableRegistry;
-import io.polarj.engine.trx.CommitLog;
+import io.polarj.engine.trx.BackgroundRollbacks;
 import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.PreparedTransactions;
 import io.polarj.engine.trx.Purge;
@@ -65,7 +66,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -93,7 +93,7 @@ public final class PrimaryEngine implements Engine {
   private final DataDefinition definition;
   private final DdlRunner ddlStatements;
   private final Purge purge;
-  private final LoserRollback losers;
+  private final BackgroundRollbacks rollbacks;
   private final PreparedTransactions prepared;
   private final StatisticsStore statistics;
   private final StatisticsRefresher refresher;
@@ -227,11 +227,11 @@ public final class PrimaryEngine implements Engine {
     purge.remoteBound(bounds.purge);
     transactions.onEnd(purge::wake);
     prepared = new PreparedTransactions(transactions, kernel::newestLsn);
-    losers =
-        new LoserRollback(
-            transactions,
-            prepared.recover(
-                found.get(0).losers(), lock -> tableById(lock.tableId()).index(lock.indexId())));
+    rollbacks = transactions.backgroundRollbacks();
+    prepared
+        .recover(found.get(0).losers(), lock -> tableById(lock.tableId()).index(lock.indexId()))
+        .forEach(transactions::rollBackLater);
+
     participant.ddlLocks = new DdlLockLog(kernel);
     ddlStatements =
         new DdlRunner(
@@ -248,19 +248,27 @@ public final class PrimaryEngine implements Engine {
             dictionary,
             catalog,
             tables,
-            losers,
+            maintenance.treePages,
             purge,
             ddlStatements,
             SortSpace.of(SpillSpace.inSystemDirectory(), config.bufferPoolBytes()));
     statistics = StatisticsStore.ofPrimary(dictionary.tree(), kernel);
-    refresher = new StatisticsRefresher(this, tables, statistics);
+    refresher = new StatisticsRefresher(this, tables, statistics, kernel.threads());
     participant.transactions = transactions;
     kernel.start();
-    definition.cleanUp(fileSystem);
-    purge.afterRound(definition::removeDroppedFiles);
-    losers.start();
+    SpaceReserve.use(() -> definition.cleanUp(fileSystem));
+    purge.afterRound(this::releaseSpace);
+    rollbacks.start();
     purge.start();
     maintenance.start(catalog.view(), transactions.rowLocks());
+  }
+
+  private void releaseSpace() {
+    definition.removeDroppedFiles();
+    maintenance.treePages.freePostponed();
+    if (rollbacks.idle() && prepared.none()) {
+      kernel.reserve().releaseInheritedClaims();
+    }
   }
 
   private TransactionTable transactionTable(UndoSegments.Recovered found, long recoveredNextId) {
@@ -272,33 +280,6 @@ public final class PrimaryEngine implements Engine {
       table.recall(ended.trxId(), ended.endLsn());
     }
     return table;
-  }
-
-  private record KernelLog(Kernel kernel) implements CommitLog {
-    @Override
-    public long durableLsn() {
-      return kernel.durableLsn();
-    }
-
-    @Override
-    public void awaitDurable(long lsn, BooleanSupplier cancelled) {
-      kernel.waitDurable(lsn, cancelled);
-    }
-
-    @Override
-    public void awaitRoom() {
-      kernel.awaitRoom();
-    }
-
-    @Override
-    public boolean lacksRoom() {
-      return kernel.lacksRoom();
-    }
-
-    @Override
-    public boolean closing() {
-      return kernel.closing();
-    }
   }
 
   private AutoIncrement autoIncrement(long tableId) {
@@ -428,7 +409,7 @@ public final class PrimaryEngine implements Engine {
 
   @Override
   public void dropSchema(String schema, int waitSeconds) {
-    definition.dropSchema(schema, waitSeconds * 1000L);
+    SpaceReserve.use(() -> definition.dropSchema(schema, waitSeconds * 1000L));
   }
 
   @Override
@@ -438,12 +419,12 @@ public final class PrimaryEngine implements Engine {
 
   @Override
   public void dropTable(String schema, String table, int waitSeconds) {
-    definition.dropTable(schema, table, waitSeconds * 1000L);
+    SpaceReserve.use(() -> definition.dropTable(schema, table, waitSeconds * 1000L));
   }
 
   @Override
   public void truncateTable(String schema, String table, int waitSeconds) {
-    definition.truncateTable(schema, table, waitSeconds * 1000L);
+    SpaceReserve.use(() -> definition.truncateTable(schema, table, waitSeconds * 1000L));
   }
 
   @Override
@@ -551,12 +532,16 @@ public final class PrimaryEngine implements Engine {
     counters.put("Innodb_log_writes", kernel.logWrites());
     counters.put("Handler_commit", transactions.commits());
     counters.put("Handler_rollback", transactions.rollbacks());
+    Map<String, String> errors = kernel.threads().errors();
+    counters.put("Polarj_failing_background_threads", (long) errors.size());
     return new EngineStatus(
         kernel.newestLsn(),
         kernel.durableLsn(),
         kernel.checkpointLsn(),
         kernel.newestLsn(),
-        counters);
+        counters,
+        kernel.writeFailure(),
+        errors);
   }
 
   // For replication.
@@ -679,7 +664,7 @@ public final class PrimaryEngine implements Engine {
 
   /** Returns when the transactions that a crash left have been rolled back. */
   public void awaitRollbackOfLosers() {
-    losers.await();
+    rollbacks.await(Long.MAX_VALUE, () -> {});
   }
 
   /** Rolls back nothing: transactions that are open are those of a crash for the next start. */
@@ -692,7 +677,7 @@ public final class PrimaryEngine implements Engine {
     closed = true;
     kernel.waitForRoomNoMore();
     refresher.close();
-    losers.close();
+    rollbacks.close();
     purge.close();
     try {
       maintenance.close();
@@ -712,7 +697,7 @@ public final class PrimaryEngine implements Engine {
    */
   public void halt(boolean idle) {
     refresher.stop();
-    losers.stop();
+    rollbacks.stop();
     purge.stop();
     kernel.waitForRoomNoMore();
     try {
@@ -731,13 +716,13 @@ public final class PrimaryEngine implements Engine {
       return;
     }
     closed = true;
-    losers.stop();
+    rollbacks.stop();
     purge.stop();
     refresher.stop();
     maintenance.abandon();
     kernel.abandon();
     refresher.close();
-    losers.close();
+    rollbacks.close();
     purge.close();
   }
 }

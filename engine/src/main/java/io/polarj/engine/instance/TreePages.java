@@ -2,35 +2,69 @@ package io.polarj.engine.instance;
 
 import io.polarj.engine.btree.BTree;
 import io.polarj.engine.btree.TreeCheck;
+import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.page.PageId;
+import java.util.Queue;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Gives the pages of a tree that nobody uses any more back to its tablespace. A crash in between
- * leaves the rest unused.
+ * Frees the pages of dropped and abandoned indexes. That takes redo, so in a shortage the statement
+ * leaves the rest to {@link #freePostponed}. A crash leaks the rest until it is reclaimed.
+ * Thread-safe.
  */
 final class TreePages {
-  private TreePages() {}
+  private record Remainder(int spaceId, TreeSet<Integer> pages) {}
 
-  static void free(Kernel kernel, BTree tree) {
+  private final Kernel kernel;
+  private final Queue<Remainder> postponed = new ConcurrentLinkedQueue<>();
+
+  TreePages(Kernel kernel) {
+    this.kernel = kernel;
+  }
+
+  void free(BTree tree) {
     TreeCheck.Report report = tree.check();
     if (!report.sound()) {
-      // Pages of a tree that is not sound may be somebody else's.
-      return;
+      return; // A damaged tree may refer to pages of another one.
     }
-    TreeSet<Integer> pages = new TreeSet<>(report.pages());
-    pages.addAll(report.overflowPages());
-    for (int page : pages) {
-      Mtr mtr = kernel.begin();
-      try {
-        mtr.free(mtr.fix(PageId.of(tree.spaceId(), page), Latch.EXCLUSIVE));
-        mtr.commit();
-      } finally {
-        mtr.close();
+    Remainder remainder = new Remainder(tree.spaceId(), new TreeSet<>(report.pages()));
+    remainder.pages.addAll(report.overflowPages());
+    try {
+      while (!remainder.pages.isEmpty()) {
+        kernel.awaitSpaceToContinue();
+        freeNext(remainder);
       }
+    } catch (EngineException.NoSpace e) {
+      postponed.add(remainder);
+    }
+  }
+
+  /** Continues while there is space. One thread at a time. */
+  void freePostponed() {
+    while (!postponed.isEmpty() && !kernel.lacksRoom() && !kernel.closing()) {
+      Remainder next = postponed.element();
+      if (next.pages.isEmpty() || !kernel.unlessDropped(next.spaceId, () -> freeNext(next))) {
+        postponed.remove();
+      }
+    }
+  }
+
+  boolean allFreed() {
+    return postponed.isEmpty();
+  }
+
+  private void freeNext(Remainder remainder) {
+    Mtr mtr = kernel.begin();
+    try {
+      mtr.free(mtr.fix(PageId.of(remainder.spaceId, remainder.pages.first()), Latch.EXCLUSIVE));
+      remainder.pages.removeFirst();
+      mtr.commit();
+    } finally {
+      mtr.close();
     }
   }
 }

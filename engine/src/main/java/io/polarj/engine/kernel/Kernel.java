@@ -1,5 +1,7 @@
 package io.polarj.engine.kernel;
 
+import io.polarj.engine.background.BackgroundThread;
+import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.buffer.Flusher;
@@ -28,11 +30,12 @@ import io.polarj.engine.redo.Timelines;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.engine.space.DatabaseHeader;
 import io.polarj.engine.space.SpaceAllocator;
+import io.polarj.engine.space.SpaceReserve;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.FormatLevel;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Optional;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
@@ -48,10 +51,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Kernel.class);
-  private static final long THROTTLE_NANOS = 1_000_000_000L;
-  private static final long ROOM_WAIT_NANOS = 5_000_000_000L;
+  private static final long SPACE_CHECK_NANOS = 500_000_000L;
 
-  private final KernelSettings settings;
   private final Tablespaces tablespaces;
   private final PendingRedo pending;
   private final RedoFiles files;
@@ -60,12 +61,15 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   private final PageWriter pageWriter;
   private final Flusher flusher;
   private final Checkpointer checkpointer;
+  private final WriteThrottle throttle;
+  private final SpaceReserve reserve;
   private final SpaceAllocator allocator;
   private final TreeLatches treeLatches = new TreeLatches();
   private final PageHooks hooks = new PageHooks();
   private final ReadWriteLock dropping = new ReentrantReadWriteLock();
   private final long recoveredLsn;
-  private final Thread recoverer;
+  private final PageRecovery recovery;
+  private final BackgroundThread spaceThread;
   private volatile boolean closed;
 
   /** What the kernel asks of its surroundings. */
@@ -140,7 +144,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
       PendingRedo pending,
       Checkpoint checkpoint,
       RedoScan.End end) {
-    this.settings = settings;
+    this.reserve = new SpaceReserve(fileSystem);
     this.tablespaces = tablespaces;
     this.pending = pending;
     this.recoveredLsn = end.lsn();
@@ -157,7 +161,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
             log,
             () -> Math.min(environment.flushBound().lsn(), log.remote().confirmedLsn()));
     pool.writer(pageWriter);
-    allocator = new SpaceAllocator(tablespaces, this::innerMtr);
+    allocator = new SpaceAllocator(tablespaces, reserve, this::innerMtr);
     flusher =
         new Flusher(
             pool, pageWriter, log, settings.maxCheckpointAgeBytes(), settings.dirtyPercent());
@@ -173,11 +177,18 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
             environment.retention(),
             checkpoint);
     logRecord(LogicalType.TIMELINE, checkpoint.timelines().current().id());
-    recoverer =
-        Thread.ofPlatform()
-            .daemon()
-            .name("page-recovery")
-            .unstarted(new PageRecovery(pool, pending, this::closing, () -> closed));
+    throttle =
+        new WriteThrottle(
+            log, files, pool, flusher, checkpointer, settings.maxCheckpointAgeBytes());
+    recovery = new PageRecovery(pool, pending, log.threads(), this::closing);
+    spaceThread =
+        log.threads()
+            .retrying(
+                "space",
+                () -> {
+                  maintainSpace();
+                  return SPACE_CHECK_NANOS;
+                });
   }
 
   private long logRecord(LogicalType type, long value) {
@@ -210,14 +221,37 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
    * can be used before.
    */
   public void start() {
-    recoverer.start();
+    recovery.start();
     checkpointer.start();
+    spaceThread.start();
+  }
+
+  public BackgroundThreads threads() {
+    return log.threads();
+  }
+
+  public SpaceReserve reserve() {
+    return reserve;
+  }
+
+  /** Returns unused space to the volume and restores the reserve. A background thread calls it. */
+  public void maintainSpace() {
+    tablespaces.removeDroppedFiles();
+    reserve.maintain();
+  }
+
+  /** Why writes fail at present: the engine has stopped, or storage is out of space. */
+  public Optional<String> writeFailure() {
+    return Optional.ofNullable(log.failure())
+        .map(cause -> "the engine has stopped: " + cause)
+        .or(throttle::lastingShortage)
+        .or(reserve::refusal);
   }
 
   /** A mini-transaction that may change pages; waits while the checkpoint is too far behind. */
   @Override
   public Mtr begin() {
-    throttle();
+    throttle.awaitCheckpoint();
     return innerMtr();
   }
 
@@ -243,52 +277,21 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   }
 
   /**
-   * The wait is bounded, because the caller may hold pages in another mini-transaction. Redo files
-   * are no ring: going on costs space, not safety.
-   */
-  private void throttle() {
-    if (log.failure() != null) {
-      throw new EngineException.StorageFailure(
-          "the engine has stopped after a storage failure; restart it", log.failure());
-    }
-    if (checkpointAge() <= settings.maxCheckpointAgeBytes()) {
-      return;
-    }
-    long deadline = System.nanoTime() + THROTTLE_NANOS;
-    while (checkpointAge() > settings.maxCheckpointAgeBytes()
-        && System.nanoTime() < deadline
-        && log.failure() == null) {
-      flusher.hurry();
-      checkpointer.hurry();
-      LockSupport.parkNanos(1_000_000L);
-    }
-  }
-
-  /**
-   * To be asked by whoever is going to write more, while it holds no page. Without room for what
-   * the engine has to write anyway this waits a little, for old redo gives room once pages are
-   * flushed; then it throws {@code NoSpace}. So what transactions have begun can end.
+   * New work calls this while it holds no page. In a shortage it waits a little, and then throws
+   * {@code NoSpace}, so that the work in progress can end.
    */
   public void awaitRoom() {
-    files.awaitAhead(log.newestLsn());
-    if (log.shortage().message() == null) {
-      return;
-    }
-    long begin = System.nanoTime();
-    for (String lack = log.shortage().message(); lack != null; lack = log.shortage().message()) {
-      if (System.nanoTime() - begin > ROOM_WAIT_NANOS || log.failure() != null) {
-        throw new EngineException.NoSpace(lack, log.failure());
-      }
-      flusher.hurry();
-      checkpointer.hurry();
-      LockSupport.parkNanos(20_000_000L);
-    }
+    throttle.awaitSpaceToBegin();
   }
 
-  /** Whether there is no room for what the engine has to write; waits until that is known. */
+  @Override
+  public void awaitSpaceToContinue() {
+    throttle.awaitSpaceToContinue();
+  }
+
+  /** Whether {@link #awaitRoom} would wait. */
   public boolean lacksRoom() {
-    files.awaitAhead(log.newestLsn());
-    return log.shortage().message() != null;
+    return throttle.refusesNewWork();
   }
 
   /** The engine is being closed: what finds no room from now on has failed. */
@@ -302,10 +305,6 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     return closed || log.failure() != null || log.shortage().closing();
   }
 
-  private long checkpointAge() {
-    return log.newestLsn() - checkpointer.current().lsn();
-  }
-
   /**
    * Returns when redo below the LSN is durable (E2), on synchronous standbys too. Throws {@code
    * StorageFailure}.
@@ -314,9 +313,9 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     waitDurable(lsn, () -> false);
   }
 
-  /** The same, but {@code cancelled} can end a long wait for a standby with that exception. */
+  /** The same, but {@code cancelled} can end a wait for space or a standby with that exception. */
   public void waitDurable(long lsn, BooleanSupplier cancelled) {
-    log.waitDurable(lsn);
+    log.waitDurable(lsn, cancelled);
     log.remote().await(lsn, cancelled);
   }
 
@@ -406,7 +405,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
 
   /** Frees a page that is neither in use nor on the free list. */
   public void reclaim(long pageId) {
-    throttle();
+    throttle.awaitCheckpoint();
     allocator.reclaim(pageId);
   }
 
@@ -458,7 +457,8 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
       return;
     }
     waitForRoomNoMore();
-    joinRecoverer();
+    spaceThread.close();
+    recovery.join();
     try {
       if (log.failure() == null) {
         log.waitDurable(log.newestLsn());
@@ -480,14 +480,10 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     }
   }
 
-  private void joinRecoverer() {
-    LockSupport.unpark(recoverer);
-    Threads.joinUninterruptibly(recoverer);
-  }
-
   private void stop() {
     closed = true;
-    joinRecoverer();
+    spaceThread.close();
+    recovery.close();
     pool.stopReadAhead();
     checkpointer.close();
     flusher.close();

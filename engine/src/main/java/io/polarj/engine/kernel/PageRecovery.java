@@ -1,10 +1,11 @@
 package io.polarj.engine.kernel;
 
+import io.polarj.engine.background.BackgroundThread;
+import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.page.PageId;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,60 +14,66 @@ import org.slf4j.LoggerFactory;
  * The background part of recovery: loads every page that still has pending redo, in file order. The
  * checkpoint waits for all of them, so a page that cannot be read is retried.
  */
-final class PageRecovery implements Runnable {
+final class PageRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(PageRecovery.class);
-  private static final long FIRST_RETRY_NANOS = 100_000_000L;
-  private static final long LONGEST_RETRY_NANOS = 30_000_000_000L;
+
+  private static final long RECHECK_NANOS = 100_000_000L;
 
   private final BufferPool pool;
   private final PendingRedo pending;
   private final BooleanSupplier closing;
-  private final BooleanSupplier stopped;
+  private final BackgroundThread thread;
 
-  /**
-   * A kernel that is {@code closing} still completes the first pass, unless it is {@code stopped}.
-   */
   PageRecovery(
-      BufferPool pool, PendingRedo pending, BooleanSupplier closing, BooleanSupplier stopped) {
+      BufferPool pool, PendingRedo pending, BackgroundThreads threads, BooleanSupplier closing) {
     this.pool = pool;
     this.pending = pending;
     this.closing = closing;
-    this.stopped = stopped;
+    this.thread = threads.retrying("page-recovery", this::recover);
   }
 
-  @Override
-  public void run() {
-    loadPending();
+  void start() {
+    thread.start();
+  }
+
+  private long recover() {
+    RuntimeException failure = loadPending();
     try {
       pool.loadInherited(closing);
     } catch (EngineException e) {
       LOG.warn("warming the buffer pool ended early: {}", e.toString());
     }
-    long pause = FIRST_RETRY_NANOS;
-    while (!pending.isEmpty() && !closing.getAsBoolean()) {
-      LockSupport.parkNanos(this, pause);
-      pause = Math.min(2 * pause, LONGEST_RETRY_NANOS);
-      loadPending();
+    if (failure != null && !closing.getAsBoolean()) {
+      throw failure;
     }
     if (pending.isEmpty()) {
       pending.close();
     }
+    // A page that another thread is loading is still pending.
+    return pending.isEmpty() || closing.getAsBoolean() ? BackgroundThread.FINISHED : RECHECK_NANOS;
   }
 
-  private void loadPending() {
+  /** Returns the last error, or null. One unreadable page does not hold up the others. */
+  private RuntimeException loadPending() {
+    RuntimeException failure = null;
     for (long pageId = pending.nextPage(0);
-        pageId != PageId.NONE && !stopped.getAsBoolean();
+        pageId != PageId.NONE && !thread.stopping();
         pageId = pending.nextPage(pageId + 1)) {
       try {
         pool.unfix(pool.fix(pageId));
       } catch (RuntimeException e) {
-        if (!stopped.getAsBoolean()) {
-          LOG.error(
-              "page {} cannot be recovered now; redo is kept until it is: {}",
-              PageId.toString(pageId),
-              e.toString());
-        }
+        failure = e;
       }
     }
+    return failure;
+  }
+
+  /** A kernel that is closing still completes the current pass. */
+  void join() {
+    thread.join();
+  }
+
+  void close() {
+    thread.close();
   }
 }

@@ -9,6 +9,12 @@ public interface MtrSource {
    */
   Mtr begin();
 
+  /**
+   * Work that spans many mini-transactions calls this between them, with no page latched. Waits
+   * while the remaining redo is needed to end a shortage, and throws {@code NoSpace} after a while.
+   */
+  default void awaitSpaceToContinue() {}
+
   /** One that only reads. */
   default Mtr read() {
     return begin();

@@ -1,17 +1,19 @@
 package io.polarj.engine.reclaim;
 
+import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
-import io.polarj.engine.kernel.Threads;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.space.DatabaseHeader;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -21,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Frees leaked pages in the background, one tablespace at a time, after every start that does not
- * follow a clean shutdown. It blocks no other work. A pass that is interrupted or fails is repeated
- * by the next start.
+ * follow a clean shutdown. It blocks no other work. A pass that is interrupted, or meets a damaged
+ * page, is repeated by the next start.
  */
 public final class PageReclaimer {
   private static final Logger LOG = LoggerFactory.getLogger(PageReclaimer.class);
@@ -33,13 +35,15 @@ public final class PageReclaimer {
   private final Map<Integer, PageTrace> traces = new ConcurrentHashMap<>();
   private final Set<Integer> finished = ConcurrentHashMap.newKeySet();
   private final LongAdder reclaimed = new LongAdder();
-  private Thread thread;
+  private final Queue<Integer> remaining = new ArrayDeque<>();
+  private final BackgroundThread thread;
   private volatile boolean noLeaks;
-  private volatile boolean stopped;
+  private boolean damaged;
 
   /** Must be created before the kernel has changed any page. */
   public PageReclaimer(Kernel kernel) {
     this.kernel = kernel;
+    thread = kernel.threads().retrying("page-reclaim", this::reclaimNext);
     noLeaks = DatabaseHeader.NO_LEAKS.read(kernel) == 1;
     if (noLeaks) {
       storeNoLeaks(0);
@@ -74,43 +78,39 @@ public final class PageReclaimer {
    */
   public void start(Map<Integer, List<Integer>> roots) {
     if (!noLeaks) {
-      thread = Thread.ofPlatform().daemon().name("page-reclaim").start(() -> run(roots));
+      roots.forEach((spaceId, pages) -> pages.forEach(trace(spaceId)::addRoot));
+      remaining.addAll(roots.keySet());
+      thread.start();
     }
   }
 
-  private void run(Map<Integer, List<Integer>> roots) {
-    try {
-      boolean complete = true;
-      for (Map.Entry<Integer, List<Integer>> space : roots.entrySet()) {
-        complete &= reclaim(space.getKey(), space.getValue());
-      }
-      noLeaks = complete;
-    } finally {
+  private long reclaimNext() {
+    if (remaining.isEmpty() || stopping()) {
+      noLeaks = !damaged && !stopping();
       kernel.hooks().beforeChange(null);
       traces.clear();
+      return BackgroundThread.FINISHED;
     }
+    int spaceId = remaining.element();
+    try {
+      reclaim(spaceId, trace(spaceId));
+    } catch (EngineException.Corruption e) {
+      damaged = true;
+      LOG.warn(
+          "leaked pages of {} are not reclaimed before the next start: {}",
+          Tablespaces.path(spaceId),
+          e.getMessage());
+    }
+    finished.add(remaining.remove());
+    traces.remove(spaceId);
+    return 0;
   }
 
-  private boolean reclaim(int spaceId, List<Integer> roots) {
-    PageTrace trace = trace(spaceId);
-    roots.forEach(trace::addRoot);
-    try {
-      if (mark(spaceId, trace)) {
-        finished.add(spaceId); // The references of leaked pages must not be traced.
-        sweep(spaceId, trace);
-      }
-      return !stopping();
-    } catch (EngineException e) {
-      if (!stopping()) {
-        LOG.warn(
-            "leaked pages of {} are not reclaimed before the next start: {}",
-            Tablespaces.path(spaceId),
-            e.getMessage());
-      }
-      return false;
-    } finally {
-      finished.add(spaceId);
-      traces.remove(spaceId);
+  /** After an error, another call continues with the same trace. */
+  private void reclaim(int spaceId, PageTrace trace) {
+    if (finished.contains(spaceId) || mark(spaceId, trace)) {
+      finished.add(spaceId); // The references of leaked pages must not be traced.
+      sweep(spaceId, trace);
     }
   }
 
@@ -148,6 +148,7 @@ public final class PageReclaimer {
       if (kernel.lacksRoom()) {
         LockSupport.parkNanos(this, OUT_OF_SPACE_PAUSE_NANOS);
       } else if (kernel.unlessDropped(spaceId, () -> kernel.reclaim(leaked))) {
+        trace.addFreed(leaked);
         count++;
         reclaimed.increment();
         pageId = trace.nextUnreached(leaked + 1);
@@ -161,7 +162,7 @@ public final class PageReclaimer {
   }
 
   private boolean stopping() {
-    return stopped || kernel.closing();
+    return thread.stopping() || kernel.closing();
   }
 
   /** The number of pages freed since the start. */
@@ -171,15 +172,13 @@ public final class PageReclaimer {
 
   /** Returns when the pass has ended. */
   public void await() {
-    if (thread != null) {
-      Threads.joinUninterruptibly(thread);
-    }
+    thread.join();
   }
 
   /** Abandons a pass that is still running, and waits for its thread. */
   public void stop() {
-    stopped = true;
-    await();
+    thread.close();
+    kernel.hooks().beforeChange(null);
   }
 
   /** Call it last before a clean shutdown. If the pass was complete, the next start needs none. */

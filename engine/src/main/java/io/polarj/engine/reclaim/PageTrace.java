@@ -41,6 +41,11 @@ final class PageTrace {
     reach(pageNo, queued);
   }
 
+  /** The sweep has freed the page, and must not free it again. */
+  synchronized void addFreed(long pageId) {
+    reached.add(pageId);
+  }
+
   private void reach(int pageNo, PageSet queue) {
     long pageId = PageId.of(spaceId, pageNo);
     if (pageNo != PageLayout.NO_PAGE && reached.add(pageId) && !scanned.contains(pageId)) {

@@ -1,5 +1,6 @@
 package io.polarj.engine.recovery;
 
+import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.error.EngineException;
@@ -11,11 +12,8 @@ import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes fuzzy checkpoints: the lowest LSN that could still be needed is the least of the durable
@@ -24,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * removes redo that neither recovery nor anybody else needs.
  */
 public final class Checkpointer implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Checkpointer.class);
+
   private static final long INTERVAL_NANOS = 1_000_000_000L;
 
   private final FileSystem fileSystem;
@@ -46,8 +44,8 @@ public final class Checkpointer implements AutoCloseable {
    */
   private long stateEndLsn;
 
-  private Thread thread;
-  private volatile boolean closed;
+  private final BackgroundThread thread;
+  private boolean due;
 
   public Checkpointer(
       FileSystem fileSystem,
@@ -68,6 +66,7 @@ public final class Checkpointer implements AutoCloseable {
     this.participant = participant;
     this.retention = retention;
     this.current = current;
+    this.thread = log.threads().essential("checkpointer", this::takePeriodically);
   }
 
   public Checkpoint current() {
@@ -85,32 +84,27 @@ public final class Checkpointer implements AutoCloseable {
   }
 
   public void start() {
-    thread = Thread.ofPlatform().daemon().name("checkpointer").start(this::run);
+    thread.start();
   }
 
-  private void run() {
-    while (!closed && log.failure() == null) {
-      LockSupport.parkNanos(this, INTERVAL_NANOS);
-      if (closed) {
-        return;
-      }
-      try {
+  private long takePeriodically() {
+    try {
+      if (due) {
         take();
         log.shortage().ended(Shortage.Of.CHECKPOINT);
-      } catch (RuntimeException e) {
-        if (!closed && !log.shortage().bears(Shortage.Of.CHECKPOINT, e)) {
-          LOG.error("a checkpoint failed: {}", e.toString());
-          log.fail(e);
-        }
+      }
+    } catch (RuntimeException e) {
+      if (!log.shortage().bears(Shortage.Of.CHECKPOINT, e)) {
+        throw e;
       }
     }
+    due = true;
+    return INTERVAL_NANOS;
   }
 
   /** Take one soon. */
   public void hurry() {
-    if (thread != null) {
-      LockSupport.unpark(thread);
-    }
+    thread.wake();
   }
 
   /** Takes a checkpoint now and returns its LSN. */
@@ -123,6 +117,10 @@ public final class Checkpointer implements AutoCloseable {
         && fileOf(current.lsn()) == fileOf(before)) {
       removeRedo();
       return current.lsn(); // nothing has happened since
+    }
+    if (log.shortage().message() != null && pool.oldestDirtyLsn() <= current.lsn()) {
+      removeRedo();
+      return current.lsn(); // It cannot advance, and each attempt would use up scarce redo.
     }
     participant.writeState(mtrs.get());
     long stateEnd = log.newestLsn();
@@ -157,13 +155,19 @@ public final class Checkpointer implements AutoCloseable {
     return lsn / files.fileBytes();
   }
 
-  private void removeRedo() {
+  /** The oldest LSN from which recovery, a replica, a standby or the archive may read redo. */
+  public long retainedLsn() {
     long needed = Math.min(current.lsn(), retention.lsn());
     for (RedoRetention hold : holds) {
       needed = Math.min(needed, hold.lsn());
     }
+    return needed;
+  }
+
+  private void removeRedo() {
+
     try {
-      files.removeBelow(needed);
+      files.removeBelow(retainedLsn());
     } catch (IOException e) {
       throw new EngineException.StorageFailure("old redo files cannot be removed", e);
     }
@@ -171,14 +175,6 @@ public final class Checkpointer implements AutoCloseable {
 
   @Override
   public void close() {
-    closed = true;
-    hurry();
-    try {
-      if (thread != null) {
-        thread.join();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    thread.close();
   }
 }

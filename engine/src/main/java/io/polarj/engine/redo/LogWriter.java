@@ -1,5 +1,7 @@
 package io.polarj.engine.redo;
 
+import io.polarj.engine.background.BackgroundThread;
+import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.engine.error.EngineException;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -11,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.zip.CRC32C;
 
@@ -52,7 +55,8 @@ public final class LogWriter implements AutoCloseable {
   private final MemorySegment staging;
   private final AtomicReference<Waiter> waiters = new AtomicReference<>();
   private final List<LongConsumer> listeners = new CopyOnWriteArrayList<>();
-  private final Thread background;
+  private final BackgroundThreads threads;
+  private final BackgroundThread background;
   private final RemoteDurability remote = new RemoteDurability(this::durableLsn);
   private long written; // position; under the lock
   private volatile long writes; // changed under the lock
@@ -60,9 +64,8 @@ public final class LogWriter implements AutoCloseable {
   private long stagedEnd;
   private volatile long refusedNanos; // when the newest write found no room, or 0
   private volatile long durableLsn;
-  private volatile Throwable failure;
+
   private volatile boolean idle;
-  private volatile boolean closed;
 
   /**
    * Continues the stream at {@code startLsn}. {@code tail}: the payload of the last block below it,
@@ -80,7 +83,13 @@ public final class LogWriter implements AutoCloseable {
     this.staging = arena.allocate(MAX_WRITE_BYTES, RedoFormat.BLOCK_BYTES);
     MemorySegment.copy(
         tail, 0, staging, ValueLayout.JAVA_BYTE, RedoFormat.BLOCK_HEADER, tail.length);
-    this.background = Thread.ofPlatform().daemon().name("redo-writer").start(this::writeIdleRedo);
+    this.threads = files.threads();
+    this.background = threads.essential("redo-writer", this::writeIdleRedo);
+    threads.onFailure(_ -> {
+      remote.abort();
+      wakeWaiters();
+    });
+    background.start();
   }
 
   /** Called with the new durable LSN after each write, by the writing thread; must be quick. */
@@ -117,7 +126,12 @@ public final class LogWriter implements AutoCloseable {
 
   /** What made the log fail, or null. */
   public Throwable failure() {
-    return failure;
+    return threads.failure();
+  }
+
+  /** The node's background threads. The node and its log fail together. */
+  public BackgroundThreads threads() {
+    return threads;
   }
 
   /** Reserves a group's range; the position must be published soon, by the same thread. */
@@ -136,12 +150,17 @@ public final class LogWriter implements AutoCloseable {
     buffer.publish(position, group, length);
     if (idle) {
       idle = false;
-      LockSupport.unpark(background);
+      background.wake();
     }
   }
 
   /** Returns when all redo below the LSN is durable. Throws {@code StorageFailure}. */
   public void waitDurable(long lsn) {
+    waitDurable(lsn, () -> false);
+  }
+
+  /** Also throws if {@code cancelled} becomes true while storage has no space for the redo. */
+  public void waitDurable(long lsn, BooleanSupplier cancelled) {
     if (lsn > newestLsn()) {
       throw new IllegalArgumentException("LSN " + lsn + " is not reserved yet");
     }
@@ -154,10 +173,15 @@ public final class LogWriter implements AutoCloseable {
         Thread.onSpinWait();
         continue;
       }
+      if (refusedNanos != 0 && cancelled.getAsBoolean()) {
+        throw new EngineException.StorageFailure(
+            "the connection was killed while storage had no space for its redo; the outcome is unknown",
+            null);
+      }
       Waiter waiter = new Waiter(lsn);
       push(waiter);
       // Whoever holds the lock now looks at the waiters after letting it go, and so finds this one.
-      if (durableLsn < lsn && writing.isLocked() && failure == null) {
+      if (durableLsn < lsn && writing.isLocked() && failure() == null) {
         LockSupport.parkNanos(this, 1_000_000_000L);
       } else if (resting()) {
         LockSupport.parkNanos(this, IDLE_WRITE_NANOS);
@@ -206,7 +230,7 @@ public final class LogWriter implements AutoCloseable {
     boolean writerWoken = false;
     while (waiter != null) {
       Waiter next = waiter.next;
-      if (waiter.lsn <= durableLsn || failure != null) {
+      if (waiter.lsn <= durableLsn || failure() != null) {
         LockSupport.unpark(waiter.thread);
       } else if (!writerWoken) {
         writerWoken = true;
@@ -219,7 +243,7 @@ public final class LogWriter implements AutoCloseable {
   }
 
   private boolean writeRound() {
-    if (failure != null) {
+    if (failure() != null) {
       return false;
     }
     long blockLsn = written / RedoFormat.PAYLOAD_BYTES * RedoFormat.BLOCK_BYTES;
@@ -237,8 +261,7 @@ public final class LogWriter implements AutoCloseable {
       if (shortage().bears(Shortage.Of.REDO, e)) {
         refusedNanos = System.nanoTime() | 1;
       } else {
-        failure = e;
-        remote.abort();
+        fail(e);
       }
       return false;
     }
@@ -297,24 +320,23 @@ public final class LogWriter implements AutoCloseable {
     return blocks;
   }
 
-  private void writeIdleRedo() {
-    while (!closed && failure == null) {
-      if (newestLsn() == durableLsn) {
-        idle = true;
-        if (newestLsn() == durableLsn && !closed) {
-          LockSupport.park(this);
-        }
-        idle = false;
+  private long writeIdleRedo() {
+    if (newestLsn() == durableLsn) {
+      idle = true;
+      if (newestLsn() == durableLsn && !background.stopping()) {
+        LockSupport.park(this);
       }
-      LockSupport.parkNanos(this, IDLE_WRITE_NANOS);
-      while (writeSome()) {
-        Thread.onSpinWait();
-      }
+      idle = false;
     }
+    LockSupport.parkNanos(this, IDLE_WRITE_NANOS);
+    while (writeSome()) {
+      Thread.onSpinWait();
+    }
+    return 0;
   }
 
   private void mustNotHaveFailed() {
-    Throwable cause = failure;
+    Throwable cause = failure();
     if (cause != null) {
       throw new EngineException.StorageFailure(
           "redo could not be written; nothing after LSN "
@@ -326,23 +348,13 @@ public final class LogWriter implements AutoCloseable {
 
   /** Fails the log from outside, so that no one writes any more. */
   public void fail(Throwable cause) {
-    if (failure == null) {
-      failure = cause;
-    }
-    remote.abort();
-    wakeWaiters();
+    threads.fail(cause);
   }
 
   /** Stops without writing what is left. Nobody may use the log any more. */
   @Override
   public void close() {
-    closed = true;
-    LockSupport.unpark(background);
-    try {
-      background.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    background.close();
     arena.close();
   }
 }

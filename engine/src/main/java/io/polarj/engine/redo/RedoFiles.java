@@ -1,5 +1,7 @@
 package io.polarj.engine.redo;
 
+import io.polarj.engine.background.BackgroundThread;
+import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.engine.error.EngineException;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.FileStat;
@@ -8,6 +10,7 @@ import io.polarj.pfs.file.OpenMode;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.file.PolarFile;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -16,8 +19,6 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The redo files of the writer. File n holds the LSNs from n * size on. A background thread keeps
@@ -34,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * no checkpoint could ever set a file free.
  */
 public final class RedoFiles implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(RedoFiles.class);
+
   private static final Pattern NAME = Pattern.compile("redo-(\\d{12})");
   private static final Pattern SPARE = Pattern.compile("spare-\\d{12}");
   private static final int SPARES = 4;
@@ -44,14 +45,15 @@ public final class RedoFiles implements AutoCloseable {
 
   private final FileSystem fileSystem;
   private final long fileBytes;
-  private final Thread preparer;
+  private final BackgroundThreads threads = new BackgroundThreads();
+  private final BackgroundThread preparer = threads.essential("redo-files", this::prepareNext);
   private final Shortage shortage = new Shortage();
   private PolarFile current;
   private long currentNumber = -1;
   // Guarded by this.
   private long wanted;
   private volatile long ready; // also read without the lock
-  private IOException failure;
+
   private boolean closed;
 
   /** {@code first}: number of the file that the writer starts in. */
@@ -62,7 +64,8 @@ public final class RedoFiles implements AutoCloseable {
     this.ready = first - 1;
     reserve(first);
     reserve(first + 1);
-    this.preparer = Thread.ofPlatform().daemon().name("redo-files").start(this::prepareAhead);
+    threads.onFailure(_ -> wakeWaiters());
+    preparer.start();
   }
 
   public long fileBytes() {
@@ -88,6 +91,15 @@ public final class RedoFiles implements AutoCloseable {
   /** What there is no room for; of everything that the engine writes. */
   Shortage shortage() {
     return shortage;
+  }
+
+  /** The background threads of the node that writes these files. */
+  BackgroundThreads threads() {
+    return threads;
+  }
+
+  private synchronized void wakeWaiters() {
+    notifyAll();
   }
 
   /**
@@ -124,19 +136,27 @@ public final class RedoFiles implements AutoCloseable {
     }
   }
 
+  /** Whether the prepared files hold little more than what commits, checkpoints and DROP need. */
+  public boolean nearlyUsedUp(long lsn) {
+    long margin = Math.max(fileBytes / 8, Math.min(fileBytes / 2, LogWriter.MAX_WRITE_BYTES));
+    return lsn >= (ready + 1) * fileBytes - margin;
+  }
+
   private boolean isAhead(long lsn) {
     return lsn < (ready + 1) * fileBytes - fileBytes / 4;
   }
 
   private void want(long number) {
-    wanted = Math.max(wanted, number);
-    notifyAll();
+    if (number > wanted) {
+      wanted = number;
+      notifyAll();
+    }
   }
 
   /** Or until nothing comes of it any more. Under the lock. */
   private void waitWhile(BooleanSupplier notYet) {
     boolean interrupted = false;
-    while (notYet.getAsBoolean() && failure == null && !closed && !lacksNext()) {
+    while (notYet.getAsBoolean() && threads.failure() == null && !closed && !lacksNext()) {
       try {
         wait();
       } catch (InterruptedException e) {
@@ -151,11 +171,11 @@ public final class RedoFiles implements AutoCloseable {
   private synchronized void awaitReady(long number) throws IOException {
     want(number + 1);
     waitWhile(() -> ready < number);
-    if (ready < number && failure == null && lacksNext()) {
+    if (ready < number && threads.failure() == null && lacksNext()) {
       throw new PfsException(Errno.ENOSPC, "redo file " + number + " is not made yet");
     }
     if (ready < number) {
-      throw new IOException("redo file " + number + " could not be prepared", failure);
+      throw new IOException("redo file " + number + " could not be prepared", threads.failure());
     }
   }
 
@@ -163,38 +183,36 @@ public final class RedoFiles implements AutoCloseable {
     return shortage.of(Shortage.Of.NEXT_REDO_FILE);
   }
 
-  private void prepareAhead() {
+  private long prepareNext() throws IOException {
+    long number;
+    synchronized (this) {
+      while (ready >= wanted && !preparer.stopping()) {
+        pause(0);
+      }
+      number = ready + 1;
+    }
+    if (preparer.stopping()) {
+      return BackgroundThread.FINISHED;
+    }
+    boolean prepared = prepare(number);
+    synchronized (this) {
+      if (prepared) {
+        ready = number;
+      }
+      notifyAll();
+      if (!prepared && !closed) {
+        pause(Shortage.PAUSE_MILLIS); // or until old redo is removed
+      }
+    }
+    return 0;
+  }
+
+  @SuppressWarnings("WaitNotInLoop") // The caller checks its condition again.
+  private synchronized void pause(long millis) throws InterruptedIOException {
     try {
-      while (true) {
-        long number;
-        synchronized (this) {
-          while (ready >= wanted && !closed) {
-            wait();
-          }
-          if (closed) {
-            return;
-          }
-          number = ready + 1;
-        }
-        boolean made = prepare(number);
-        synchronized (this) {
-          if (made) {
-            ready = number;
-          }
-          notifyAll();
-          if (!made && !closed) {
-            wait(Shortage.PAUSE_MILLIS); // or until old redo is taken away
-          }
-        }
-      }
-    } catch (IOException e) {
-      LOG.error("preparing a redo file failed: {}", e.toString());
-      synchronized (this) {
-        failure = e;
-        notifyAll();
-      }
+      wait(millis);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the preparation of redo files was interrupted");
     }
   }
 
@@ -301,17 +319,16 @@ public final class RedoFiles implements AutoCloseable {
 
   @Override
   public void close() {
+    preparer.stop();
     synchronized (this) {
       closed = true;
       notifyAll();
     }
+    preparer.join();
     try {
-      preparer.join();
       if (current != null) {
         current.close();
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     } catch (IOException e) {
       throw new EngineException.StorageFailure("closing the redo file failed", e);
     }

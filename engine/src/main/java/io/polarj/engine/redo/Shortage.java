@@ -38,6 +38,7 @@ public final class Shortage {
   private final Map<Of, String> lacking = new EnumMap<>(Of.class);
   private volatile String message;
   private volatile boolean closing;
+  private volatile long sinceNanos;
   private long toldNanos = System.nanoTime() - TELL_NANOS;
 
   /**
@@ -45,9 +46,12 @@ public final class Shortage {
    * False: the error is another one, or nobody will wait any more.
    */
   public synchronized boolean bears(Of what, Throwable error) {
-    String cause = noRoom(error);
+    String cause = outOfSpaceMessage(error);
     if (cause == null || closing) {
       return false;
+    }
+    if (lacking.isEmpty()) {
+      sinceNanos = System.nanoTime();
     }
     if (lacking.put(what, cause) == null) {
       update();
@@ -56,16 +60,19 @@ public final class Shortage {
       toldNanos = System.nanoTime();
       LOG.error(
           "no space for {}: {}. Statements that write wait, or are refused, until there"
-              + " is. Make the volume larger (polarj pfs growfs), remove files, tables or"
-              + " snapshots, or add disks",
+              + " is. Drop or truncate tables, make the volume larger (polarj pfs growfs),"
+              + " remove snapshots, or add disks",
           what.words,
           cause);
     }
     return true;
   }
 
-  /** The file system's own word counts, not what led to it: a mount that has ended stays so. */
-  private static String noRoom(Throwable error) {
+  /**
+   * The file system's message if the error is ENOSPC, and otherwise null. Only the outermost file
+   * system error counts: a mount that has ended stays so, whatever the cause.
+   */
+  public static String outOfSpaceMessage(Throwable error) {
     for (Throwable e = error; e != null; e = e.getCause()) {
       if (e instanceof PfsException failed) {
         return failed.errno() == Errno.ENOSPC ? failed.getMessage() : null;
@@ -94,13 +101,18 @@ public final class Shortage {
     }
   }
 
-  synchronized boolean of(Of what) {
+  public synchronized boolean of(Of what) {
     return lacking.containsKey(what);
   }
 
   /** What there is no room for and why, or null. */
   public String message() {
     return message;
+  }
+
+  /** For how long the current shortage has lasted without interruption. */
+  public long ageNanos() {
+    return System.nanoTime() - sinceNanos;
   }
 
   public boolean closing() {

@@ -1,5 +1,6 @@
 package io.polarj.engine.replay;
 
+import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.error.EngineException;
@@ -12,13 +13,10 @@ import io.polarj.engine.redo.RedoReader;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Maintains a standby's volume: stores received redo, replays it to the tablespace files in batches
@@ -28,9 +26,9 @@ import org.slf4j.LoggerFactory;
  * <p>One thread appends. Replay has its own thread and starts when {@link #bounds} is called.
  */
 public final class StandbyKernel implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(StandbyKernel.class);
+
   private static final long POLL_NANOS = 50_000_000L;
-  private static final long RETRY_NANOS = 1_000_000_000L;
+
   private static final long MAX_BATCH_AGE_NANOS = 10_000_000_000L;
   private static final int REPLAY_WORKERS = 16;
 
@@ -42,14 +40,13 @@ public final class StandbyKernel implements AutoCloseable {
   private final PageReplayer replayer;
   private final long batchBytes;
   private final long backlogBytes;
-  private final Thread thread;
+  private final BackgroundThread thread;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile FlushBound flushBound = () -> 0;
   private volatile RedoRetention retention = () -> 0;
   private volatile Checkpoint checkpoint;
   private volatile long replayedLsn;
-  private volatile String replayError = "";
-  private volatile boolean stopped;
+  private long lastBatchNanos = System.nanoTime();
 
   /** Continues the log of a consistent volume, which may have been a primary's. */
   public static StandbyKernel open(FileSystem fileSystem, long maxBacklogBytes) throws IOException {
@@ -98,7 +95,8 @@ public final class StandbyKernel implements AutoCloseable {
     backlogBytes = maxBacklogBytes / 4 * 3;
     log = new ReceivedLog(fileSystem, checkpoint, end, tail);
     replayer = new PageReplayer(fileSystem, REPLAY_WORKERS);
-    thread = Thread.ofPlatform().daemon().name("standby-replay").start(this::run);
+    thread = log.writer().threads().retrying("standby-replay", this::replayIfDue);
+    thread.start();
   }
 
   /** Sets the limits that the readers of this volume impose (R3, E4). */
@@ -147,32 +145,20 @@ public final class StandbyKernel implements AutoCloseable {
 
   /** The reason why appending or replay is stalled, or empty. */
   public String error() {
-    return Objects.requireNonNullElse(log.writer().shortage().message(), replayError);
+    return Optional.ofNullable(log.writer().shortage().message())
+        .or(() -> thread.error().map(e -> "redo replay from LSN " + replayedLsn + " failed: " + e))
+        .orElse("");
   }
 
-  private void run() {
-    long lastBatchNanos = System.nanoTime();
-    while (!stopped && healthy()) {
-      if (replayLimit() - replayedLsn < batchBytes
-          && System.nanoTime() - lastBatchNanos < MAX_BATCH_AGE_NANOS) {
-        LockSupport.parkNanos(this, POLL_NANOS);
-        continue;
-      }
-      try {
-        replayBatch();
-        replayError = "";
-        lastBatchNanos = System.nanoTime();
-      } catch (IOException | RuntimeException e) {
-        if (stopped) {
-          return;
-        }
-        if (replayError.isEmpty()) {
-          LOG.error("redo replay failed and will be retried", e);
-        }
-        replayError = "redo replay from LSN " + replayedLsn + " failed: " + e.getMessage();
-        LockSupport.parkNanos(this, RETRY_NANOS);
-      }
+  private long replayIfDue() throws IOException {
+    if (replayLimit() - replayedLsn < batchBytes
+        && System.nanoTime() - lastBatchNanos < MAX_BATCH_AGE_NANOS
+        && thread.error().isEmpty()) {
+      return POLL_NANOS;
     }
+    replayBatch();
+    lastBatchNanos = System.nanoTime();
+    return 0;
   }
 
   /** Reads the log's end first: a replica that attaches later starts to serve at or after it. */
@@ -258,21 +244,16 @@ public final class StandbyKernel implements AutoCloseable {
 
   /** Stops writing and fails an append that is waiting for space. Thread-safe. */
   public void halt() {
-    stopped = true;
+    thread.stop();
     replayer.cancel();
     log.writer().fail(new IllegalStateException("the standby was stopped"));
-    LockSupport.unpark(thread);
   }
 
   /** No append may be in progress. The next start replays the remaining redo. */
   @Override
   public void close() {
     halt();
-    try {
-      thread.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    thread.join();
     log.close();
   }
 }

@@ -29,16 +29,18 @@ public final class SpaceAllocator implements PageAllocator {
   static final int HIGH_WATER = PageLayout.BODY + 12;
 
   private final Tablespaces tablespaces;
+  private final SpaceReserve reserve;
   private final Supplier<PageMtr> mtrs;
 
-  public SpaceAllocator(Tablespaces tablespaces, Supplier<PageMtr> mtrs) {
+  public SpaceAllocator(Tablespaces tablespaces, SpaceReserve reserve, Supplier<PageMtr> mtrs) {
+    this.reserve = reserve;
     this.tablespaces = tablespaces;
     this.mtrs = mtrs;
   }
 
   /** Makes the header of a new tablespace; returns the end LSN. */
   public long format(int spaceId) {
-    tablespaces.of(spaceId).ensurePages(1);
+    reserve.grow(tablespaces.of(spaceId), 1);
     PageMtr mtr = mtrs.get();
     PageRef header = mtr.initialize(PageId.of(spaceId, 0), PageType.SPACE_HEADER);
     mtr.putInt(header, FORMAT, 1);
@@ -59,7 +61,7 @@ public final class SpaceAllocator implements PageAllocator {
           throw new EngineException.NoSpace(
               Tablespaces.path(spaceId) + " has as many pages as it can", null);
         }
-        tablespaces.of(spaceId).ensurePages(pageNo + 1);
+        reserve.grow(tablespaces.of(spaceId), pageNo + 1);
         mtr.putInt(header, HIGH_WATER, pageNo + 1);
         mtr.commit();
         return PageId.of(spaceId, pageNo);

@@ -4,15 +4,15 @@ import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.TableStatistics;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.background.BackgroundThread;
+import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.engine.error.EngineException;
-import io.polarj.engine.kernel.Threads;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.table.TableRegistry;
 import io.polarj.platform.clock.SystemClock;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -35,16 +35,17 @@ public final class StatisticsRefresher implements AutoCloseable {
   private final Engine engine;
   private final TableRegistry tables;
   private final StatisticsStore store;
-  private final Thread thread =
-      Thread.ofPlatform().name("statistics").daemon().unstarted(this::run);
+  private final BackgroundThread thread;
   private volatile BooleanSupplier enabled;
-  private volatile boolean stopped;
+  private boolean due;
   private long sweptCatalogVersion = -1;
 
-  public StatisticsRefresher(Engine engine, TableRegistry tables, StatisticsStore store) {
+  public StatisticsRefresher(
+      Engine engine, TableRegistry tables, StatisticsStore store, BackgroundThreads threads) {
     this.engine = engine;
     this.tables = tables;
     this.store = store;
+    this.thread = threads.retrying("statistics", this::step);
   }
 
   /**
@@ -60,28 +61,22 @@ public final class StatisticsRefresher implements AutoCloseable {
     }
   }
 
-  private void run() {
-    boolean failing = false;
-    while (!stopped) {
-      LockSupport.parkNanos(POLL_PERIOD.toNanos());
-      try {
-        refresh(enabled.getAsBoolean(), SystemClock.INSTANCE.wallMillis());
-        failing = false;
-      } catch (RuntimeException e) {
-        if (!stopped && !failing) {
-          LOG.warn("Cannot refresh table statistics; retrying in the background", e);
-        }
-        failing = true;
-      }
+  private long step() {
+    if (due) {
+      refresh(enabled.getAsBoolean(), SystemClock.INSTANCE.wallMillis());
     }
+    due = true;
+    return POLL_PERIOD.toNanos();
   }
 
   /** Runs one round. If a table fails, the others are refreshed before its error is thrown. */
   public void refresh(boolean enabledByDefault, long nowMillis) {
     RuntimeException failure = null;
-    for (TableDef table : stopped ? List.<TableDef>of() : allTables()) {
+    for (TableDef table : thread.stopping() ? List.<TableDef>of() : allTables()) {
       try {
-        if (!stopped && isEnabled(table, enabledByDefault) && isOutdated(table, nowMillis)) {
+        if (!thread.stopping()
+            && isEnabled(table, enabledByDefault)
+            && isOutdated(table, nowMillis)) {
           analyze(table);
         }
       } catch (EngineException.NoSpace e) {
@@ -91,7 +86,7 @@ public final class StatisticsRefresher implements AutoCloseable {
       }
     }
     long version = engine.catalog().version();
-    if (!stopped && version != sweptCatalogVersion) {
+    if (!thread.stopping() && version != sweptCatalogVersion) {
       store.retain(() -> allTables().stream().map(TableDef::id).collect(Collectors.toSet()));
       sweptCatalogVersion = version;
     }
@@ -146,13 +141,11 @@ public final class StatisticsRefresher implements AutoCloseable {
 
   /** Lets the thread end after its current table. */
   public void stop() {
-    stopped = true;
-    LockSupport.unpark(thread);
+    thread.stop();
   }
 
   @Override
   public void close() {
-    stop();
-    Threads.joinUninterruptibly(thread);
+    thread.close();
   }
 }

@@ -107,6 +107,7 @@ final class BulkWriter implements DeferredWrites {
     if (!mayDefer(edit)) {
       return false;
     }
+    edit.reserveForRollback(transaction);
     transaction.deferral().defer(this);
     pending.add(edit);
     pendingBytes += edit.version().length;

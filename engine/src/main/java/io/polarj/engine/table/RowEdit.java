@@ -1,5 +1,6 @@
 package io.polarj.engine.table;
 
+import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.UndoRecord;
 import java.util.List;
 
@@ -33,6 +34,13 @@ record RowEdit(
   /** Completes the new version with the position of its undo record. */
   byte[] stamped(long rollPointer) {
     return Version.stamp(version, undo.trxId(), rollPointer, values == null ? Version.DELETED : 0);
+  }
+
+  /** Undoing an insert or a delete changes only the row's header, so it needs no claim. */
+  void reserveForRollback(EngineTransaction transaction) {
+    if (base != null && values != null) {
+      transaction.reserveForRollback(base.version().length, version.length);
+    }
   }
 
   /** Whether writing the entries can find a duplicate key. */

@@ -98,6 +98,7 @@ final class RowWriter {
         throw table.clustered().codec().duplicate(edit.values());
       }
       // The key's last row is only marked, so the insert becomes a new version of it.
+      transaction.reserveForRollback(marked.length, edit.version().length);
       pointer = transaction.writeUndo(edits.reinsertUndo(edit, marked));
     }
   }
@@ -107,6 +108,7 @@ final class RowWriter {
     VersionedRow base = current;
     while (true) {
       RowEdit edit = change.apply(base);
+      edit.reserveForRollback(transaction);
       RecordWrite write =
           new RecordWrite(
               transaction,

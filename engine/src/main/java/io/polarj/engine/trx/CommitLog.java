@@ -1,5 +1,7 @@
 package io.polarj.engine.trx;
 
+import io.polarj.engine.background.BackgroundThreads;
+import io.polarj.engine.space.SpaceReserve;
 import java.util.function.BooleanSupplier;
 
 /** What transactions need of the redo log to end durably. Any thread. */
@@ -13,7 +15,8 @@ public interface CommitLog {
   }
 
   /**
-   * Also throws if {@code cancelled} becomes true while a synchronous standby is not responding.
+   * Also throws if {@code cancelled} becomes true while the log is out of space or a synchronous
+   * standby is not responding.
    */
   void awaitDurable(long lsn, BooleanSupplier cancelled);
 
@@ -25,4 +28,8 @@ public interface CommitLog {
 
   /** Whether nobody should wait for room any more. */
   boolean closing();
+
+  SpaceReserve reserve();
+
+  BackgroundThreads threads();
 }

@@ -35,10 +35,11 @@ public final class EngineTransaction implements Transaction {
   private EngineTransaction snapshotSource;
   private long id;
   private UndoLease lease;
+  private final RollbackClaim claim = new RollbackClaim();
   private boolean victim;
 
-  /** Why a rollback was left to the next start, or null. */
-  private EngineException abandoned;
+  /** Why the rollback was left to the background thread or the next start, or null. */
+  private RuntimeException abandoned;
 
   private boolean readNewest;
   private long commitLsn;
@@ -178,13 +179,12 @@ public final class EngineTransaction implements Transaction {
     if (limit != lease.segment().end()) {
       lease.markUndone();
       try {
-        shared.undoTo(lease, limit);
-      } catch (EngineException e) {
-        if (shared.closing()) {
-          close(); // A statement that is half undone must never commit.
-          abandoned = e;
-        }
-        throw e;
+        // Giving up discards the earlier statements too, so only KILL ends the wait if there are
+        // any.
+        shared.undoTo(
+            lease, limit, () -> limit == lease.start() || owner.takeInterrupt() || owner.killed());
+      } catch (RuntimeException e) {
+        throw abandon(e); // A statement that is half undone must never commit.
       }
     }
   }
@@ -237,25 +237,68 @@ public final class EngineTransaction implements Transaction {
 
   private void rollBackWhole() {
     deferral.discard();
-    try {
-      if (lease != null) {
-        shared.undoTo(lease, lease.start());
-        shared.end(id, lease, true);
-      }
-    } finally {
+    if (lease == null) {
       close();
+      return;
     }
-    if (lease != null) {
-      shared.signalEnd();
+    try {
+      shared.rollBack(id, lease);
+    } catch (RuntimeException e) {
+      RuntimeException error = abandon(e);
+      if (e instanceof EngineException.NoSpace) {
+        return; // The outcome is certain, and no other transaction can see the changes.
+      }
+      throw error;
     }
+    close();
+    shared.signalEnd();
+  }
+
+  /** Ends the transaction for its session after a failed rollback, and returns the error. */
+  private RuntimeException abandon(RuntimeException cause) {
+    if (shared.closing()) {
+      abandoned = cause;
+      close();
+      return cause;
+    }
+    abandoned =
+        cause instanceof EngineException.NoSpace
+            ? new EngineException.NoSpace(
+                "the whole transaction is being rolled back in the background: "
+                    + cause.getMessage(),
+                cause)
+            : cause;
+
+    open.set(false);
+    closeSnapshot();
+    owner.client(null);
+    // First, so that DDL which obtains the metadata locks finds the rollback.
+    shared
+        .backgroundRollbacks()
+        .add(
+            id,
+            () -> {
+              shared.rollBack(id, lease);
+              releaseRows();
+              shared.signalEnd();
+            });
+    shared.metadataLocks().releaseAll(owner);
+    return abandoned;
   }
 
   private void close() {
     open.set(false);
     closeSnapshot();
+    releaseRows();
+    shared.metadataLocks().releaseAll(owner);
+  }
+
+  private void releaseRows() {
     shared.rowLocks().releaseAll(lockHolder);
     deferral.end();
-    shared.metadataLocks().releaseAll(owner);
+    if (lease != null) {
+      claim.release(shared.log().reserve());
+    }
   }
 
   private void closeSnapshot() {
@@ -277,7 +320,7 @@ public final class EngineTransaction implements Transaction {
   /** Continues a prepared transaction that recovery found. */
   void resume(UndoSegments.Loser found) {
     id = found.trxId();
-    lease = new UndoLease(found.segment(), found.start(), found.records());
+    lease = new UndoLease(found);
     lease.markUndone(); // It may have rolled back to a savepoint.
     shared.rowLocks().register(lockHolder, id);
   }
@@ -442,6 +485,11 @@ public final class EngineTransaction implements Transaction {
       lease = new UndoLease(segment, segment.end(), 0);
     }
     return id;
+  }
+
+  /** Reserves the space to restore a row version that is about to be replaced by another. */
+  public void reserveForRollback(int oldLength, int newLength) {
+    claim.add(shared.log().reserve(), oldLength, newLength);
   }
 
   /** Writes an undo record; returns the roll pointer for the version that the change makes. */

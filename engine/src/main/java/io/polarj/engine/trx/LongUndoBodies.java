@@ -32,6 +32,7 @@ final class LongUndoBodies {
       int length = Math.min(UndoLayout.LONG_CAPACITY, body.length - from);
       Mtr mtr = log.begin();
       try {
+        log.awaitSpaceToContinue();
         PageRef page = mtr.allocate(log.spaceId(), PageType.OVERFLOW);
         mtr.putInt(page, PageLayout.NEXT, next);
         mtr.putInt(page, UndoLayout.LONG_BYTES, length);

@@ -147,6 +147,10 @@ public final class PreparedTransactions implements XaBranches {
     return prepared.keySet().stream().sorted(Comparator.comparing(Xid::toString)).toList();
   }
 
+  public boolean none() {
+    return prepared.isEmpty();
+  }
+
   /**
    * At startup: restores the prepared transactions among the unfinished ones, with their locks.
    * Returns the others, which must be rolled back.

@@ -1,14 +1,11 @@
 package io.polarj.engine.trx;
 
 import io.polarj.engine.api.PurgeStatus;
-import io.polarj.engine.error.EngineException;
+import io.polarj.engine.background.BackgroundThread;
 import java.util.OptionalInt;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Removes what ended transactions left behind once no snapshot anywhere needs it: delete-marked
@@ -23,13 +20,13 @@ import org.slf4j.LoggerFactory;
  * any.
  */
 public final class Purge implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Purge.class);
+
   private static final long PAUSE_NANOS = 10_000_000L;
   private static final long RETRY_NANOS = 100_000_000L;
 
   private final Transactions transactions;
   private final RowChanges changes;
-  private final Thread thread;
+  private final BackgroundThread thread;
   private final PurgeHorizon horizon = new PurgeHorizon();
 
   /** Held for one batch. It is fair, so that {@link #paused} gets its turn. */
@@ -38,15 +35,14 @@ public final class Purge implements AutoCloseable {
   private volatile LongSupplier remoteBound = () -> Long.MAX_VALUE;
   private volatile Runnable afterRound = () -> {};
   private volatile boolean idle;
-  private volatile boolean stopped;
+
   private volatile long bound;
   private long loggedBound;
-  private volatile RuntimeException failure;
 
   public Purge(Transactions transactions, RowChanges changes) {
     this.transactions = transactions;
     this.changes = changes;
-    this.thread = Thread.ofPlatform().daemon().name("purge").unstarted(this::run);
+    this.thread = transactions.log().threads().retrying("purge", this::step);
   }
 
   public void start() {
@@ -75,7 +71,7 @@ public final class Purge implements AutoCloseable {
   public void wake() {
     if (idle) {
       idle = false;
-      LockSupport.unpark(thread);
+      thread.wake();
     }
   }
 
@@ -84,32 +80,12 @@ public final class Purge implements AutoCloseable {
     return bound;
   }
 
-  private void run() {
-    while (!stopped) {
-      try {
-        boolean worked = runOnce() > 0;
-        boolean pending = transactions.segments().historyLength() > 0;
-        if (!worked) {
-          idle = true;
-        }
-        LockSupport.parkNanos(
-            this, worked ? PAUSE_NANOS : pending ? RETRY_NANOS : RETRY_NANOS * 10);
-      } catch (EngineException.NoSpace e) {
-        LOG.warn("purge waits for free space: {}", e.getMessage()); // it goes on where it was
-        LockSupport.parkNanos(this, RETRY_NANOS * 10);
-      } catch (RuntimeException e) {
-        if (!stopped) {
-          failure = e;
-          LOG.error("purge has stopped; undo will grow until the engine is started again", e);
-        }
-        return;
-      }
+  private long step() {
+    if (runOnce() > 0) {
+      return PAUSE_NANOS;
     }
-  }
-
-  /** Why purge stopped, or null. */
-  public RuntimeException failure() {
-    return failure;
+    idle = true;
+    return transactions.segments().historyLength() > 0 ? RETRY_NANOS : RETRY_NANOS * 10;
   }
 
   /** Does something while nothing is purged. */
@@ -126,9 +102,17 @@ public final class Purge implements AutoCloseable {
   public int runOnce() {
     long limit = paused(this::advanceBound);
     int purged = 0;
-    for (OptionalInt batch; (batch = paused(() -> purgeBatch(limit))).isPresent(); ) {
-      purged += batch.getAsInt();
+    try {
+      for (OptionalInt batch; (batch = paused(() -> purgeBatch(limit))).isPresent(); ) {
+        purged += batch.getAsInt();
+      }
+    } finally {
+      endRound(limit); // A batch that keeps failing must not keep dropped files.
     }
+    return purged;
+  }
+
+  private void endRound(long limit) {
     turn.lock();
     try {
       transactions.table().prune(limit);
@@ -136,7 +120,6 @@ public final class Purge implements AutoCloseable {
     } finally {
       turn.unlock();
     }
-    return purged;
   }
 
   private long advanceBound() {
@@ -175,28 +158,16 @@ public final class Purge implements AutoCloseable {
   }
 
   private boolean yields() {
-    return stopped || transactions.log().closing() || transactions.log().lacksRoom();
+    return thread.stopping() || transactions.log().closing() || transactions.log().lacksRoom();
   }
 
   /** Lets the thread stop soon. */
   public void stop() {
-    stopped = true;
-    LockSupport.unpark(thread);
+    thread.stop();
   }
 
   @Override
   public void close() {
-    stop();
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    thread.close();
   }
 }

@@ -10,13 +10,13 @@ import io.polarj.engine.lock.WaitForGraph;
 import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.Mtr;
+import io.polarj.engine.space.SpaceReserve;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.BooleanSupplier;
 
 /**
  * The state that the transactions of an engine share. Thread-safe.
@@ -29,8 +29,10 @@ import org.slf4j.LoggerFactory;
  * are latched before the critical section.
  */
 public final class Transactions {
-  private static final Logger LOG = LoggerFactory.getLogger(Transactions.class);
-  private static final long ROOM_PAUSE_NANOS = 200_000_000L;
+  private static final long SPACE_PAUSE_NANOS = 200_000_000L;
+
+  /** A rollback waits this long for space in any case: most shortages end with a checkpoint. */
+  private static final long MIN_SPACE_WAIT_NANOS = 5_000_000_000L;
 
   private final TransactionTable table;
   private final Snapshots snapshots;
@@ -42,6 +44,7 @@ public final class Transactions {
   private final UndoSegments segments;
   private final CommitLog log;
   private final DurableEnds durableEnds;
+  private final BackgroundRollbacks backgroundRollbacks;
   private final Object endOrder = new Object();
   private final LongAdder commits = new LongAdder();
   private final LongAdder rollbacks = new LongAdder();
@@ -57,6 +60,7 @@ public final class Transactions {
     this.undoLog = undoLog;
     this.segments = segments;
     this.log = log;
+    this.backgroundRollbacks = new BackgroundRollbacks(log.threads());
     this.durableEnds = new DurableEnds(table.newestEnd());
     this.snapshots = new Snapshots(() -> Math.min(table.newestEnd(), log.durableLsn()));
     for (long loser : table.state().activeIds()) {
@@ -73,6 +77,7 @@ public final class Transactions {
     this.undoLog = undoLog;
     this.segments = null;
     this.log = null;
+    this.backgroundRollbacks = null;
     this.durableEnds = null;
     this.snapshots = new Snapshots(appliedLsn);
   }
@@ -155,6 +160,10 @@ public final class Transactions {
     return segments;
   }
 
+  public BackgroundRollbacks backgroundRollbacks() {
+    return backgroundRollbacks;
+  }
+
   public boolean writable() {
     return segments != null;
   }
@@ -219,51 +228,67 @@ public final class Transactions {
   }
 
   /**
-   * Undoes the newest changes of the lease down to a position. Throws {@code StorageFailure} once
-   * the engine is closing: the next start rolls the transaction back.
+   * Undoes the newest changes of the lease down to a position. Throws {@code NoSpace} if even the
+   * reserve is used up and {@code givesUp} is true, and {@code StorageFailure} once the engine is
+   * closing. After any exception the transaction can only be rolled back completely.
    */
-  void undoTo(UndoLease lease, long limit) {
-    UndoSegment segment = lease.segment();
-    for (UndoLog.Entry entry = undoLog.backward(segment.end(), limit);
-        entry != null && !entry.isEnd();
-        entry = undoLog.backward(entry.position(), limit)) {
-      if (log.closing()) {
-        throw new EngineException.StorageFailure(
-            "the engine has stopped; its next start completes the rollback", null);
+  void undoTo(UndoLease lease, long limit, BooleanSupplier givesUp) {
+    SpaceReserve.use(() -> {
+      for (UndoLog.Entry entry = undoLog.backward(lease.rollbackPosition(), limit);
+          entry != null && !entry.isEnd();
+          entry = undoLog.backward(entry.position(), limit)) {
+        try {
+          undo(entry, givesUp);
+        } catch (RuntimeException e) {
+          lease.suspendRollback(entry.next());
+          throw e;
+        }
       }
-      if (entry.isRowChange()) {
-        undo(entry);
+    });
+  }
+
+  /** Undoing a record twice is harmless. */
+  private void undo(UndoLog.Entry entry, BooleanSupplier givesUp) {
+    long begin = System.nanoTime();
+    while (entry.isRowChange()) {
+      if (log.closing()) {
+        throw BackgroundRollbacks.stopped();
+      }
+      try {
+        undoLog.awaitSpaceToContinue();
+        rowChanges.undo(entry.record(), entry.position());
+        return;
+      } catch (EngineException.NoSpace e) {
+        if (System.nanoTime() - begin >= MIN_SPACE_WAIT_NANOS && givesUp.getAsBoolean()) {
+          throw e;
+        }
+        LockSupport.parkNanos(SPACE_PAUSE_NANOS);
       }
     }
   }
 
   /**
-   * A row that grows back may need a page. Nothing else can end the transaction, so a full volume
-   * is waited for; undoing a record twice is harmless.
+   * Undoes all changes of the lease and ends its transaction. It can be repeated after an error.
    */
-  private void undo(UndoLog.Entry entry) {
-    for (boolean told = false; ; told = true) {
-      try {
-        rowChanges.undo(entry.record(), entry.position());
-        return;
-      } catch (EngineException.NoSpace e) {
-        if (log.closing()) {
-          throw e;
-        }
-        if (!told) {
-          LOG.error("the rollback of transaction {} waits for free space", entry.trxId(), e);
-        }
-        LockSupport.parkNanos(ROOM_PAUSE_NANOS);
-      }
-    }
+  void rollBack(long trxId, UndoLease lease) {
+    undoTo(lease, lease.start(), () -> true);
+    end(trxId, lease, true);
+  }
+
+  /** Leaves a transaction that a crash left unfinished to the background thread. */
+  public void rollBackLater(UndoSegments.Loser loser) {
+    UndoLease lease = new UndoLease(loser);
+    backgroundRollbacks.add(loser.trxId(), () -> rollBackLoser(loser.trxId(), lease));
   }
 
   /** Rolls back a transaction that a crash left unfinished, and ends it. */
   public void rollBackLoser(UndoSegments.Loser loser) {
-    UndoLease lease = new UndoLease(loser.segment(), loser.start(), loser.records());
-    undoTo(lease, loser.start());
-    end(loser.trxId(), lease, true);
-    rowLocks.releaseAll(rowLocks.writer(loser.trxId()));
+    rollBackLoser(loser.trxId(), new UndoLease(loser));
+  }
+
+  private void rollBackLoser(long trxId, UndoLease lease) {
+    rollBack(trxId, lease);
+    rowLocks.releaseAll(rowLocks.writer(trxId));
     signalEnd();
   }
 

@@ -14,10 +14,17 @@ final class UndoLease {
   private int records;
   private boolean undone;
 
+  /** Where an interrupted rollback continues, or 0. */
+  private long rollbackPosition;
+
   UndoLease(UndoSegment segment, long start, int records) {
     this.segment = segment;
     this.start = start;
     this.records = records;
+  }
+
+  UndoLease(UndoSegments.Loser found) {
+    this(found.segment(), found.start(), found.records());
   }
 
   UndoSegment segment() {
@@ -43,6 +50,16 @@ final class UndoLease {
   long order(long position) {
     return UndoLayout.position(
         laterPages.getOrDefault(UndoLayout.page(position), 0), UndoLayout.offset(position));
+  }
+
+  /** The position before which records remain to be undone. */
+  long rollbackPosition() {
+    return rollbackPosition == 0 ? segment.end() : rollbackPosition;
+  }
+
+  /** The records from this position on are undone, and the transaction will write no more. */
+  void suspendRollback(long position) {
+    rollbackPosition = position;
   }
 
   boolean undone() {

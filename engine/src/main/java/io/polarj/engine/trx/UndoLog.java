@@ -41,6 +41,10 @@ public final class UndoLog {
     return mtrs.begin();
   }
 
+  void awaitSpaceToContinue() {
+    mtrs.awaitSpaceToContinue();
+  }
+
   Mtr reading() {
     return mtrs.read();
   }
@@ -381,6 +385,7 @@ public final class UndoLog {
 
   /** Frees the long body of a record that has been purged. */
   void purged(Entry entry) {
+    awaitSpaceToContinue();
     Mtr mtr = reading();
     int first;
     try {

@@ -62,6 +62,7 @@ public final class FaultyFileSystem implements FileSystem {
   private long changes;
   private long failAt = Long.MAX_VALUE;
   private volatile boolean full;
+  private volatile boolean refusesRemovals;
   private final AtomicInteger failingReads = new AtomicInteger();
   private boolean readOnly;
   private volatile WriteObserver observer = (_, _, _) -> {};
@@ -82,6 +83,11 @@ public final class FaultyFileSystem implements FileSystem {
 
   public void full(boolean now) {
     full = now;
+  }
+
+  /** Removing a data file fails with ENOSPC, as when the journal of PolarFS cannot be written. */
+  public void refuseRemovals(boolean now) {
+    refusesRemovals = now;
   }
 
   /** So many reads of data files fail from now on. */
@@ -172,6 +178,9 @@ public final class FaultyFileSystem implements FileSystem {
 
   @Override
   public synchronized void unlink(String path) throws IOException {
+    if (refusesRemovals && path.startsWith("/data/")) {
+      throw new PfsException(Errno.ENOSPC, path + ": the disks are full");
+    }
     change(path);
     if (files.remove(path) == null) {
       throw new PfsException(Errno.ENOENT, path);
@@ -342,7 +351,12 @@ public final class FaultyFileSystem implements FileSystem {
 
     @Override
     public void truncate(long size) throws IOException {
-      throw new PfsException(Errno.ENOTSUP, path);
+      change(path);
+      synchronized (node) {
+        node.bytes = Arrays.copyOf(node.bytes, (int) size);
+        node.durable = Arrays.copyOf(node.durable, (int) size);
+        node.unsynced.removeIf(write -> write.offset >= size);
+      }
     }
 
     @Override

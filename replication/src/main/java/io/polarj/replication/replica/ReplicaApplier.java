@@ -1,5 +1,7 @@
 package io.polarj.replication.replica;
 
+import io.polarj.engine.background.BackgroundThread;
+import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.ReplicaEngine;
@@ -41,7 +43,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
   private final Clock clock;
   private final Listener listener;
   private final AppliedLsn applied = new AppliedLsn();
-  private final Thread thread;
+  private final BackgroundThread thread;
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition work = lock.newCondition();
@@ -78,7 +80,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
     this.gate = gate;
     this.clock = clock;
     this.listener = listener;
-    this.thread = Thread.ofPlatform().daemon().name("replica-applier").unstarted(this::run);
+    this.thread = new BackgroundThreads().retrying("replica-applier", this::step);
   }
 
   void start() {
@@ -183,7 +185,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
   }
 
   String lastError() {
-    return lastError;
+    return thread.error().orElse(lastError);
   }
 
   // The thread.
@@ -217,21 +219,24 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
   /** The target of the last application: applied may stay below it, in the middle of a group. */
   private long reachedLsn;
 
-  private void run() {
-    for (Work next = await(); next != null; next = await()) {
-      try {
-        if (next.attachment != null) {
-          take(next.attachment);
-        }
-        if (next.releaseLsn > releasedLsn) {
-          instance.engine().releaseTo(next.releaseLsn);
-          releasedLsn = Math.min(next.releaseLsn, applied.lsn());
-        }
-        apply(next.targetLsn);
-      } catch (Throwable e) { // whatever it is: nobody else takes the next attachment
-        giveUp(e);
-      }
+  private long step() {
+    Work next = await();
+    if (next == null) {
+      return BackgroundThread.FINISHED;
     }
+    try {
+      if (next.attachment != null) {
+        take(next.attachment);
+      }
+      if (next.releaseLsn > releasedLsn) {
+        instance.engine().releaseTo(next.releaseLsn);
+        releasedLsn = Math.min(next.releaseLsn, applied.lsn());
+      }
+      apply(next.targetLsn);
+    } catch (Throwable e) { // Even an Error: a new attachment discards all of the replica's state.
+      giveUp(e);
+    }
+    return 0;
   }
 
   private void take(Attachment attachment) {
@@ -379,17 +384,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
     } finally {
       lock.unlock();
     }
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
+    thread.close();
     retire();
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
   }
 }

@@ -1,0 +1,116 @@
+package io.polarj.engine.kernel;
+
+import io.polarj.engine.buffer.BufferPool;
+import io.polarj.engine.buffer.Flusher;
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.recovery.Checkpointer;
+import io.polarj.engine.redo.LogWriter;
+import io.polarj.engine.redo.RedoFiles;
+import io.polarj.engine.redo.Shortage;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Delays writers while the checkpoint lags or storage is out of space. In a shortage, new work
+ * stops first, and rollbacks and other work in progress stop next. The remaining redo and buffer
+ * pool serve commits, checkpoints, DROP and TRUNCATE. Every wait is bounded. Thread-safe.
+ */
+final class WriteThrottle {
+  private static final long CHECKPOINT_WAIT_NANOS = 1_000_000_000L;
+  private static final long SPACE_WAIT_NANOS = 5_000_000_000L;
+
+  private final LogWriter log;
+  private final RedoFiles files;
+  private final BufferPool pool;
+  private final Flusher flusher;
+  private final Checkpointer checkpointer;
+  private final long maxCheckpointAgeBytes;
+
+  WriteThrottle(
+      LogWriter log,
+      RedoFiles files,
+      BufferPool pool,
+      Flusher flusher,
+      Checkpointer checkpointer,
+      long maxCheckpointAgeBytes) {
+    this.log = log;
+    this.files = files;
+    this.pool = pool;
+    this.flusher = flusher;
+    this.checkpointer = checkpointer;
+    this.maxCheckpointAgeBytes = maxCheckpointAgeBytes;
+  }
+
+  /**
+   * Returns after a second at the latest, because the caller may hold pages in another
+   * mini-transaction. The log is not a ring, so continuing costs space and not safety.
+   */
+  void awaitCheckpoint() {
+    if (log.failure() != null) {
+      throw new EngineException.StorageFailure(
+          "the engine has stopped after a storage failure; restart it", log.failure());
+    }
+    if (checkpointLags()) {
+      awaitEnd(this::checkpointLags, CHECKPOINT_WAIT_NANOS, 1_000_000L);
+    }
+  }
+
+  private boolean checkpointLags() {
+    return log.newestLsn() - checkpointer.current().lsn() > maxCheckpointAgeBytes;
+  }
+
+  /** Whether new work must wait. Waits until that is known. */
+  boolean refusesNewWork() {
+    files.awaitAhead(log.newestLsn());
+    return log.shortage().message() != null;
+  }
+
+  /** Whether work in progress must wait too. */
+  private boolean refusesAllWork() {
+    return refusesNewWork()
+        && (files.nearlyUsedUp(log.newestLsn())
+            || pool.dirtyCount() > pool.frameCount() - pool.frameCount() / 4
+            || (log.shortage().of(Shortage.Of.REDO)
+                && log.newestLsn() - log.durableLsn() > LogWriter.MAX_WRITE_BYTES));
+  }
+
+  void awaitSpaceToBegin() {
+    if (refusesNewWork()) {
+      awaitSpace(this::refusesNewWork);
+    }
+  }
+
+  void awaitSpaceToContinue() {
+    if (refusesAllWork()) {
+      awaitSpace(this::refusesAllWork);
+    }
+  }
+
+  /** Flushing pages lets the checkpoint recycle old redo files, which often ends a shortage. */
+  private void awaitSpace(BooleanSupplier refused) {
+    awaitEnd(
+        () -> refused.getAsBoolean() && !log.shortage().closing(), SPACE_WAIT_NANOS, 20_000_000L);
+    String message = log.shortage().message();
+    if (message != null && refused.getAsBoolean()) {
+      throw new EngineException.NoSpace(message, log.failure());
+    }
+  }
+
+  private void awaitEnd(BooleanSupplier condition, long limitNanos, long pauseNanos) {
+    long begin = System.nanoTime();
+    while (condition.getAsBoolean()
+        && System.nanoTime() - begin < limitNanos
+        && log.failure() == null) {
+      flusher.hurry();
+      checkpointer.hurry();
+      LockSupport.parkNanos(this, pauseNanos);
+    }
+  }
+
+  /** A shortage that has lasted long enough to make statements fail. */
+  Optional<String> lastingShortage() {
+    return Optional.ofNullable(log.shortage().message())
+        .filter(_ -> log.shortage().ageNanos() >= SPACE_WAIT_NANOS);
+  }
+}

@@ -1,0 +1,203 @@
+package io.polarj.engine.space;
+
+import io.polarj.engine.buffer.Tablespace;
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.redo.Shortage;
+import io.polarj.pfs.file.Errno;
+import io.polarj.pfs.file.FileSystem;
+import io.polarj.pfs.file.OpenMode;
+import io.polarj.pfs.file.PfsException;
+import io.polarj.pfs.file.PolarFile;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps space on the volume for the work that ends an out-of-space state: rollback, DROP and
+ * TRUNCATE. An empty file holds the blocks. Ordinary work may grow a tablespace only while the
+ * reserve is complete; work inside {@link #use} deletes the file if nothing else is free.
+ *
+ * <p>The reserve has a fixed part, and grows with the {@link #claim}s of transactions whose
+ * rollback needs pages. Thread-safe.
+ */
+public final class SpaceReserve {
+  public static final String PATH = "/reserve";
+
+  private static final Logger LOG = LoggerFactory.getLogger(SpaceReserve.class);
+  private static final String PROBE_PATH = "/reserve-probe";
+  private static final long PROBE_BYTES = 64 << 10;
+  private static final long MIN_BYTES = 1 << 20;
+  private static final long MAX_BYTES = 32 << 20;
+  private static final int VOLUME_FRACTION = 32;
+  private static final ScopedValue<Boolean> USABLE = ScopedValue.newInstance();
+
+  private final FileSystem fileSystem;
+  private final long fixedBytes;
+  private final AtomicLong claimedBytes = new AtomicLong();
+
+  /** Why ordinary growth was last refused; null once it is possible again. */
+  private volatile String refusal;
+
+  /** Changed under the monitor. */
+  private volatile long heldBytes;
+
+  private volatile long inheritedBytes;
+
+  public SpaceReserve(FileSystem fileSystem) {
+    this.fileSystem = fileSystem;
+    try {
+      fixedBytes =
+          Math.clamp(fileSystem.space().totalBytes() / VOLUME_FRACTION, MIN_BYTES, MAX_BYTES);
+      heldBytes = fileSystem.exists(PATH) ? fileSystem.stat(PATH).allocatedBytes() : 0;
+    } catch (IOException e) {
+      throw new EngineException.StorageFailure(PATH + " cannot be read", e);
+    }
+    inheritedBytes = heldBytes;
+  }
+
+  /** Runs work whose page allocations, on this thread, may use the reserve. */
+  public static void use(Runnable work) {
+    ScopedValue.where(USABLE, true).run(work);
+  }
+
+  /** Makes sure that the tablespace's first pages have space. Throws {@code NoSpace}. */
+  void grow(Tablespace space, int pages) {
+    if (space.hasPages(pages)) {
+      return;
+    }
+    try {
+      if (USABLE.isBound()) {
+        growFromReserve(space, pages);
+      } else {
+        fill();
+        space.ensurePages(pages);
+      }
+    } catch (EngineException.NoSpace e) {
+      throw refused(e);
+    }
+  }
+
+  private synchronized void growFromReserve(Tablespace space, int pages) {
+    try {
+      space.ensurePages(pages);
+    } catch (EngineException.NoSpace e) {
+      if (heldBytes == 0) {
+        throw e;
+      }
+      LOG.warn("the volume is full; {} grows from the reserve", space.path());
+      release();
+      space.ensurePages(pages);
+    }
+  }
+
+  /** Reserves space for a rollback. Throws {@code NoSpace}, and has then claimed nothing. */
+  public void claim(long bytes) {
+    claimedBytes.addAndGet(bytes);
+    try {
+      fill();
+    } catch (EngineException e) {
+      unclaim(bytes);
+      throw e;
+    }
+  }
+
+  public void unclaim(long bytes) {
+    claimedBytes.addAndGet(-bytes);
+  }
+
+  /** The transactions of the previous run have ended, and with them their claims. */
+  public void releaseInheritedClaims() {
+    inheritedBytes = 0;
+  }
+
+  /** Claims share half of the fixed part, so that small ones change no file. */
+  private long targetBytes() {
+    return Math.max(fixedBytes, fixedBytes / 2 + claimedBytes.get());
+  }
+
+  private void fill() {
+    if (heldBytes >= targetBytes()) {
+      return;
+    }
+    synchronized (this) {
+      long target = Math.ceilDiv(targetBytes(), MIN_BYTES) * MIN_BYTES;
+      if (heldBytes < target) {
+        allocate(PATH, heldBytes, target);
+        heldBytes = target;
+      }
+    }
+  }
+
+  private void allocate(String path, long from, long to) {
+    try {
+      // Checked first, because a failed allocation may keep a part of the blocks.
+      if (fileSystem.space().freeBytes() < to - from) {
+        throw new PfsException(Errno.ENOSPC, "the volume is full");
+      }
+      try (PolarFile file = fileSystem.open(path, Set.of(OpenMode.WRITE, OpenMode.CREATE))) {
+        file.allocateKeepingSize(from, to - from);
+      }
+    } catch (IOException e) {
+      throw failure("the reserve for rollbacks cannot be allocated", e);
+    }
+  }
+
+  private void release() {
+    heldBytes = 0;
+    remove(PATH);
+  }
+
+  private void remove(String path) {
+    try {
+      if (fileSystem.exists(path)) {
+        fileSystem.unlink(path);
+      }
+    } catch (IOException e) {
+      throw failure(path + " cannot be removed", e);
+    }
+  }
+
+  private static EngineException failure(String what, IOException e) {
+    String message = Shortage.outOfSpaceMessage(e);
+    return message == null
+        ? new EngineException.StorageFailure(what, e)
+        : new EngineException.NoSpace(what + ": " + message, e);
+  }
+
+  private EngineException.NoSpace refused(EngineException.NoSpace e) {
+    if (refusal == null) {
+      LOG.error(
+          "{}. Drop or truncate tables, make the volume larger (polarj pfs growfs), or add disks",
+          e.getMessage());
+    }
+    refusal = e.getMessage();
+    return e;
+  }
+
+  /** Why tables cannot grow at present. */
+  public Optional<String> refusal() {
+    return Optional.ofNullable(refusal);
+  }
+
+  /** Resizes the reserve, and ends a {@link #refusal} once there is free space. Call it often. */
+  public synchronized void maintain() {
+    try {
+      if (heldBytes > Math.max(inheritedBytes, 2 * targetBytes())) {
+        release();
+      }
+      fill();
+      if (refusal != null) {
+        allocate(PROBE_PATH, 0, PROBE_BYTES);
+        remove(PROBE_PATH);
+        refusal = null;
+        LOG.info("tables can grow again");
+      }
+    } catch (EngineException.NoSpace e) {
+      refusal = Objects.requireNonNullElse(refusal, e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,65 @@
+package io.polarj.engine.background;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+final class BackgroundThreadTest {
+  private final BackgroundThreads node = new BackgroundThreads();
+
+  @Test
+  void retryingThreadReportsItsErrorUntilAStepSucceeds() {
+    AtomicBoolean broken = new AtomicBoolean(true);
+    BackgroundThread thread =
+        node.retrying(
+            "worker",
+            () -> {
+              if (broken.get()) {
+                throw new IOException("the disk is full");
+              }
+              return BackgroundThread.FINISHED;
+            });
+    thread.start();
+    await().until(() -> node.errors().equals(Map.of("worker", "the disk is full")));
+    broken.set(false);
+    thread.join();
+    assertThat(node.errors()).isEmpty();
+    assertThat(node.failure()).isNull();
+  }
+
+  @Test
+  void essentialThreadFailsTheNodeAndEndsTheOtherThreads() {
+    RuntimeException cause = new IllegalStateException("broken");
+    BackgroundThread other = node.retrying("other", () -> Long.MAX_VALUE);
+    other.start();
+    node.essential(
+            "worker",
+            () -> {
+              throw cause;
+            })
+        .start();
+    other.join();
+    CompletableFuture<Throwable> lateListener = new CompletableFuture<>();
+    node.onFailure(lateListener::complete);
+    assertThat(lateListener).isCompletedWithValue(cause);
+  }
+
+  @Test
+  void errorFailsTheNodeEvenInARetryingThread() {
+    Error cause = new StackOverflowError();
+    BackgroundThread thread =
+        node.retrying(
+            "worker",
+            () -> {
+              throw cause;
+            });
+    thread.start();
+    thread.join();
+    assertThat(node.failure()).isSameAs(cause);
+  }
+}

@@ -1,0 +1,239 @@
+package io.polarj.engine.instance;
+
+import static io.polarj.engine.instance.Fixture.SCHEMA;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.polarj.engine.api.Client;
+import io.polarj.engine.api.Savepoint;
+import io.polarj.engine.api.Transaction;
+import io.polarj.engine.api.Xid;
+import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.fault.FaultyFileSystem;
+import io.polarj.engine.fault.SmallVolume;
+import io.polarj.engine.redo.RedoFormat;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Rollback, purge, DROP and TRUNCATE when the volume or its disks are full. */
+@Timeout(180)
+final class OutOfSpaceRecoveryTest {
+  private static final EngineConfig CONFIG =
+      new EngineConfig(8L << 20, 2 << 20, 4 << 20, 4 << 20, 50, 2);
+
+  /** Longer than the fixed part of the reserve. */
+  private static final int BLOB = 1_500_000;
+
+  private SmallVolume volume;
+  private PrimaryEngine engine;
+
+  private Blobs createOnVolume() throws IOException {
+    volume = new SmallVolume(40 << 20);
+    engine = PrimaryEngine.create(volume.mounted(), CONFIG);
+    return Blobs.create(engine, "t");
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    engine.abandon();
+    if (volume != null) {
+      volume.close();
+    }
+  }
+
+  private static void await(Callable<Boolean> condition) {
+    Awaitility.await().atMost(Duration.ofMinutes(1)).until(condition);
+  }
+
+  /** Takes every free page of the table, and every free block of the volume. */
+  private Transaction fill(Blobs table) throws IOException {
+    volume.fill();
+    Transaction filler = table.begin();
+    assertThatThrownBy(
+            () -> {
+              for (long id = 1000; id < 100_000; id++) {
+                table.put(filler, id, 10_000, 0);
+              }
+            })
+        .isInstanceOf(EngineException.NoSpace.class);
+    return filler;
+  }
+
+  private void assertSound() {
+    assertThat(engine.check()).isEmpty();
+    assertThat(engine.unreachablePages()).isEmpty();
+  }
+
+  @Test
+  void longRowsAreDeletedAndTheirInsertsAndDeletesUndoneWithoutACopy() throws IOException {
+    Blobs table = createOnVolume();
+    table.putAll(2, 2 * BLOB, 1);
+    Map<Long, Integer> before = table.contents();
+    Transaction transaction = table.begin();
+    table.put(transaction, 5, 2 * BLOB, 1);
+    long lsn = engine.kernel().newestLsn();
+    table.delete(transaction, 0);
+    table.delete(transaction, 1);
+    assertThat(engine.kernel().newestLsn() - lsn).isLessThan(BLOB / 10);
+    Transaction filler = fill(table);
+    transaction.rollback();
+    filler.rollback();
+    assertThat(engine.transactions().backgroundRollbacks().idle()).isTrue();
+    assertThat(table.contents()).isEqualTo(before);
+    assertSound();
+  }
+
+  @Test
+  void rollbackRestoresLongValuesWhosePagesOthersHaveTaken() throws IOException {
+    Blobs table = createOnVolume();
+    table.putAll(3, BLOB, 1);
+    Map<Long, Integer> before = table.contents();
+    Transaction transaction = table.begin();
+    table.putAll(transaction, 3, 10, 2);
+    Transaction filler = fill(table);
+    transaction.rollback();
+    assertThat(engine.transactions().backgroundRollbacks().idle()).isTrue();
+    filler.rollback();
+    assertThat(table.contents()).isEqualTo(before);
+    assertSound();
+  }
+
+  @Test
+  void recoveredAndPreparedTransactionsAreRolledBackAfterARestartOnAFullVolume()
+      throws IOException {
+    Blobs table = createOnVolume();
+    Blobs other = Blobs.create(engine, "other");
+    table.putAll(2, BLOB, 1);
+    other.putAll(300, 3000, 1);
+    Map<Long, Integer> before = table.contents();
+    Map<Long, Integer> otherBefore = other.contents();
+    Xid xid = new Xid(1, "01", "");
+    Transaction prepared = table.begin();
+    table.putAll(prepared, 2, 10, 2);
+    engine.xaBranches().reserve(xid);
+    engine.xaBranches().prepare(xid, prepared);
+    other.putAll(other.begin(), 300, 10, 2);
+    fill(table);
+    engine.kernel().waitDurable(engine.kernel().newestLsn());
+    engine.abandon();
+
+    engine = PrimaryEngine.open(volume.mounted(), CONFIG);
+    engine.awaitRollbackOfLosers();
+    assertThat(engine.xaBranches().rollback(xid)).isTrue();
+    assertThat(engine.transactions().backgroundRollbacks().idle()).isTrue();
+    assertThat(table.on(engine).contents()).isEqualTo(before);
+    assertThat(other.on(engine).contents()).isEqualTo(otherBefore);
+    assertSound();
+  }
+
+  @Test
+  void truncateEndsTheFailureThatTheStatusReports() throws IOException {
+    Blobs table = createOnVolume();
+    table.putAll(3, BLOB, 1);
+    assertThat(engine.status().writeFailure()).isEmpty();
+    fill(table).commit();
+    engine.kernel().maintainSpace();
+    assertThat(engine.status().writeFailure()).isPresent();
+    engine.truncateTable(SCHEMA, "t", 2);
+    await(() -> engine.status().writeFailure().isEmpty());
+    table.putAll(1, BLOB, 2);
+    assertSound();
+  }
+
+  @Test
+  void valueLongerThanTheRedoFilesIsWrittenOnAFullVolume() throws IOException {
+    Blobs table = createOnVolume();
+    Transaction transaction = table.begin();
+    table.put(transaction, 0, 10 << 20, 1);
+    transaction.rollback();
+    engine.purgeNow();
+    engine.kernel().flushAndCheckpoint();
+    volume.fill();
+    table.putAll(1, 9 << 20, 2);
+    assertThat(table.contents()).hasSize(1);
+  }
+
+  /** A standby that is down keeps every redo file, so only a DROP can provide the next one. */
+  @Test
+  void rollbackWithoutRedoSpaceEndsOnKillAndItsTableCanBeDropped() throws IOException {
+    Blobs table = createOnVolume();
+    Blobs kept = Blobs.create(engine, "kept");
+    table.putAll(4, BLOB, 1);
+    Transaction transaction = table.begin();
+    kept.put(transaction, 0, 10, 1);
+    Savepoint statement = transaction.savepoint();
+    table.putAll(transaction, 4, BLOB, 2);
+    engine.kernel().flushAndCheckpoint();
+    engine.redoRetention(() -> RedoFormat.FIRST_LSN);
+    volume.fill();
+
+    transaction.interrupt();
+    assertThatThrownBy(() -> transaction.rollbackTo(statement))
+        .isInstanceOf(EngineException.NoSpace.class)
+        .hasMessageContaining("in the background");
+    assertThat(transaction.active()).isFalse();
+    assertThatThrownBy(transaction::commit).isInstanceOf(EngineException.class);
+    assertThat(engine.status().writeFailure()).isPresent();
+
+    engine.dropTable(SCHEMA, "t", 2);
+    engine.awaitRollbackOfLosers();
+    assertThat(kept.contents()).isEmpty();
+    await(() -> engine.status().writeFailure().isEmpty());
+    kept.putAll(1, 10, 3);
+    assertSound();
+  }
+
+  @Test
+  void purgeAndFileRemovalContinueAfterFullDisksRefusedARemoval() {
+    FaultyFileSystem disks = new FaultyFileSystem();
+    engine = PrimaryEngine.create(disks, CONFIG);
+    Blobs table = Blobs.create(engine, "t");
+    Blobs.create(engine, "dropped");
+    String path = Tablespaces.path((int) engine.catalog().table(SCHEMA, "dropped").id());
+    disks.refuseRemovals(true);
+    engine.dropTable(SCHEMA, "dropped", 2);
+    await(() -> engine.status().backgroundErrors().containsKey("space"));
+    table.putAll(10, 10, 1);
+    await(() -> engine.purgeStatus().orElseThrow().backlog() == 0);
+    disks.refuseRemovals(false);
+    await(() -> !disks.exists(path) && engine.status().backgroundErrors().isEmpty());
+  }
+
+  @Test
+  void killEndsTheWaitOfACommitForFullDisks() {
+    FaultyFileSystem disks = new FaultyFileSystem();
+    engine = PrimaryEngine.create(disks, CONFIG);
+    Blobs table = Blobs.create(engine, "t");
+    Transaction transaction = table.begin();
+    table.put(transaction, 0, 10, 1);
+    transaction.client(new KilledClient());
+    disks.full(true);
+    CompletableFuture<Void> commit = Fixture.later(transaction::commit);
+    assertThatThrownBy(commit::join).hasMessageContaining("the outcome is unknown");
+  }
+
+  private record KilledClient() implements Client {
+    @Override
+    public long connectionId() {
+      return 1;
+    }
+
+    @Override
+    public String currentStatement() {
+      return "COMMIT";
+    }
+
+    @Override
+    public boolean killed() {
+      return true;
+    }
+  }
+}
