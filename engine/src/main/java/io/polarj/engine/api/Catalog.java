@@ -2,6 +2,7 @@ package io.polarj.engine.api;
 
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -9,7 +10,7 @@ import java.util.stream.Stream;
  * What schemas and tables there are. Names are case-sensitive for schemas and tables. Any thread.
  */
 public interface Catalog {
-  /** Changes with every DDL; plans are cached under it. */
+  /** Changes with every DDL statement. */
   long version();
 
   List<String> schemas();
@@ -26,12 +27,24 @@ public interface Catalog {
 
   List<TableDef> tables(String schema);
 
+  /** The tables with a key in the index that starts with the prefix, by schema and name. */
+  default List<TableDef> find(TableIndex index, String prefix) {
+    return schemas().stream()
+        .flatMap(schema -> tables(schema).stream())
+        .filter(table -> index.matches(table, prefix))
+        .sorted(Comparator.comparing(ObjectName::of))
+        .toList();
+  }
+
   /** The foreign keys that name this table as their parent. The table need not exist. */
   default List<Reference> referencesTo(ObjectName parent) {
-    return Reference.declaredBy(schemas().stream().flatMap(schema -> tables(schema).stream()))
-        .stream()
-        .filter(reference -> reference.parent().equals(parent))
-        .toList();
+    List<TableDef> children =
+        find(Reference.BY_PARENT, TableIndex.key(parent.schema(), parent.table()));
+    return children.isEmpty()
+        ? List.of()
+        : Reference.declaredBy(children.stream()).stream()
+            .filter(reference -> reference.parent().equals(parent))
+            .toList();
   }
 
   /** The parents and children of a table. Some of the parents may not exist. */

@@ -6,10 +6,12 @@ import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.TableDef;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -107,12 +109,21 @@ public final class CatalogEdit implements Catalog {
 
   @Override
   public List<TableDef> tables(String schema) {
-    List<TableDef> tables = new ArrayList<>(base.tables(schema));
+    return edited(base.tables(schema), table -> table.schema().equals(schema));
+  }
+
+  @Override
+  public List<TableDef> find(TableIndex index, String prefix) {
+    List<TableDef> found = edited(base.find(index, prefix), table -> index.matches(table, prefix));
+    found.sort(Comparator.comparing(ObjectName::of));
+    return found;
+  }
+
+  /** Replaces the changed tables among {@code stored} with the pending ones that are selected. */
+  private List<TableDef> edited(List<TableDef> stored, Predicate<TableDef> selected) {
+    List<TableDef> tables = new ArrayList<>(stored);
     tables.removeIf(table -> pending.containsKey(ObjectName.of(table)));
-    changes().stream()
-        .map(TableChange::definition)
-        .filter(table -> table.schema().equals(schema))
-        .forEach(tables::add);
+    changes().stream().map(TableChange::definition).filter(selected).forEach(tables::add);
     return tables;
   }
 

@@ -3,41 +3,67 @@ package io.polarj.engine.dictionary;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.ObjectName;
-import io.polarj.engine.api.Reference;
+import io.polarj.engine.api.TableIndex;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.StampedLock;
+import java.util.function.Supplier;
 
-/** The catalog in memory: the newest view of the dictionary. Any thread reads, DDL publishes. */
+/**
+ * The {@link Catalog} of a node: a {@link CatalogView} and the indexes on it. A list of tables
+ * reflects either all of a change or none of it. Thread-safe.
+ */
 public final class CatalogCache implements Catalog {
-  private volatile CatalogView view;
-  private volatile Map<ObjectName, List<Reference>> referencesByParent;
+  /** Every index costs memory, and time in each DDL statement. The oldest one is evicted. */
+  private static final int MAX_INDEXES = 32;
 
-  public CatalogCache(CatalogView view) {
-    publish(view);
-  }
+  private final CatalogView view = new CatalogView();
+  private final Map<TableIndex, IndexedTables> indexes = new ConcurrentHashMap<>();
+  private final Deque<TableIndex> indexesByAge = new ArrayDeque<>();
+  private final StampedLock changing = new StampedLock();
+  private volatile long version;
 
   public CatalogView view() {
     return view;
   }
 
-  public void publish(CatalogView newer) {
-    Stream<TableDef> tables =
-        newer.schemas().values().stream()
-            .flatMap(schema -> schema.values().stream())
-            .map(StoredTable::def);
-    referencesByParent =
-        Reference.declaredBy(tables).stream()
-            .collect(Collectors.groupingBy(Reference::parent, Collectors.toUnmodifiableList()));
-    view = newer;
+  /** Applies a change. The version is set last, so it is never newer than the definitions. */
+  public synchronized void publish(CatalogChange change, long newVersion) {
+    long stamp = changing.writeLock();
+    try {
+      for (ObjectName name : view.apply(change)) {
+        indexes.values().forEach(index -> index.put(name, view.table(name)));
+      }
+      version = newVersion;
+    } finally {
+      changing.unlockWrite(stamp);
+    }
   }
 
+  private <T> T betweenChanges(Supplier<T> read) {
+    long stamp = changing.tryOptimisticRead();
+    T result = read.get();
+    if (changing.validate(stamp)) {
+      return result;
+    }
+    stamp = changing.readLock();
+    try {
+      return read.get();
+    } finally {
+      changing.unlockRead(stamp);
+    }
+  }
+
+  /** Waits for a change in progress, so that a caller that saw a part of it gets its version. */
   @Override
   public long version() {
-    return view.version();
+    return betweenChanges(() -> version);
   }
 
   @Override
@@ -52,7 +78,7 @@ public final class CatalogCache implements Catalog {
 
   @Override
   public Collation collation(String schema) {
-    return view.collations().getOrDefault(schema, Collation.UTF8MB4_0900_AI_CI);
+    return view.schemas().getOrDefault(schema, Collation.UTF8MB4_0900_AI_CI);
   }
 
   @Override
@@ -63,13 +89,48 @@ public final class CatalogCache implements Catalog {
 
   @Override
   public List<TableDef> tables(String schema) {
-    Map<String, StoredTable> tables = view.schemas().get(schema);
-    return tables == null ? List.of() : tables.values().stream().map(StoredTable::def).toList();
+    return betweenChanges(() -> view.tables(schema).map(StoredTable::def).toList());
   }
 
   @Override
-  public List<Reference> referencesTo(ObjectName parent) {
-    return referencesByParent.getOrDefault(parent, List.of());
+  public List<TableDef> find(TableIndex index, String prefix) {
+    while (true) {
+      List<TableDef> found = betweenChanges(() -> lookUp(indexes.get(index), prefix));
+      if (found != null) {
+        return found;
+      }
+      build(index);
+    }
+  }
+
+  /** Returns null if the index has not been built. */
+  private List<TableDef> lookUp(IndexedTables index, String prefix) {
+    if (index == null) {
+      return null;
+    }
+    List<TableDef> found = new ArrayList<>(0);
+    for (ObjectName name : index.find(prefix)) {
+      if (view.table(name) instanceof StoredTable table) {
+        found.add(table.def());
+      }
+    }
+    return found;
+  }
+
+  private synchronized void build(TableIndex index) {
+    if (indexes.containsKey(index)) {
+      return;
+    }
+    IndexedTables entries = new IndexedTables(index);
+    for (StoredTable table : view.byId().values()) {
+      ObjectName name = ObjectName.of(table.def());
+      entries.put(name, view.table(name));
+    }
+    indexes.put(index, entries);
+    indexesByAge.add(index);
+    if (indexesByAge.size() > MAX_INDEXES) {
+      indexes.remove(indexesByAge.remove());
+    }
   }
 
   @Override

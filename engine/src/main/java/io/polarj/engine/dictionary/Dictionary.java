@@ -16,9 +16,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -48,12 +50,18 @@ public final class Dictionary {
 
   private static final int FORMAT = 2;
 
+  /** The table id in the DICTIONARY record of a change to schemas or catalog objects. */
+  private static final long NO_TABLE = 0;
+
   /** Format 2 in a database with a format level, which release 0.2 would not check. */
   private static final int LEVELED_FORMAT = 3;
 
   private final BTree tree;
   private final ObjectRows objects;
   private long version;
+
+  /** The table ids of the DICTIONARY records since the last {@link #publishChanges}. */
+  private final Set<Long> changed = new HashSet<>();
 
   public Dictionary(BTree tree, long version) {
     this.tree = tree;
@@ -133,38 +141,75 @@ public final class Dictionary {
     tree.modify(key('N'), next -> next != null && number(next) > id ? next : number(id + 1));
   }
 
-  /** What the schemas and tables are now. */
+  public long version() {
+    return version;
+  }
+
+  /** Reads all schemas, tables and objects into a new view. */
   public CatalogView load() {
-    Map<String, Map<String, StoredTable>> schemas = new TreeMap<>();
-    Map<Long, StoredTable> byId = new HashMap<>();
-    Map<String, Collation> collations = collations();
-    collations.keySet().forEach(name -> schemas.put(name, new TreeMap<>()));
-    Set<String> going = names('X');
-    Map<Long, StoredTable> all = pendingBatch();
+    CatalogView view = new CatalogView();
+    view.apply(read(allIds(), view));
+    return view;
+  }
+
+  /** Notes a DICTIONARY record. A replica calls this for each record that it applies. */
+  public void noteChange(long tableId) {
+    changed.add(tableId);
+  }
+
+  /** Brings the catalog up to date without relying on noted changes. Returns the dropped ids. */
+  public List<Long> publishAll(CatalogCache catalog, long newVersion) {
+    changed.addAll(allIds());
+    changed.addAll(catalog.view().byId().keySet());
+    return publishChanges(catalog, newVersion);
+  }
+
+  /** Reads only the changed rows into the catalog, and returns the ids of the tables it lost. */
+  public List<Long> publishChanges(CatalogCache catalog, long newVersion) {
+    CatalogChange change = read(changed, catalog.view());
+    List<Long> dropped =
+        change.tables().keySet().stream()
+            .filter(id -> change.tables().get(id) == null && catalog.view().byId().containsKey(id))
+            .toList();
+    catalog.publish(change, newVersion);
+    changed.clear();
+    return dropped;
+  }
+
+  private Set<Long> allIds() {
+    Set<Long> ids = new TreeSet<>(Set.of(NO_TABLE));
     TreeCursor tables = tree.scan(KeyBounds.prefix(key('T')), false);
     while (tables.next()) {
-      StoredTable table = TableCodec.decode(tables.value());
-      all.put(table.id(), newest(table, all));
+      ids.add(ByteBuffer.wrap(tables.key()).getLong(1));
     }
-    for (StoredTable table : all.values()) {
-      if (going.contains(table.def().schema())) {
-        continue;
-      }
-      byId.put(table.id(), table);
-      // On a replica a schema may be dropped between the two scans; its tables go with it.
-      schemas
-          .computeIfAbsent(table.def().schema(), name -> new TreeMap<>())
-          .put(table.def().name(), table);
+    return ids;
+  }
+
+  private CatalogChange read(Set<Long> changedIds, CatalogView view) {
+    Set<String> going = names('X');
+    Map<Long, StoredTable> batch = pendingBatch();
+    Set<Long> ids = new TreeSet<>(changedIds);
+    ids.addAll(batch.keySet());
+    going.forEach(schema -> ids.addAll(view.idsIn(schema)));
+    boolean beyondTables = ids.remove(NO_TABLE);
+    Map<Long, StoredTable> tables = new HashMap<>();
+    for (long id : ids) {
+      StoredTable table = table(id) instanceof StoredTable row ? newest(row, batch) : batch.get(id);
+      tables.put(id, table == null || going.contains(table.def().schema()) ? null : table);
     }
+    if (!beyondTables) {
+      return new CatalogChange(tables, null, null);
+    }
+    SortedMap<String, Collation> schemas = collations();
     schemas.keySet().removeAll(going);
     Map<ObjectKey, String> definitions = objects.load();
     definitions.keySet().removeIf(key -> going.contains(key.schema()));
-    return new CatalogView(version, schemas, byId, collations, new CatalogObjects(definitions));
+    return new CatalogChange(tables, schemas, new CatalogObjects(definitions));
   }
 
   /** The schemas and their collations. */
-  private Map<String, Collation> collations() {
-    Map<String, Collation> collations = new TreeMap<>();
+  private SortedMap<String, Collation> collations() {
+    SortedMap<String, Collation> collations = new TreeMap<>();
     TreeCursor cursor = tree.scan(KeyBounds.prefix(key('S')), false);
     while (cursor.next()) {
       byte[] key = cursor.key();
@@ -225,6 +270,7 @@ public final class Dictionary {
     @Override
     public void also(Mtr mtr) {
       version++;
+      noteChange(tableId);
       mtr.logical(
           LogicalType.DICTIONARY, LogicalPayload.of(tableId, version, System.currentTimeMillis()));
     }
@@ -242,12 +288,11 @@ public final class Dictionary {
    * Changes a schema's collation. Tables of format 1 may inherit theirs without recording it, so
    * they record it first. That step changes no behavior, and a crash may interrupt it.
    */
-  public long alterSchema(String name, Collation collation) {
-    CatalogView view = load();
-    for (StoredTable table : view.schemas().get(name).values()) {
+  public long alterSchema(String name, Collation collation, CatalogView view) {
+    for (StoredTable table : view.tables(name).toList()) {
       Map<String, String> options = new HashMap<>(table.def().options());
       if (!options.containsKey("CHARSET") && !options.containsKey("COLLATE")) {
-        options.put("COLLATE", view.collations().get(name).sqlName());
+        options.put("COLLATE", view.schemas().get(name).sqlName());
         putTable(table.withDef(table.def().withOptions(options)));
       }
     }
@@ -261,7 +306,7 @@ public final class Dictionary {
     long lsn =
         tree.modify(
             ObjectRows.BATCH,
-            new Change(0, ObjectRows.batch(objects.load(), changed.definitions())));
+            new Change(NO_TABLE, ObjectRows.batch(objects.load(), changed.definitions())));
     objects.finishBatch();
     return lsn;
   }
@@ -269,25 +314,25 @@ public final class Dictionary {
   public long putSchema(String name, Collation collation) {
     upgradeFormat();
     return tree.modify(
-        key('S', name), new Change(0, collation.sqlName().getBytes(StandardCharsets.UTF_8)));
+        key('S', name), new Change(NO_TABLE, collation.sqlName().getBytes(StandardCharsets.UTF_8)));
   }
 
   /**
    * Drops the schema and its tables. The first row written decides: with it nothing of the schema
    * is there any more, and {@link #finishSchemaDrops} does after a crash what is left to do.
    */
-  public void dropSchema(String name) {
+  public void dropSchema(String name, CatalogView view) {
     finishBatch();
-    tree.modify(key('X', name), new Change(0, new byte[0]));
-    removeSchema(name);
+    tree.modify(key('X', name), new Change(NO_TABLE, new byte[0]));
+    removeSchema(name, view.idsIn(name));
   }
 
   /** At start: ends the drops of schemas that a crash interrupted. */
   public void finishSchemaDrops() {
-    names('X').forEach(this::removeSchema);
+    names('X').forEach(name -> removeSchema(name, storedIdsIn(name)));
   }
 
-  private void removeSchema(String name) {
+  private List<Long> storedIdsIn(String name) {
     List<Long> ids = new ArrayList<>();
     TreeCursor tables = tree.scan(KeyBounds.prefix(key('T')), false);
     while (tables.next()) {
@@ -296,10 +341,14 @@ public final class Dictionary {
         ids.add(table.id());
       }
     }
-    ids.forEach(this::removeTable);
+    return ids;
+  }
+
+  private void removeSchema(String name, List<Long> tableIds) {
+    tableIds.forEach(this::removeTable);
     objects.removeSchema(name);
-    tree.modify(key('S', name), new Change(0, null));
-    tree.modify(key('X', name), new Change(0, null));
+    tree.modify(key('S', name), new Change(NO_TABLE, null));
+    tree.modify(key('X', name), new Change(NO_TABLE, null));
   }
 
   /** Makes the table, or gives it another definition. Returns the LSN. */
@@ -322,7 +371,10 @@ public final class Dictionary {
     ByteBuffer batch =
         ByteBuffer.allocate(rows.stream().mapToInt(row -> Integer.BYTES + row.length).sum());
     rows.forEach(row -> batch.putInt(row.length).put(row));
-    long lsn = tree.modify(key('R'), new Change(0, batch.array()));
+    // Every record makes a replica read the batch, so it does not matter which table this one
+    // names.
+    long anyId = tables.isEmpty() ? NO_TABLE : tables.getFirst().id();
+    long lsn = tree.modify(key('R'), new Change(anyId, batch.array()));
     finishBatch();
     return lsn;
   }

@@ -108,7 +108,7 @@ final class DataDefinition {
       try {
         result = work.get();
       } finally {
-        catalog.publish(dictionary.load());
+        dictionary.publishChanges(catalog, dictionary.version());
       }
       lsn = kernel.newestLsn();
     }
@@ -139,7 +139,7 @@ final class DataDefinition {
           if (!catalog.schemaExists(schema)) {
             throw new EngineException.NoSuchSchema(schema);
           }
-          return dictionary.alterSchema(schema, collation);
+          return dictionary.alterSchema(schema, collation, catalog.view());
         },
         ObjectName.ofSchema(schema));
   }
@@ -186,7 +186,7 @@ final class DataDefinition {
           commit(
               statement,
               () -> {
-                dictionary.dropSchema(schema);
+                dictionary.dropSchema(schema, catalog.view());
                 return null;
               });
           dropped.forEach(table -> tables.discard(table.id()));
@@ -488,7 +488,7 @@ final class DataDefinition {
       }
       removeOrphans(fileSystem, view);
       // A replica that missed the record of the last change hears of it now.
-      catalog.publish(dictionary.load());
+      dictionary.publishChanges(catalog, dictionary.version());
     }
   }
 

@@ -216,7 +216,8 @@ public final class PrimaryEngine implements Engine {
     TransactionTable table = transactionTable(found.get(0), recovered.nextId());
     transactions = new Transactions(table, undo, segments, new KernelLog(kernel));
     transactions.lockWaitMillis(config.lockWaitSeconds() * 1000L);
-    catalog = new CatalogCache(dictionary.load());
+    catalog = new CatalogCache();
+    dictionary.publishAll(catalog, dictionary.version());
     tables =
         new TableRegistry(
             transactions, kernel, kernel.treeLatches(), this::autoIncrement, dictionary::has, true);

@@ -1,7 +1,6 @@
 package io.polarj.engine.instance;
 
 import io.polarj.engine.api.Catalog;
-import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.MetadataLockInfo;
@@ -14,7 +13,6 @@ import io.polarj.engine.btree.BTree;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.changebuffer.ReplicaChangeBuffer;
 import io.polarj.engine.dictionary.CatalogCache;
-import io.polarj.engine.dictionary.CatalogView;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
@@ -51,7 +49,7 @@ import java.util.Set;
  * PURGE record comes before the changes of that purge, so a reader whose snapshot is older finds
  * out before it believes what it read.
  *
- * <p>The catalog is loaded after a step of redo that changed the dictionary. Until then snapshots
+ * <p>The catalog is updated after a step of redo that changed the dictionary. Until then snapshots
  * stay before that change, for what was committed after it must not be read through the definition
  * before it. They are at the applied LSN again when {@link #applyTo} returns.
  */
@@ -118,8 +116,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
                 Dictionary.INDEX_ID),
             0);
     statistics = StatisticsStore.ofReplica(dictionary.tree());
-    catalog =
-        new CatalogCache(new CatalogView(0, Map.of(), Map.of(), Map.of(), CatalogObjects.NONE));
+    catalog = new CatalogCache();
     tables =
         new TableRegistry(
             transactions,
@@ -152,6 +149,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
       transactions.purgeFloor(in.getLong());
     } else if (type == LogicalType.DICTIONARY.code()) {
       catalogLsn = Math.min(catalogLsn, kernel.appliedLsn());
+      dictionary.noteChange(LogicalPayload.field(payload, 0));
     } else if (type == LogicalType.DDL_LOCKS.code() && !onStandby) {
       changedDdlLocks = DdlLock.decode(payload);
     } else if (type == LogicalType.STATISTICS.code()) {
@@ -191,7 +189,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
       table.prune(transactions.snapshots().oldest());
     }
     if (ready && catalogLsn != Long.MAX_VALUE) {
-      loadCatalog();
+      catalogUpdated(dictionary.publishChanges(catalog, kernel.appliedLsn()));
     }
     if (ready) {
       analyzedTables.forEach(statistics::reload);
@@ -225,7 +223,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     }
     futurePageReadsAtServe = futurePageReads;
     changeBuffer.openExisting();
-    loadCatalog();
+    catalogUpdated(dictionary.publishAll(catalog, kernel.appliedLsn()));
     statistics.reloadAll();
     ready = true;
   }
@@ -265,23 +263,11 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     return ready;
   }
 
-  private void loadCatalog() {
-    Set<Long> before = Set.copyOf(catalog.view().byId().keySet());
-    CatalogView loaded = dictionary.load();
-    CatalogView view =
-        new CatalogView(
-            kernel.appliedLsn(),
-            loaded.schemas(),
-            loaded.byId(),
-            loaded.collations(),
-            loaded.objects());
-    catalog.publish(view);
+  private void catalogUpdated(List<Long> droppedTables) {
     catalogLsn = Long.MAX_VALUE;
-    for (long id : before) {
-      if (!view.byId().containsKey(id)) {
-        tables.discard(id);
-        kernel.dropSpace(Math.toIntExact(id));
-      }
+    for (long id : droppedTables) {
+      tables.discard(id);
+      kernel.dropSpace(Math.toIntExact(id));
     }
   }
 

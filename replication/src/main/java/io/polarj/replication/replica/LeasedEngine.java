@@ -10,6 +10,7 @@ import io.polarj.engine.api.ReadOnlyEngine;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.Statistics;
 import io.polarj.engine.api.Table;
+import io.polarj.engine.api.TableIndex;
 import io.polarj.engine.api.TableStatistics;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
@@ -107,6 +108,11 @@ final class LeasedEngine implements ReadOnlyEngine {
     @Override
     public List<TableDef> tables(String schema) {
       return read(catalog -> catalog.tables(schema));
+    }
+
+    @Override
+    public List<TableDef> find(TableIndex index, String prefix) {
+      return read(catalog -> catalog.find(index, prefix));
     }
   }
 

@@ -1,13 +1,28 @@
 package io.polarj.sql.admin;
 
+import io.polarj.engine.schema.Collation;
 import io.polarj.sql.ast.Show;
 import io.polarj.sql.exec.PreparedPlan;
 import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.operator.NameCondition;
 import io.polarj.sql.result.RowCollector;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.type.Collations;
+import io.polarj.sql.variable.CharsetVariables;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCharStringLiteral;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlLiteral;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
 /** The LIKE and WHERE clauses of SHOW. */
 final class ShowFilter {
@@ -41,6 +56,43 @@ final class ShowFilter {
       engine.execute(session, condition, row, match);
       return !match.rows().isEmpty();
     };
+  }
+
+  /** Conditions on a column that hold for every row that the clauses accept. */
+  static List<NameCondition> conditionsOn(String column, Show show, Session session) {
+    if (show.like() != null) {
+      return List.of(new NameCondition(0, Collations.SYSTEM, true, List.of(show.like())));
+    }
+    List<NameCondition> found = new ArrayList<>();
+    if (show.where() != null && show.where().query().node() instanceof SqlSelect query) {
+      Collation collation = session.variable(CharsetVariables.COLLATION_CONNECTION);
+      collect(query.getSelectList().getFirst(), column, collation, found);
+    }
+    return found;
+  }
+
+  private static void collect(
+      SqlNode condition, String column, Collation collation, List<NameCondition> found) {
+    if (!(condition instanceof SqlCall call)) {
+      return;
+    }
+    boolean like = call.getOperator().equals(SqlStdOperatorTable.LIKE);
+    if (call.getKind() == SqlKind.AND || call.getKind() == SqlKind.AS) {
+      call.getOperandList().forEach(part -> collect(part, column, collation, found));
+    } else if ((like || call.getKind() == SqlKind.EQUALS || call.getKind() == SqlKind.IN)
+        && collation != Collation.BINARY
+        && call.operandCount() == 2
+        && call.operand(0) instanceof SqlIdentifier name
+        && name.isSimple()
+        && name.getSimple().equalsIgnoreCase(column)) {
+      SqlNode right = call.operand(1);
+      List<SqlNode> values = right instanceof SqlNodeList list ? list : List.of(right);
+      if (values.stream().allMatch(SqlCharStringLiteral.class::isInstance)) {
+        List<String> texts =
+            values.stream().map(value -> ((SqlLiteral) value).getValueAs(String.class)).toList();
+        found.add(new NameCondition(0, collation, like, texts));
+      }
+    }
   }
 
   private static Pattern like(String pattern) {

@@ -6,6 +6,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.Show;
+import io.polarj.sql.catalog.CatalogSelection;
 import io.polarj.sql.catalog.CharsetListing;
 import io.polarj.sql.catalog.CreateStatements;
 import io.polarj.sql.catalog.ReportedStatistics;
@@ -22,7 +23,6 @@ import io.polarj.sql.session.Session;
 import io.polarj.sql.temporal.TimestampDefaults;
 import io.polarj.sql.variable.VariableScope;
 import io.polarj.sql.view.ViewDefinition;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
@@ -53,8 +53,8 @@ public final class ShowStatement {
   private ShowTable table() {
     return switch (show.kind()) {
       case DATABASES -> databases();
-      case TABLES -> withViews(tables(show.full()), schemaClause());
-      case TABLE_STATUS -> withViews(tableStatus(), schemaClause());
+      case TABLES -> withViews(tables(show.full()));
+      case TABLE_STATUS -> withViews(tableStatus());
       case OPEN_TABLES -> new ShowTable().text("Database", "Table").number("In_use", "Name_locked");
       case CREATE_DATABASE -> createDatabase(false);
       case CREATE_DATABASE_IF_NOT_EXISTS -> createDatabase(true);
@@ -62,7 +62,7 @@ public final class ShowStatement {
       case CREATE_VIEW -> createView();
       case COLUMNS -> columns(show.full());
       case INDEXES -> indexes();
-      case TRIGGERS -> programs().triggers(sortedTables(schemaClause()));
+      case TRIGGERS -> programs().triggers(visibleTables());
       case CREATE_TRIGGER -> programs().createTrigger(show.object());
       case EVENTS -> events();
       case PROCEDURE_STATUS -> programs().status(RoutineKind.PROCEDURE);
@@ -139,9 +139,9 @@ public final class ShowStatement {
   }
 
   /** Adds the visible views to a list of tables, in name order. */
-  private ShowTable withViews(ShowTable table, String schema) {
+  private ShowTable withViews(ShowTable table) {
     int width = table.columns().size();
-    for (ViewDefinition view : engine.views().list(schema)) {
+    for (ViewDefinition view : selection().views()) {
       if (session.privileges().sees(view.resource())) {
         table.row(
             width == 1 ? new Object[] {view.name()} : StoredViews.statusRow(width, view.name()));
@@ -171,14 +171,24 @@ public final class ShowStatement {
     return schema;
   }
 
-  private List<TableDef> sortedTables(String schema) {
-    if (!catalog.schemaExists(schema)) {
-      return List.of();
-    }
-    List<TableDef> tables = new ArrayList<>(catalog.tables(schema));
-    tables.removeIf(table -> !session.privileges().sees(Resource.table(table)));
-    tables.sort((a, b) -> a.name().compareTo(b.name()));
-    return tables;
+  /** The tables and views whose names the LIKE or WHERE clause can accept. */
+  private CatalogSelection selection() {
+    String schema = schemaClause();
+    String nameColumn =
+        switch (show.kind()) {
+          case TABLES -> "Tables_in_" + schema;
+          case TRIGGERS -> "Table";
+          default -> "Name";
+        };
+    CatalogSelection selection = new CatalogSelection(catalog).inSchema(schema);
+    ShowFilter.conditionsOn(nameColumn, show, session).forEach(selection::named);
+    return selection;
+  }
+
+  private List<TableDef> visibleTables() {
+    return selection().tables().stream()
+        .filter(table -> session.privileges().sees(Resource.table(table)))
+        .toList();
   }
 
   private ShowTable tables(boolean full) {
@@ -187,7 +197,7 @@ public final class ShowStatement {
     if (full) {
       table.text("Table_type");
     }
-    for (TableDef definition : sortedTables(schema)) {
+    for (TableDef definition : visibleTables()) {
       if (full) {
         table.row(definition.name(), "BASE TABLE");
       } else {
@@ -206,7 +216,6 @@ public final class ShowStatement {
   }
 
   private ShowTable tableStatus() {
-    String schema = schemaClause();
     ShowTable table =
         new ShowTable()
             .text("Name", "Engine")
@@ -223,7 +232,7 @@ public final class ShowStatement {
             .text("Create_time", "Update_time", "Check_time", "Collation")
             .number("Checksum")
             .text("Create_options", "Comment");
-    for (TableDef definition : sortedTables(schema)) {
+    for (TableDef definition : visibleTables()) {
       ReportedStatistics statistics = statistics(definition);
       table.row(
           definition.name(),

@@ -24,6 +24,7 @@ import java.util.function.Supplier;
 /** Tables of information_schema that tell of schemas, tables, columns and keys. */
 final class CatalogViews {
   private static final String CATALOG = "def";
+  private static final int TABLES_COLUMNS = 21;
 
   private final Engine engine;
   private final Catalog catalog;
@@ -75,7 +76,7 @@ final class CatalogViews {
         .text("TABLE_COLLATION")
         .number("CHECKSUM")
         .text("CREATE_OPTIONS", "TABLE_COMMENT")
-        .rows(s -> tableRows());
+        .selectedRows((_, selection) -> tableRows(selection));
   }
 
   private VirtualTable columnsTable() {
@@ -95,7 +96,7 @@ final class CatalogViews {
         .text("COLUMN_KEY", "EXTRA", "PRIVILEGES", "COLUMN_COMMENT")
         .longText("GENERATION_EXPRESSION")
         .number("SRS_ID")
-        .rows(this::columnRows);
+        .selectedRows(this::columnRows);
   }
 
   private VirtualTable statisticsTable() {
@@ -114,7 +115,7 @@ final class CatalogViews {
             "INDEX_COMMENT",
             "IS_VISIBLE",
             "EXPRESSION")
-        .rows(s -> statistics());
+        .selectedRows((_, selection) -> statistics(selection));
   }
 
   private static List<VirtualTable> emptyTables() {
@@ -164,57 +165,60 @@ final class CatalogViews {
     return rows;
   }
 
-  private void eachTable(BiConsumer<TableDef, Boolean> consumer) {
-    virtualTables.get().forEach(table -> consumer.accept(table, true));
-    for (String schema : catalog.schemas()) {
-      catalog.tables(schema).forEach(table -> consumer.accept(table, false));
-    }
+  private void eachTable(CatalogSelection selection, BiConsumer<TableDef, Boolean> consumer) {
+    virtualTables.get().stream()
+        .filter(table -> selection.includes(table.schema(), table.name()))
+        .forEach(table -> consumer.accept(table, true));
+    selection.tables().forEach(table -> consumer.accept(table, false));
   }
 
-  private List<Object[]> tableRows() {
+  private List<Object[]> tableRows(CatalogSelection selection) {
     List<Object[]> rows = new ArrayList<>();
-    eachTable((table, virtual) -> {
-      Map<String, String> options = table.options();
-      ReportedStatistics sizes =
-          new ReportedStatistics(virtual ? Statistics.NONE : engine.statistics(), table);
-      rows.add(
-          new Object[] {
-            CATALOG,
-            table.schema(),
-            table.name(),
-            virtual ? "SYSTEM VIEW" : "BASE TABLE",
-            virtual ? null : "InnoDB",
-            10L,
-            virtual ? null : TableOptions.rowFormat(table),
-            sizes.rows(),
-            sizes.averageRowBytes(),
-            virtual ? 0L : sizes.dataBytes(),
-            0L,
-            sizes.indexBytes(),
-            0L,
-            engine.nextAutoIncrement(table).orElse(null),
-            null,
-            null,
-            null,
-            virtual ? null : TableOptions.collation(table, catalog).sqlName(),
-            null,
-            TableOptions.createOptions(table),
-            options.getOrDefault("COMMENT", "")
-          });
-    });
-    int width = rows.getFirst().length;
-    views
-        .all()
+    eachTable(
+        selection,
+        (table, virtual) -> {
+          Map<String, String> options = table.options();
+          ReportedStatistics sizes =
+              new ReportedStatistics(virtual ? Statistics.NONE : engine.statistics(), table);
+          rows.add(
+              new Object[] {
+                CATALOG,
+                table.schema(),
+                table.name(),
+                virtual ? "SYSTEM VIEW" : "BASE TABLE",
+                virtual ? null : "InnoDB",
+                10L,
+                virtual ? null : TableOptions.rowFormat(table),
+                sizes.rows(),
+                sizes.averageRowBytes(),
+                virtual ? 0L : sizes.dataBytes(),
+                0L,
+                sizes.indexBytes(),
+                0L,
+                engine.nextAutoIncrement(table).orElse(null),
+                null,
+                null,
+                null,
+                virtual ? null : TableOptions.collation(table, catalog).sqlName(),
+                null,
+                TableOptions.createOptions(table),
+                options.getOrDefault("COMMENT", "")
+              });
+        });
+    selection
+        .views()
         .forEach(view ->
-            rows.add(StoredViews.statusRow(width, CATALOG, view.schema(), view.name(), "VIEW")));
+            rows.add(
+                StoredViews.statusRow(
+                    TABLES_COLUMNS, CATALOG, view.schema(), view.name(), "VIEW")));
     return rows;
   }
 
-  private List<Object[]> columnRows(SessionContext session) {
+  private List<Object[]> columnRows(SessionContext session, CatalogSelection selection) {
     List<Object[]> rows = new ArrayList<>();
     List<TableDef> tables = new ArrayList<>();
-    eachTable((table, virtual) -> tables.add(table));
-    views.asTables(session).forEach(tables::add);
+    eachTable(selection, (table, virtual) -> tables.add(table));
+    views.asTables(session, selection).forEach(tables::add);
     tables.forEach(table -> {
       TableDef shown = TimestampDefaults.inZone(table, session.timeZone());
       for (int i = 0; i < table.columns().size() && !table.columns().get(i).hidden(); i++) {
@@ -248,47 +252,51 @@ final class CatalogViews {
     void accept(TableDef table, IndexDef index, int position);
   }
 
-  private void eachIndexPart(IndexPart consumer) {
-    eachTable((table, virtual) -> {
-      for (IndexDef index : table.indexes()) {
-        for (int i = 0; i < index.columns().size(); i++) {
-          consumer.accept(table, index, i);
-        }
-      }
-    });
+  private void eachIndexPart(CatalogSelection selection, IndexPart consumer) {
+    eachTable(
+        selection,
+        (table, virtual) -> {
+          for (IndexDef index : table.indexes()) {
+            for (int i = 0; i < index.columns().size(); i++) {
+              consumer.accept(table, index, i);
+            }
+          }
+        });
   }
 
   private static String name(IndexDef index) {
     return index.primary() ? "PRIMARY" : index.name();
   }
 
-  private List<Object[]> statistics() {
+  private List<Object[]> statistics(CatalogSelection selection) {
     List<Object[]> rows = new ArrayList<>();
-    eachIndexPart((table, index, position) -> {
-      IndexColumn part = index.columns().get(position);
-      ColumnDef column = table.columns().get(part.column());
-      rows.add(
-          new Object[] {
-            CATALOG,
-            table.schema(),
-            table.name(),
-            index.unique() ? 0L : 1L,
-            table.schema(),
-            name(index),
-            position + 1L,
-            column.hidden() ? null : column.name(),
-            index.kind() == IndexKind.FULLTEXT ? null : part.descending() ? "D" : "A",
-            new ReportedStatistics(engine.statistics(), table).cardinality(index, position),
-            part.prefixLength() > 0 ? (Long) (long) part.prefixLength() : null,
-            null,
-            column.nullable() ? "YES" : "",
-            index.kind().name(),
-            "",
-            index.options().comment(),
-            index.options().visible() ? "YES" : "NO",
-            column.hidden() ? TableDescription.expression(column) : null
-          });
-    });
+    eachIndexPart(
+        selection,
+        (table, index, position) -> {
+          IndexColumn part = index.columns().get(position);
+          ColumnDef column = table.columns().get(part.column());
+          rows.add(
+              new Object[] {
+                CATALOG,
+                table.schema(),
+                table.name(),
+                index.unique() ? 0L : 1L,
+                table.schema(),
+                name(index),
+                position + 1L,
+                column.hidden() ? null : column.name(),
+                index.kind() == IndexKind.FULLTEXT ? null : part.descending() ? "D" : "A",
+                new ReportedStatistics(engine.statistics(), table).cardinality(index, position),
+                part.prefixLength() > 0 ? (Long) (long) part.prefixLength() : null,
+                null,
+                column.nullable() ? "YES" : "",
+                index.kind().name(),
+                "",
+                index.options().comment(),
+                index.options().visible() ? "YES" : "NO",
+                column.hidden() ? TableDescription.expression(column) : null
+              });
+        });
     return rows;
   }
 }

@@ -23,37 +23,40 @@ record ConstraintViews(Catalog catalog) {
 
   List<VirtualTable> tables() {
     return List.of(
-        view("KEY_COLUMN_USAGE")
+        view("KEY_COLUMN_USAGE", NameKind.CONSTRAINT)
             .text("TABLE_CATALOG", "TABLE_SCHEMA", "TABLE_NAME", "COLUMN_NAME")
             .number("ORDINAL_POSITION", "POSITION_IN_UNIQUE_CONSTRAINT")
             .text("REFERENCED_TABLE_SCHEMA", "REFERENCED_TABLE_NAME", "REFERENCED_COLUMN_NAME")
-            .rows(_ -> collect(ConstraintViews::keyColumns)),
-        view("TABLE_CONSTRAINTS")
+            .selectedRows((_, selection) -> collect(selection, ConstraintViews::keyColumns)),
+        view("TABLE_CONSTRAINTS", NameKind.CONSTRAINT)
             .text("TABLE_SCHEMA", "TABLE_NAME", "CONSTRAINT_TYPE", "ENFORCED")
-            .rows(_ -> collect(ConstraintViews::constraints)),
-        view("CHECK_CONSTRAINTS")
+            .selectedRows((_, selection) -> collect(selection, ConstraintViews::constraints)),
+        view("CHECK_CONSTRAINTS", NameKind.CHECK)
             .longText("CHECK_CLAUSE")
-            .rows(_ -> collect(ConstraintViews::checks)),
-        view("REFERENTIAL_CONSTRAINTS")
+            .selectedRows((_, selection) -> collect(selection, ConstraintViews::checks)),
+        view("REFERENTIAL_CONSTRAINTS", NameKind.FOREIGN_KEY)
             .text("UNIQUE_CONSTRAINT_CATALOG", "UNIQUE_CONSTRAINT_SCHEMA", "UNIQUE_CONSTRAINT_NAME")
             .text("MATCH_OPTION", "UPDATE_RULE", "DELETE_RULE")
             .text("TABLE_NAME", "REFERENCED_TABLE_NAME")
-            .rows(_ -> collect(this::foreignKeys)));
+            .selectedRows((_, selection) -> collect(selection, this::foreignKeys)));
   }
 
-  private static VirtualTable.Builder view(String name) {
+  private static VirtualTable.Builder view(String name, NameKind constraints) {
     return VirtualTable.named(name)
-        .text("CONSTRAINT_CATALOG", "CONSTRAINT_SCHEMA", "CONSTRAINT_NAME");
+        .text("CONSTRAINT_CATALOG", "CONSTRAINT_SCHEMA")
+        .name("CONSTRAINT_NAME", constraints);
   }
 
-  private List<Object[]> collect(BiConsumer<TableDef, Rows> producer) {
+  private static List<Object[]> collect(
+      CatalogSelection selection, BiConsumer<TableDef, Rows> producer) {
     List<Object[]> result = new ArrayList<>();
-    for (String schema : catalog.schemas()) {
+    for (TableDef table : selection.tables()) {
       Rows rows =
           (name, others) ->
               result.add(
-                  Stream.concat(Stream.of(CATALOG, schema, name), Arrays.stream(others)).toArray());
-      catalog.tables(schema).forEach(table -> producer.accept(table, rows));
+                  Stream.concat(Stream.of(CATALOG, table.schema(), name), Arrays.stream(others))
+                      .toArray());
+      producer.accept(table, rows);
     }
     return result;
   }

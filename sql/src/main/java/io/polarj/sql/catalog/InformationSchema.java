@@ -1,7 +1,10 @@
 package io.polarj.sql.catalog;
 
+import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.operator.NameCondition;
+import io.polarj.sql.operator.VirtualRows;
 import io.polarj.sql.session.SessionContext;
 import java.util.List;
 import java.util.Locale;
@@ -13,12 +16,14 @@ import java.util.function.Supplier;
 public final class InformationSchema {
   private final Map<String, VirtualTable> tables = new TreeMap<>();
   private final StoredViews views;
+  private final Catalog catalog;
 
   /**
    * {@code processes} gives the rows of PROCESSLIST: ID, USER, HOST, DB, COMMAND, TIME, STATE,
    * INFO.
    */
   public InformationSchema(Engine engine, Supplier<List<Object[]>> processes) {
+    catalog = engine.catalog();
     views = new StoredViews(engine.catalog(), new CatalogTables(engine.catalog(), this));
     add(views.table());
     for (VirtualTable table : new CatalogViews(engine, views, this::definitions).tables()) {
@@ -49,9 +54,35 @@ public final class InformationSchema {
     return table == null ? null : table.def();
   }
 
-  public List<Object[]> rows(TableDef table, SessionContext session) {
-    List<Object[]> rows = tables.get(key(table.schema(), table.name())).rows().apply(session);
-    return RowVisibility.filter(table, rows, session.privileges());
+  public VirtualRows source(TableDef table) {
+    return new Source(tables.get(key(table.schema(), table.name())), catalog);
+  }
+
+  private record Source(VirtualTable table, Catalog catalog) implements VirtualRows {
+    private static final double ROWS_OF_CATALOG_TABLE = 5000;
+    private static final double ROWS_OF_OTHER_TABLE = 20;
+
+    @Override
+    public Narrowing narrowing(int column) {
+      return switch (table.names().get(column)) {
+        case null -> Narrowing.NONE;
+        case SCHEMA -> Narrowing.TO_SCHEMA;
+        default -> Narrowing.TO_OBJECT;
+      };
+    }
+
+    @Override
+    public double estimatedRows() {
+      return table.names().isEmpty() ? ROWS_OF_OTHER_TABLE : ROWS_OF_CATALOG_TABLE;
+    }
+
+    @Override
+    public List<Object[]> rows(SessionContext session, List<NameCondition> conditions) {
+      CatalogSelection selection = new CatalogSelection(catalog);
+      conditions.forEach(each -> selection.where(table.names().get(each.column()), each));
+      List<Object[]> rows = table.rows().apply(session, selection);
+      return RowVisibility.filter(table.def(), rows, session.privileges());
+    }
   }
 
   public StoredViews views() {

@@ -45,8 +45,10 @@ final class ProgramViews {
             .time("CREATED", "LAST_ALTERED")
             .text("SQL_MODE", "ROUTINE_COMMENT")
             .text(CONTEXT)
-            .rows(session ->
-                routines().map(routine -> routineRow(routine, session.timeZone())).toList()),
+            .selectedRows((session, selection) ->
+                routines(selection)
+                    .map(routine -> routineRow(routine, session.timeZone()))
+                    .toList()),
         TypeColumns.declare(
                 VirtualTable.named("PARAMETERS")
                     .text("SPECIFIC_CATALOG", "SPECIFIC_SCHEMA", "SPECIFIC_NAME")
@@ -54,7 +56,8 @@ final class ProgramViews {
                     .text("PARAMETER_MODE", "PARAMETER_NAME"),
                 "DTD_IDENTIFIER")
             .text("ROUTINE_TYPE")
-            .rows(_ -> routines().flatMap(ProgramViews::parameterRows).toList()),
+            .selectedRows((_, selection) ->
+                routines(selection).flatMap(ProgramViews::parameterRows).toList()),
         VirtualTable.named("TRIGGERS")
             .text("TRIGGER_CATALOG", "TRIGGER_SCHEMA", "TRIGGER_NAME", "EVENT_MANIPULATION")
             .text("EVENT_OBJECT_CATALOG", "EVENT_OBJECT_SCHEMA", "EVENT_OBJECT_TABLE")
@@ -67,12 +70,13 @@ final class ProgramViews {
             .time("CREATED")
             .text("SQL_MODE")
             .text(CONTEXT)
-            .rows(session -> triggerRows(session.timeZone())));
+            .selectedRows((session, selection) -> triggerRows(selection, session.timeZone())));
   }
 
-  private Stream<Routine> routines() {
+  private Stream<Routine> routines(CatalogSelection selection) {
     return Stream.of(RoutineKind.FUNCTION, RoutineKind.PROCEDURE)
-        .flatMap(kind -> kind.list(catalog).stream());
+        .flatMap(kind -> kind.list(catalog).stream())
+        .filter(routine -> selection.includes(routine.schema(), routine.name()));
   }
 
   private static List<String> context(CreationContext context) {
@@ -139,9 +143,8 @@ final class ProgramViews {
     return rows.stream();
   }
 
-  private List<Object[]> triggerRows(ZoneId zone) {
-    return catalog.schemas().stream()
-        .flatMap(schema -> catalog.tables(schema).stream())
+  private static List<Object[]> triggerRows(CatalogSelection selection, ZoneId zone) {
+    return selection.tables().stream()
         .flatMap(table ->
             TableTriggers.of(table).all().stream().map(trigger -> triggerRow(table, trigger, zone)))
         .toList();

@@ -83,14 +83,6 @@ public final class StoredViews {
         : ViewDefinition.TYPE.find(catalog.objects(), name.schema(), name.name());
   }
 
-  public List<ViewDefinition> list(String schema) {
-    return ViewDefinition.TYPE.list(catalog.objects(), schema);
-  }
-
-  Stream<ViewDefinition> all() {
-    return catalog.schemas().stream().flatMap(schema -> list(schema).stream());
-  }
-
   /** The view's query, or empty if it no longer fits its tables. */
   private Optional<ViewQuery> tryBind(ViewDefinition view, SessionContext session) {
     try {
@@ -132,9 +124,9 @@ public final class StoredViews {
     return new TableDef(0, 0, view.schema(), view.name(), columns, List.of(), Map.of());
   }
 
-  /** All valid views as tables. */
-  Stream<TableDef> asTables(SessionContext session) {
-    return all()
+  /** The valid views of a selection as tables. */
+  Stream<TableDef> asTables(SessionContext session, CatalogSelection selection) {
+    return selection.views().stream()
         .flatMap(view -> tryBind(view, session).map(query -> asTable(view, query)).stream());
   }
 
@@ -170,7 +162,8 @@ public final class StoredViews {
             "SECURITY_TYPE",
             "CHARACTER_SET_CLIENT",
             "COLLATION_CONNECTION")
-        .rows(session -> all().map(view -> row(view, session)).toList());
+        .selectedRows((session, selection) ->
+            selection.views().stream().map(view -> row(view, session)).toList());
   }
 
   private Object[] row(ViewDefinition view, SessionContext session) {

@@ -7,12 +7,21 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.Collations;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** A table whose rows are computed when it is read. */
-record VirtualTable(TableDef def, Function<SessionContext, List<Object[]>> rows) {
+/**
+ * A table whose rows are computed when it is read.
+ *
+ * @param names by column, the kinds of names whose conditions reach {@code rows} as a selection
+ */
+record VirtualTable(
+    TableDef def,
+    Map<Integer, NameKind> names,
+    BiFunction<SessionContext, CatalogSelection, List<Object[]>> rows) {
 
   static Builder named(String name) {
     return new Builder(name);
@@ -22,6 +31,8 @@ record VirtualTable(TableDef def, Function<SessionContext, List<Object[]>> rows)
   static final class Builder {
     private final String name;
     private final List<ColumnDef> columns = new ArrayList<>();
+
+    private final Map<Integer, NameKind> names = new HashMap<>();
 
     private String schema = SystemSchemas.INFORMATION_SCHEMA;
 
@@ -36,8 +47,8 @@ record VirtualTable(TableDef def, Function<SessionContext, List<Object[]>> rows)
     }
 
     /** Character columns. */
-    Builder text(String... names) {
-      for (String column : names) {
+    Builder text(String... columnNames) {
+      for (String column : columnNames) {
         columns.add(ColumnDef.of(column, text(), true));
       }
       return this;
@@ -55,8 +66,8 @@ record VirtualTable(TableDef def, Function<SessionContext, List<Object[]>> rows)
     }
 
     /** BIGINT columns. */
-    Builder number(String... names) {
-      for (String column : names) {
+    Builder number(String... columnNames) {
+      for (String column : columnNames) {
         columns.add(
             ColumnDef.of(
                 column,
@@ -72,15 +83,33 @@ record VirtualTable(TableDef def, Function<SessionContext, List<Object[]>> rows)
       return this;
     }
 
-    Builder time(String... names) {
-      for (String column : names) {
+    Builder time(String... columnNames) {
+      for (String column : columnNames) {
         columns.add(ColumnDef.of(column, ColumnType.of(TypeKind.DATETIME), true));
       }
       return this;
     }
 
+    /** A character column with a narrower kind of name than its standard name implies. */
+    Builder name(String column, NameKind kind) {
+      names.put(columns.size(), kind);
+      return text(column);
+    }
+
     VirtualTable rows(Function<SessionContext, List<Object[]>> rows) {
-      return new VirtualTable(new TableDef(0, 0, schema, name, columns, List.of(), Map.of()), rows);
+      return new VirtualTable(def(), Map.of(), (session, _) -> rows.apply(session));
+    }
+
+    /** Completes a table that describes the selected objects of the catalog. */
+    VirtualTable selectedRows(BiFunction<SessionContext, CatalogSelection, List<Object[]>> rows) {
+      for (int i = 0; i < columns.size(); i++) {
+        names.computeIfAbsent(i, column -> NameKind.ofColumn(columns.get(column).name()));
+      }
+      return new VirtualTable(def(), Map.copyOf(names), rows);
+    }
+
+    private TableDef def() {
+      return new TableDef(0, 0, schema, name, columns, List.of(), Map.of());
     }
 
     VirtualTable empty() {

@@ -4,10 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.concurrent.atomic.LongAdder;
 
-/**
- * Plans of all sessions. A change of the catalog leaves plans of older versions to be evicted. Any
- * thread.
- */
+/** Plans of all sessions. An outdated plan stays until it is replaced or evicted. Any thread. */
 final class PlanCache {
   /** A longer statement counts as several entries, because its plan is proportionally larger. */
   private static final int ENTRY_CHARACTERS = 256;
@@ -27,7 +24,7 @@ final class PlanCache {
 
   StatementPlan get(PlanKey key) {
     StatementPlan plan = plans.getIfPresent(key);
-    boolean usable = plan != null && plan.basis().statistics().current();
+    boolean usable = plan != null && plan.basis().current();
     (usable ? hits : misses).increment();
     return usable ? plan : null;
   }

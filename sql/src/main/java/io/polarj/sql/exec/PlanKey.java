@@ -7,7 +7,7 @@ import java.util.Arrays;
  * What a cached plan depends on. {@code session} is {@link
  * io.polarj.sql.session.SessionContext#planKey()}; the types are those of the parameters' values.
  */
-record PlanKey(long catalogVersion, String session, String text, ParameterType[] parameterTypes) {
+record PlanKey(String session, String text, ParameterType[] parameterTypes) {
   private static final ParameterType[] NONE = new ParameterType[0];
 
   static ParameterType[] types(Object[] parameters) {
@@ -38,7 +38,6 @@ record PlanKey(long catalogVersion, String session, String text, ParameterType[]
   @Override
   public boolean equals(Object other) {
     return other instanceof PlanKey that
-        && catalogVersion == that.catalogVersion
         && text.equals(that.text)
         && session.equals(that.session)
         && Arrays.equals(parameterTypes, that.parameterTypes);
@@ -46,6 +45,6 @@ record PlanKey(long catalogVersion, String session, String text, ParameterType[]
 
   @Override
   public int hashCode() {
-    return text.hashCode() * 31 + Long.hashCode(catalogVersion);
+    return text.hashCode() * 31 + session.hashCode();
   }
 }

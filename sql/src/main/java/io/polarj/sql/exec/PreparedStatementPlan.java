@@ -64,11 +64,10 @@ final class PreparedStatementPlan implements PreparedPlan {
   }
 
   /** The last plan if it still holds for these values, else null. */
-  StatementPlan current(long catalogVersion, String sessionKey, Object[] parameters) {
+  StatementPlan current(String sessionKey, Object[] parameters) {
     return plan != null
             && plan.basis().cacheable()
-            && plan.basis().catalogVersion() == catalogVersion
-            && plan.basis().statistics().current()
+            && plan.basis().current()
             && planKey.equals(sessionKey)
             && PlanKey.same(types, parameters)
         ? plan

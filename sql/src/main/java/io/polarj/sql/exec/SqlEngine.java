@@ -166,9 +166,9 @@ public final class SqlEngine {
         values,
         sink,
         fresh -> {
-          long version = engine.catalog().version();
-          StatementPlan plan = fresh ? null : statement.current(version, session.planKey(), values);
+          StatementPlan plan = fresh ? null : statement.current(session.planKey(), values);
           if (plan == null) {
+            long version = engine.catalog().version();
             plan = plan(session, statement.sql(), statement::statement, values, version, fresh);
             statement.current(plan, session.planKey(), PlanKey.types(values));
           }
@@ -255,7 +255,7 @@ public final class SqlEngine {
       Object[] parameters,
       long version,
       boolean fresh) {
-    PlanKey key = new PlanKey(version, session.planKey(), text, PlanKey.types(parameters));
+    PlanKey key = new PlanKey(session.planKey(), text, PlanKey.types(parameters));
     StatementPlan plan = fresh ? null : cache.get(key);
     if (plan == null) {
       plan = planned(session, statement.get(), parameters, version);

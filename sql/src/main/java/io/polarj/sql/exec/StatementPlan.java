@@ -8,18 +8,20 @@ import io.polarj.sql.result.ResultSink;
 import java.util.List;
 import java.util.Set;
 
-/**
- * A statement ready to run, under one version of the catalog. Immutable and shared by sessions
- * through the plan cache.
- */
+/** A statement ready to run. Immutable and shared by sessions through the plan cache. */
 interface StatementPlan {
   /** What every plan knows. {@code tables} are opened in this order for an execution. */
   record Basis(
-      long catalogVersion,
+      CatalogUsed catalog,
       StatisticsUsed statistics,
       List<TableDef> tables,
       Set<Long> tablesForUpdate,
-      boolean cacheable) {}
+      boolean cacheable) {
+    /** Whether the definitions and statistics are still those that the plan was made for. */
+    boolean current() {
+      return catalog.current() && statistics.current();
+    }
+  }
 
   Basis basis();
 

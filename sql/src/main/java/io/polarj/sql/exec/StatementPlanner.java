@@ -30,7 +30,6 @@ import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.ScanNode;
 import io.polarj.sql.operator.SortNode;
 import io.polarj.sql.operator.TableAccess;
-import io.polarj.sql.operator.VirtualScanNode;
 import io.polarj.sql.plan.PlanContext;
 import io.polarj.sql.plan.QueryPlanner;
 import io.polarj.sql.plan.ScanLocking;
@@ -55,7 +54,6 @@ import org.apache.calcite.rex.RexUtil;
 
 /** Makes plans of bound statements. Any thread. */
 final class StatementPlanner {
-  private static final double ROWS_OF_VIRTUAL_TABLE = 100;
 
   /**
    * An UPDATE of the scanned key locks its range before it moves a row, as in MySQL. Past this many
@@ -89,7 +87,7 @@ final class StatementPlanner {
                 def.temporary()
                     ? session.temporaryTables().open(def)
                     : StatementTables.reopen(engine, transaction, def),
-            this::virtualScan);
+            informationSchema::source);
     return switch (bound) {
       case BoundQuery query
           when !query.targets().isEmpty()
@@ -103,22 +101,17 @@ final class StatementPlanner {
     };
   }
 
-  private VirtualScanNode virtualScan(TableDef def) {
-    return new VirtualScanNode(
-        def.name(), session -> informationSchema.rows(def, session), ROWS_OF_VIRTUAL_TABLE);
-  }
-
-  private static StatementPlan.Basis basis(
+  private StatementPlan.Basis basis(
       BoundStatement bound, PlanContext context, long catalogVersion) {
     return new StatementPlan.Basis(
-        catalogVersion,
+        new CatalogUsed(engine.catalog(), catalogVersion, bound),
         context.statisticsUsed(),
         context.tables(),
         bound.tablesForUpdate(),
         bound.cacheable() && context.reusable());
   }
 
-  private static StatementPlan value(
+  private StatementPlan value(
       BoundQuery query, boolean stores, PlanContext context, long catalogVersion) {
     if (!(query.rel() instanceof Project project && project.getInput().getInputs().isEmpty())) {
       throw SqlError.INVALID_GROUP_FUNC_USE.with();

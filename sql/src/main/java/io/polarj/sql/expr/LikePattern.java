@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** LIKE: {@code %} any characters, {@code _} one, each other one by the collation. */
-final class LikePattern {
+public final class LikePattern {
   static final StringFunction OPERATOR =
       new StringFunction(
           "like",
@@ -36,7 +36,7 @@ final class LikePattern {
                 a.collation()));
   }
 
-  static boolean matches(String value, String pattern, int escape, Collation collation) {
+  public static boolean matches(String value, String pattern, int escape, Collation collation) {
     int t = 0;
     int p = 0;
     int starText = -1;

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Typed access to one kind of catalog object. A definition is an immutable record that is stored as
@@ -49,6 +50,15 @@ public final class ObjectType<T extends Record> {
         .values()
         .stream()
         .map(text -> decoded.get(text, this::decode))
+        .toList();
+  }
+
+  /** The definitions with selected keys, ordered by schema and name. */
+  public List<T> list(CatalogObjects objects, Predicate<ObjectKey> selected) {
+    return objects.definitions().tailMap(new ObjectKey(kind, "", "")).entrySet().stream()
+        .takeWhile(entry -> entry.getKey().kind() == kind)
+        .filter(entry -> selected.test(entry.getKey()))
+        .map(entry -> decoded.get(entry.getValue(), this::decode))
         .toList();
   }
 

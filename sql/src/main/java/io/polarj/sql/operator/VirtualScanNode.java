@@ -1,21 +1,61 @@
 package io.polarj.sql.operator;
 
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.expr.Expr;
+import io.polarj.sql.monitor.StatusCounter;
+import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
-/** Reads a table that the SQL layer computes, such as those of information_schema. */
+/**
+ * Reads a virtual table into its positions of a row of {@code width} fields. The {@code names} let
+ * the source skip objects, but only {@code residual} (which may be null) decides about a row.
+ */
 public record VirtualScanNode(
-    String table, Function<SessionContext, ? extends Iterable<Object[]>> rows, double estimatedRows)
+    String table,
+    VirtualRows source,
+    List<NameCondition.Plan> names,
+    int offset,
+    int width,
+    Expr residual,
+    double estimatedRows)
     implements PlanNode {
+
   @Override
   public RowSource open(Execution execution) {
-    Iterator<Object[]> iterator = rows.apply(execution.session()).iterator();
+    return newLookup(execution).apply(new Object[width]);
+  }
+
+  /** Finds the rows for each outer row of a join. Consecutive equal lookups share their rows. */
+  Function<Object[], RowSource> newLookup(Execution execution) {
+    Map<List<NameCondition>, List<Object[]>> latest = new HashMap<>();
+    return outer -> {
+      List<NameCondition> conditions =
+          names.stream().map(name -> name.evaluate(outer, execution)).toList();
+      if (!latest.containsKey(conditions)) {
+        latest.clear();
+        latest.put(conditions, source.rows(execution.session(), conditions));
+      }
+      return matching(latest.get(conditions).iterator(), outer, execution);
+    };
+  }
+
+  private RowSource matching(Iterator<Object[]> rows, Object[] outer, Execution execution) {
     return new RowSource() {
       @Override
       public Object[] next() {
-        execution.tick();
-        return iterator.hasNext() ? iterator.next() : null;
+        while (rows.hasNext()) {
+          execution.tick();
+          execution.count(StatusCounter.POLARJ_ROWS_EXAMINED);
+          Object[] own = rows.next();
+          Object[] row = outer.clone();
+          System.arraycopy(own, 0, row, offset, own.length);
+          if (residual == null || residual.holds(row, execution)) {
+            return row;
+          }
+        }
+        return null;
       }
 
       @Override
@@ -25,6 +65,9 @@ public record VirtualScanNode(
 
   @Override
   public String label() {
-    return "Computed rows of " + table;
+    return "Computed rows of "
+        + table
+        + (names.isEmpty() ? "" : " by name")
+        + (residual == null ? "" : " with filter");
   }
 }

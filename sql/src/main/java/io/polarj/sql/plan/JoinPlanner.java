@@ -11,6 +11,7 @@ import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.Segments;
 import io.polarj.sql.operator.ValueOrder;
+import io.polarj.sql.operator.VirtualJoinNode;
 import io.polarj.sql.validate.PolarTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,13 @@ final class JoinPlanner {
       PolarTable table =
           rel instanceof TableScan scan ? scan.getTable().unwrap(PolarTable.class) : null;
       return table == null || table.virtual() ? null : table.def();
+    }
+
+    /** The virtual table it is, or null. */
+    TableDef virtualTable() {
+      return rel instanceof TableScan scan && table() == null
+          ? scan.getTable().unwrap(PolarTable.class).def()
+          : null;
     }
   }
 
@@ -271,7 +279,8 @@ final class JoinPlanner {
   }
 
   /** The figures of adding an input; {@code path} null: by hash or plain loop. */
-  record Step(double rows, double cost, AccessPaths paths, AccessPath path) {}
+  record Step(
+      double rows, double cost, AccessPaths paths, AccessPath path, VirtualAccess virtual) {}
 
   Step step(
       double leftRows,
@@ -332,9 +341,17 @@ final class JoinPlanner {
     // A hash join would also lock the rows that join with nothing.
     boolean locksLess = lookup != null && paths.locks() && lookup.cost() < ownCost;
     if (lookup != null && lookup.keyed() && (locksLess || leftRows * lookup.cost() < hashCost)) {
-      return new Step(rows, leftRows * lookup.cost(), paths, lookup);
+      return new Step(rows, leftRows * lookup.cost(), paths, lookup, null);
     }
-    return new Step(rows, hashCost, null, null);
+    if (right.virtualTable() != null) {
+      VirtualAccess named =
+          new VirtualAccess(planner, right.virtualTable(), right.offset(), conditions, known);
+      if (named.usesKnownFields() && leftRows * named.cost() < hashCost) {
+        rows = Math.min(rows, leftRows * Math.max(1, named.rows()));
+        return new Step(rows, leftRows * named.cost(), null, null, named);
+      }
+    }
+    return new Step(rows, hashCost, null, null, null);
   }
 
   private void separate(
@@ -360,12 +377,16 @@ final class JoinPlanner {
       boolean outer) {
     Needs all = needs.plus(planner.fields(conditions));
     double cost = left.cost() + step.cost();
+    if (step.virtual() != null) {
+      PlanNode node =
+          new VirtualJoinNode(left.node(), step.virtual().node(width), outer, step.rows());
+      return new Planned(node, step.rows(), cost, left.ordered());
+    }
     if (step.path() != null) {
       PlanNode node =
           new IndexJoinNode(
               left.node(),
               planner.access(right.table(), step.paths(), step.path(), right.offset(), width, all),
-              null,
               outer,
               step.rows());
       return new Planned(node, step.rows(), cost, left.ordered());

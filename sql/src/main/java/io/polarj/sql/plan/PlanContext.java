@@ -8,7 +8,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.TableExpressions;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.operator.VirtualScanNode;
+import io.polarj.sql.operator.VirtualRows;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class PlanContext {
   private final Execution peek;
   private final boolean parametersKnown;
   private final Function<TableDef, Table> opener;
-  private final Function<TableDef, VirtualScanNode> virtualTables;
+  private final Function<TableDef, VirtualRows> virtualTables;
   private final List<TableDef> tables = new ArrayList<>();
   private final List<Table> opened = new ArrayList<>();
   private final Map<Integer, TableEstimates> estimates = new HashMap<>();
@@ -49,7 +49,7 @@ public final class PlanContext {
       ScanLocking locking,
       Engine engine,
       Function<TableDef, Table> opener,
-      Function<TableDef, VirtualScanNode> virtualTables) {
+      Function<TableDef, VirtualRows> virtualTables) {
     this.peek = peek;
     this.parametersKnown = parametersKnown;
     this.locking = locking;
@@ -90,7 +90,7 @@ public final class PlanContext {
         engine.statistics(), estimates.values().stream().map(TableEstimates::basis).toList());
   }
 
-  VirtualScanNode virtualTable(TableDef def) {
+  VirtualRows virtualTable(TableDef def) {
     return virtualTables.apply(def);
   }
 

@@ -269,7 +269,9 @@ public final class QueryPlanner {
   Planned scan(TableScan scan, int offset, int width, Request request) {
     PolarTable table = scan.getTable().unwrap(PolarTable.class);
     if (table.virtual()) {
-      return virtual(table.def(), scan, offset, width, request);
+      VirtualAccess access =
+          new VirtualAccess(this, table.def(), offset, request.conditions(), ImmutableBitSet.of());
+      return new Planned(access.node(width), access.rows(), access.cost(), false);
     }
     AccessPaths paths = new AccessPaths(scan, offset, context, compilation);
     int columns = table.def().columns().size();
@@ -331,15 +333,6 @@ public final class QueryPlanner {
       case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT -> true;
       default -> false;
     };
-  }
-
-  private Planned virtual(TableDef def, TableScan scan, int offset, int width, Request request) {
-    PlanNode node = context.virtualTable(def);
-    if (width != width(scan)) {
-      node = new io.polarj.sql.operator.PlaceNode(node, width, offset);
-    }
-    double rows = node.estimatedRows();
-    return filtered(new Planned(node, rows, rows, false), request.conditions());
   }
 
   private Planned sort(Sort sort, Request request) {

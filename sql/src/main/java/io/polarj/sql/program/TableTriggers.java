@@ -2,6 +2,7 @@ package io.polarj.sql.program;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.ObjectKey;
+import io.polarj.engine.api.TableIndex;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.object.ObjectType;
@@ -19,6 +20,9 @@ public record TableTriggers(List<Trigger> all) {
   private static final ObjectType<TableTriggers> TYPE =
       new ObjectType<>(ObjectKey.Kind.TRIGGER, TableTriggers.class);
 
+  private static final TableIndex BY_TRIGGER =
+      table -> of(table).all.stream().map(trigger -> indexKey(table.schema(), trigger.name()));
+
   public TableTriggers {
     all = all.stream().sorted(Comparator.comparing(Trigger::point)).toList();
   }
@@ -29,12 +33,11 @@ public record TableTriggers(List<Trigger> all) {
 
   /** The table that has the trigger, or null. */
   public static TableDef owner(Catalog catalog, String schema, String trigger) {
-    return catalog.schemaExists(schema)
-        ? catalog.tables(schema).stream()
-            .filter(table -> of(table).find(trigger) != null)
-            .findAny()
-            .orElse(null)
-        : null;
+    return catalog.find(BY_TRIGGER, indexKey(schema, trigger)).stream().findAny().orElse(null);
+  }
+
+  private static String indexKey(String schema, String trigger) {
+    return TableIndex.key(schema, TableIndex.ignoringCase(trigger));
   }
 
   /** A table with triggers must stay in its schema, where their names are unique. */

@@ -45,6 +45,13 @@ final class SqlClient implements AutoCloseable {
     return rows;
   }
 
+  /** Runs the query and returns how many rows it examined. */
+  long rowsExamined(String query) throws SQLException {
+    long before = status("Polarj_rows_examined");
+    rows(query);
+    return status("Polarj_rows_examined") - before;
+  }
+
   long status(String name) throws SQLException {
     String row = rows("SHOW SESSION STATUS LIKE '" + name + "'").getFirst();
     return Long.parseLong(row.substring(name.length() + 1));

@@ -3,6 +3,7 @@ package io.polarj.sql.exec.ddl;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Reference;
+import io.polarj.engine.api.TableIndex;
 import io.polarj.engine.schema.CheckConstraint;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
@@ -28,6 +29,12 @@ import java.util.stream.Collectors;
 record ConstraintRules(
     Catalog catalog, boolean temporary, SessionContext session, Defaults expressions) {
   private static final int MAX_NAME_LENGTH = 64;
+  private static final TableIndex BY_FOREIGN_KEY =
+      table -> table.foreignKeys().stream().map(key -> indexKey(table, key));
+
+  private static String indexKey(TableDef table, ForeignKey key) {
+    return TableIndex.key(table.schema(), TableIndex.ignoringCase(key.name()));
+  }
 
   /** Validates a new or changed table, whose constraints include the {@code added} ones. */
   void validate(TableDef table, List<Constraint> added) {
@@ -98,16 +105,13 @@ record ConstraintRules(
       }
     }
     Set<String> keys = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-    for (TableDef other : catalog.tables(table.schema())) {
-      if (!other.name().equals(table.name())) {
-        other.foreignKeys().forEach(key -> keys.add(key.name()));
-      }
-    }
     for (ForeignKey key : table.foreignKeys()) {
       if (key.name().length() > MAX_NAME_LENGTH) {
         throw SqlError.TOO_LONG_IDENT.with(key.name());
       }
-      if (!keys.add(key.name())) {
+      if (!keys.add(key.name())
+          || catalog.find(BY_FOREIGN_KEY, indexKey(table, key)).stream()
+              .anyMatch(other -> !other.name().equals(table.name()))) {
         throw SqlError.FK_DUP_NAME.with(key.name());
       }
     }

@@ -1,0 +1,146 @@
+package io.polarj.engine.instance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.engine.api.Catalog;
+import io.polarj.engine.api.ObjectKey;
+import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.TableIndex;
+import io.polarj.engine.api.TableRename;
+import io.polarj.engine.dictionary.CatalogCache;
+import io.polarj.engine.dictionary.Dictionary;
+import io.polarj.engine.fault.FaultyFileSystem;
+import io.polarj.engine.schema.TableDef;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The catalog follows DDL by reading only the changed rows, on the primary and on a replica. */
+class IncrementalCatalogTest {
+  private static final List<String> SCHEMAS = List.of("a", "b");
+  private static final TableIndex BY_NAME = table -> Stream.of(table.name());
+
+  private final FaultyFileSystem files = new FaultyFileSystem();
+  private final PrimaryEngine primary = PrimaryEngine.create(files, EngineConfig.small());
+  private ReplicaEngine replica;
+
+  @BeforeEach
+  void start() {
+    SCHEMAS.forEach(primary::createSchema);
+    primary.flushBound(() -> 0);
+    primary.purgeBound(() -> 0);
+    replica = ReplicaEngine.open(files.readOnlyMount(), EngineConfig.small());
+    replica.applyTo(flushLog());
+    replica.serve();
+    primary.flushBound(replica::appliedLsn);
+  }
+
+  @AfterEach
+  void stop() {
+    replica.close();
+    primary.abandon();
+  }
+
+  private long flushLog() {
+    primary.kernel().waitDurable(primary.kernel().newestLsn());
+    return primary.kernel().durableLsn();
+  }
+
+  private void create(String schema, String name) {
+    primary.createTable(Fixture.table(name).withName(schema, name));
+  }
+
+  private static List<TableDef> tables(Catalog catalog) {
+    return catalog.schemas().stream().flatMap(schema -> catalog.tables(schema).stream()).toList();
+  }
+
+  @Test
+  void ddlNeitherReadsNorIndexesOtherTables() {
+    IntStream.range(0, 20).forEach(i -> create("a", "other" + i));
+    replica.applyTo(flushLog());
+    List<TableDef> onPrimary = tables(primary.catalog());
+    List<TableDef> onReplica = tables(replica.catalog());
+    List<String> indexed = new ArrayList<>();
+    TableIndex recording = table -> Stream.of(table.name()).peek(indexed::add);
+    primary.catalog().find(recording, "");
+    replica.catalog().find(recording, "");
+    indexed.clear();
+
+    create("a", "t");
+    create("a", "u");
+    primary.truncateTable("a", "t", 1);
+    primary.renameTables(List.of(rename("a", "t", "b", "t"), rename("a", "u", "a", "t")), 1);
+    replica.applyTo(flushLog());
+    primary.dropSchema("b", 1);
+    primary.dropTable("a", "t", 1);
+    replica.applyTo(flushLog());
+
+    assertThat(indexed).containsOnly("t", "u");
+    assertThat(tables(primary.catalog()))
+        .zipSatisfy(onPrimary, (a, b) -> assertThat(a).isSameAs(b));
+    assertThat(tables(replica.catalog()))
+        .zipSatisfy(onReplica, (a, b) -> assertThat(a).isSameAs(b));
+  }
+
+  private static TableRename rename(String schema, String table, String toSchema, String to) {
+    return new TableRename(new ObjectName(schema, table), new ObjectName(toSchema, to));
+  }
+
+  @Test
+  void catalogsEqualACompleteLoadAfterRandomDdl() {
+    Random random = new Random(29);
+    for (int step = 0; step < 120; step++) {
+      randomDdl(random);
+      long end = flushLog();
+      // Stops within the statement's redo first, as a replica may.
+      replica.applyTo(random.nextLong(replica.appliedLsn(), end + 1));
+      replica.applyTo(end);
+      CatalogCache loaded = new CatalogCache();
+      new Dictionary(primary.dictionary().tree(), 0).publishAll(loaded, 0);
+      for (Catalog catalog : List.of(primary.catalog(), replica.catalog())) {
+        assertThat(catalog.schemas()).as("step %d", step).isEqualTo(loaded.schemas());
+        assertThat(tables(catalog)).as("step %d", step).isEqualTo(tables(loaded));
+        assertThat(catalog.objects().definitions()).isEqualTo(loaded.objects().definitions());
+        assertThat(catalog.find(BY_NAME, "t1"))
+            .isEqualTo(tables(loaded).stream().filter(t -> t.name().startsWith("t1")).toList());
+      }
+    }
+  }
+
+  private void randomDdl(Random random) {
+    String schema = SCHEMAS.get(random.nextInt(2));
+    String name = "t" + random.nextInt(3) + random.nextInt(2);
+    List<TableDef> existing = tables(primary.catalog());
+    if (!primary.catalog().schemaExists(schema)) {
+      primary.createSchema(schema);
+    } else if (primary.catalog().table(schema, name) == null) {
+      create(schema, name);
+    } else {
+      TableDef other = existing.get(random.nextInt(existing.size()));
+      switch (random.nextInt(8)) {
+        case 0 -> primary.dropSchema(schema, 1);
+        case 1, 2 -> primary.dropTable(schema, name, 1);
+        case 3 -> primary.truncateTable(schema, name, 1);
+        case 4 -> primary.rebuildTable(schema, name, Fixture.table(name), row -> row, 1);
+        case 5 ->
+            primary.changeObjects(
+                objects -> objects.with(new ObjectKey(ObjectKey.Kind.PROCEDURE, schema, name), "p"),
+                1);
+        default -> swap(ObjectName.of(other), new ObjectName(schema, name));
+      }
+    }
+  }
+
+  private void swap(ObjectName a, ObjectName b) {
+    if (!a.equals(b)) {
+      ObjectName spare = new ObjectName(a.schema(), "spare");
+      primary.renameTables(
+          List.of(new TableRename(a, spare), new TableRename(b, a), new TableRename(spare, b)), 1);
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package io.polarj.sql.exec;
+
+import io.polarj.engine.api.Catalog;
+import io.polarj.engine.api.CatalogObjects;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.bind.BoundStatement;
+import io.polarj.sql.validate.PolarTable;
+import java.util.List;
+
+/**
+ * The definitions on which a plan is based: its tables, and all views, routines and accounts. DDL
+ * on other tables leaves the plan valid. Thread-safe.
+ */
+final class CatalogUsed {
+  private final Catalog catalog;
+  private final List<TableDef> tables;
+
+  /** Null if any DDL statement invalidates the plan. */
+  private final CatalogObjects objects;
+
+  private volatile long verifiedVersion;
+
+  /**
+   * A statement without stored tables reads nothing but the version, so that a replica can run it
+   * without a lease.
+   *
+   * @param version the catalog's version before the statement was bound
+   */
+  CatalogUsed(Catalog catalog, long version, BoundStatement bound) {
+    this.catalog = catalog;
+    this.verifiedVersion = version;
+    this.tables =
+        bound.tables().stream()
+            .filter(table -> !table.virtual() && !table.def().temporary())
+            .map(PolarTable::def)
+            .toList();
+    CatalogObjects seen = tables.isEmpty() ? null : catalog.objects();
+    this.objects = catalog.version() == version ? seen : null;
+  }
+
+  /** Whether none of the definitions has changed. Every execution of a cached plan calls it. */
+  @SuppressWarnings("ReferenceEquality")
+  boolean current() {
+    long version = catalog.version();
+    if (version == verifiedVersion) {
+      return true;
+    }
+    if (objects == null
+        || objects != catalog.objects()
+        || !tables.stream().allMatch(this::exists)) {
+      return false;
+    }
+    verifiedVersion = version;
+    return true;
+  }
+
+  private boolean exists(TableDef used) {
+    TableDef stored = catalog.table(used.schema(), used.name());
+    return stored != null && stored.id() == used.id() && stored.version() == used.version();
+  }
+}
