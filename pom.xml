@@ -38,7 +38,7 @@
     <prometheus.version>1.7.0</prometheus.version>
     <jackson.version>2.22.3</jackson.version>
     <zstd.version>1.5.7-9</zstd.version>
-    <aws-client.version>0.1.24</aws-client.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.84</bouncycastle.version>
     <chartjs.version>4.4.1</chartjs.version>
     <selenium.version>4.35.0</selenium.version>
@@ -123,7 +123,14 @@
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.22</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
-      <dependency><groupId>com.github.davidmoten</groupId><artifactId>aws-lightweight-client-java</artifactId><version>${aws-client.version}</version></dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache-client</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId><version>${aws-sdk.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>chart.js</artifactId><version>${chartjs.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>

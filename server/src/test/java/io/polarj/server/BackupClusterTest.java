@@ -59,7 +59,8 @@ class BackupClusterTest {
       await()
           .atMost(LIMIT)
           .until(
-              () -> tool(data, "backup", "list", "--ddl").out(), out -> out.contains("app.orders"));
+              () -> tool(data, "backup", "list", "--ddl").out(),
+              out -> out.matches("(?s).*app.orders +DROP TABLE.*"));
       assertThat(tool(data, "ctl", "snapshot", "list", "db").out()).doesNotContain("backup");
     }
     assertThat(tool(data, "restore").err()).contains("is not empty");

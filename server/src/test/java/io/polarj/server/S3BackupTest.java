@@ -8,6 +8,7 @@ import io.polarj.server.config.Settings;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.Random;
@@ -63,7 +64,13 @@ class S3BackupTest {
     try (BreakingRelay relay = new BreakingRelay(server.port())) {
       ObjectStore store = store(BUCKET + "/broken/", relay.port(), SeaweedServer.SECRET);
       relay.breaksLeft.set(Integer.MAX_VALUE);
-      assertThatThrownBy(() -> store.put("a/b", content)).hasMessageContaining("broken/a/b");
+      try (ObjectStore impatient =
+          ObjectStore.open(
+              store.location(),
+              settings(relay.port(), SeaweedServer.SECRET),
+              Duration.ofSeconds(2))) {
+        assertThatThrownBy(() -> impatient.put("a/b", content)).hasMessageContaining("broken/a/b");
+      }
       assertThat(store.get("a/b")).isEmpty();
       relay.breaksLeft.set(2);
       store.put("a/b", content);
@@ -82,8 +89,12 @@ class S3BackupTest {
   }
 
   private static ObjectStore store(String target, int port, String secret) throws IOException {
+    return ObjectStore.open(target, settings(port, secret));
+  }
+
+  private static Settings settings(int port, String secret) throws IOException {
     Properties properties = new Properties();
     properties.load(new StringReader(SeaweedServer.settings(port, secret)));
-    return ObjectStore.open(target, Settings.of(properties));
+    return Settings.of(properties);
   }
 }

@@ -2,16 +2,22 @@ package io.polarj.server;
 
 import static org.awaitility.Awaitility.await;
 
-import com.github.davidmoten.aws.lw.client.Client;
-import com.github.davidmoten.aws.lw.client.HttpMethod;
 import io.polarj.server.cluster.TestPorts;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.awaitility.core.ConditionFactory;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
 
 /** A SeaweedFS S3 server on loopback, with one bucket. It needs {@code weed} on the PATH. */
 final class SeaweedServer implements AutoCloseable {
@@ -75,27 +81,24 @@ final class SeaweedServer implements AutoCloseable {
   }
 
   private void createBucket() {
-    Client client =
-        Client.s3()
-            .region("us-east-1")
-            .accessKey(ACCESS_KEY)
-            .secretKey(SECRET)
-            .baseUrlFactory((_, _) -> "http://127.0.0.1:" + port + "/")
-            .build();
-    await()
-        .atMost(Duration.ofMinutes(2))
-        .failFast(() -> !process.isAlive())
-        .ignoreExceptions()
-        .until(() -> {
-          client.path(BUCKET).method(HttpMethod.PUT).response();
-          return client
-              .path(BUCKET, "ready")
-              .method(HttpMethod.PUT)
-              .header("Content-Type", "text/plain")
-              .requestBody(new byte[65_536])
-              .response()
-              .isOk();
-        });
+    try (S3Client client =
+        S3Client.builder()
+            .endpointOverride(URI.create("http://127.0.0.1:" + port))
+            .region(Region.US_EAST_1)
+            .credentialsProvider(() -> AwsBasicCredentials.create(ACCESS_KEY, SECRET))
+            .defaultsMode(DefaultsMode.LEGACY)
+            .forcePathStyle(true)
+            .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+            .build()) {
+      ConditionFactory ready =
+          await()
+              .atMost(Duration.ofMinutes(2))
+              .failFast(() -> !process.isAlive())
+              .ignoreExceptions();
+      ready.until(() -> client.createBucket(bucket -> bucket.bucket(BUCKET)) != null);
+      RequestBody body = RequestBody.fromBytes(new byte[65_536]);
+      ready.until(() -> client.putObject(put -> put.bucket(BUCKET).key("ready"), body) != null);
+    }
   }
 
   int port() {

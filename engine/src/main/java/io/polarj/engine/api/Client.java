@@ -7,6 +7,11 @@ public interface Client {
   /** The statement in progress, or null. */
   String currentStatement();
 
+  /** The kind of the statement in progress, such as DROP TABLE; empty if it is unknown. */
+  default String statementKind() {
+    return "";
+  }
+
   /** Reports what the statement waits for, for the process list. Null ends the wait. */
   default void waitState(String state) {}
 

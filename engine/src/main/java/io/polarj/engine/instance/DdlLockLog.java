@@ -6,6 +6,7 @@ import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.lock.DdlLock;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.Mtr;
+import io.polarj.platform.FormatLevel;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -29,17 +30,19 @@ final class DdlLockLog {
   }
 
   /** Logs a new lock and returns its id. */
-  long acquire(Set<ObjectName> names) {
+  long acquire(Set<ObjectName> names, String statement) {
+    String recorded = kernel.formatLevel().atLeast(FormatLevel.V0_3) ? statement : "";
     long[] id = new long[1];
     update(locks -> {
       id[0] = kernel.newestLsn();
-      locks.put(id[0], new DdlLock(id[0], names, false));
+      locks.put(id[0], new DdlLock(id[0], names, false, recorded));
     });
     return id[0];
   }
 
   void preempt(long id) {
-    update(locks -> locks.put(id, new DdlLock(id, locks.get(id).names(), true)));
+    update(locks ->
+        locks.put(id, new DdlLock(id, locks.get(id).names(), true, locks.get(id).statement())));
   }
 
   void release(Collection<Long> ids) {

@@ -127,7 +127,7 @@ final class DdlStatement implements AutoCloseable {
     if (missing.isEmpty()) {
       return;
     }
-    long id = services.log.acquire(missing);
+    long id = services.log.acquire(missing, client() == null ? "" : client().statementKind());
     loggedLocks.add(id);
     owner.waitState("Waiting for table metadata lock on replicas");
     try {

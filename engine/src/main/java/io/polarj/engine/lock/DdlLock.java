@@ -21,10 +21,15 @@ import java.util.TreeSet;
  * @param id unique in the log
  * @param names tables, or schemas with all their tables
  * @param preempt whether replicas must abort the transactions that still use these names
+ * @param statement the kind of statement, such as DROP TABLE; empty if it is not recorded
  */
-public record DdlLock(long id, Set<ObjectName> names, boolean preempt) {
+public record DdlLock(long id, Set<ObjectName> names, boolean preempt, String statement) {
   public DdlLock {
     names = Set.copyOf(names);
+  }
+
+  public DdlLock(long id, Set<ObjectName> names, boolean preempt) {
+    this(id, names, preempt, "");
   }
 
   boolean covers(ObjectName table) {
@@ -45,6 +50,11 @@ public record DdlLock(long id, Set<ObjectName> names, boolean preempt) {
           out.writeUTF(name.table());
         }
       }
+      if (locks.stream().anyMatch(lock -> !lock.statement.isEmpty())) {
+        for (DdlLock lock : locks) {
+          out.writeUTF(lock.statement);
+        }
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -62,6 +72,10 @@ public record DdlLock(long id, Set<ObjectName> names, boolean preempt) {
           names.add(new ObjectName(in.readUTF(), in.readUTF()));
         }
         locks.add(new DdlLock(id, names, preempt));
+      }
+      for (int i = 0; i < locks.size() && in.available() > 0; i++) {
+        DdlLock lock = locks.get(i);
+        locks.set(i, new DdlLock(lock.id, lock.names, lock.preempt, in.readUTF()));
       }
       return locks;
     } catch (IOException e) {

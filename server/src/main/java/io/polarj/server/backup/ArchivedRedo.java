@@ -5,6 +5,7 @@ import io.polarj.engine.redo.RedoGroup;
 import io.polarj.engine.redo.Timelines;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads the archived redo of one history in order, from an LSN to its head. One thread. */
@@ -14,6 +15,7 @@ final class ArchivedRedo {
   private final ArrayDeque<Segment> chain = new ArrayDeque<>();
   private final ArrayDeque<RedoGroup> groups = new ArrayDeque<>();
   private final Optional<Segment> missing;
+  private final ReadAhead contents;
   private long lsn;
 
   ArchivedRedo(Inventory inventory, TimelineHead head, long fromLsn) {
@@ -35,6 +37,7 @@ final class ArchivedRedo {
       chain.add(segment);
       covered = end;
     }
+    contents = new ReadAhead(repository, List.copyOf(chain).stream().map(Segment::key).iterator());
     missing =
         covered >= head.endLsn()
             ? Optional.empty()
@@ -53,7 +56,12 @@ final class ArchivedRedo {
     return 0;
   }
 
-  /** The error for the first range that no segment covers. */
+  /** The first range that no segment covers. */
+  Optional<Segment> missing() {
+    return missing;
+  }
+
+  /** The error for the missing range. */
   Optional<DamagedObjectException> gap() {
     return missing.map(range ->
         new DamagedObjectException(
@@ -68,7 +76,7 @@ final class ArchivedRedo {
     while (groups.isEmpty() && !chain.isEmpty()) {
       Segment segment = chain.remove();
       long end = usableEnd(segment);
-      RedoGroup.split(segment.startLsn(), repository.read(segment.key())).stream()
+      RedoGroup.split(segment.startLsn(), contents.next()).stream()
           .filter(group -> group.startLsn() >= lsn && group.endLsn() <= end)
           .forEach(groups::add);
       lsn = end;

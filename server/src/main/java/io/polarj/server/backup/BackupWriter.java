@@ -50,8 +50,9 @@ public final class BackupWriter {
    *
    * @param bytesPerSecond the limit for reading the snapshot, or 0
    * @param checkReused whether existing blocks are read back, and replaced if they are damaged
+   * @param init whether the archive's target may be created again after it was emptied
    */
-  public record Options(long bytesPerSecond, boolean checkReused) {}
+  public record Options(long bytesPerSecond, boolean checkReused, boolean init) {}
 
   public BackupWriter(
       Repository repository, FileSystem snapshot, Options options, Consumer<String> output) {
@@ -68,6 +69,9 @@ public final class BackupWriter {
       throw new IOException("the cluster has no complete database yet; wait until it is ready");
     }
     Checkpoint checkpoint = CheckpointFile.read(snapshot);
+    if (!options.init()) {
+      ArchiveTarget.requirePresentIfRecorded(repository, snapshot);
+    }
     repository.claim(checkpoint);
     try (RepositoryLock lock = RepositoryLock.acquire(repository, "backup")) {
       listed.addAll(repository.store().list(Repository.BLOCKS));
@@ -112,6 +116,7 @@ public final class BackupWriter {
     Queue<Extent> extents = new ConcurrentLinkedQueue<>();
     Workers.forEach(
         pageCounts.keySet(),
+        Workers.VOLUME_COPIES,
         pageId -> {
           lock.renew();
           pace((long) pageCounts.get(pageId) * PageLayout.PAGE_BYTES);
@@ -146,19 +151,11 @@ public final class BackupWriter {
     }
     if (previous != null && !reusable(hash)) {
       Optional<byte[]> delta = readBack(previous.base()).map(base -> Extent.xor(pages, base));
-      if (delta.isPresent() && nonZeroBytes(delta.get()) < nonZeroBytes(pages) / 4) {
+      if (delta.isPresent() && Extent.nonZeroBytes(delta.get()) < Extent.nonZeroBytes(pages) / 4) {
         return new Extent(pageId, hash, previous.base(), store(delta.get()));
       }
     }
     return new Extent(pageId, hash, store(hash, pages), null);
-  }
-
-  private static int nonZeroBytes(byte[] bytes) {
-    int count = 0;
-    for (byte value : bytes) {
-      count += value == 0 ? 0 : 1;
-    }
-    return count;
   }
 
   /** Blocks end at fixed LSN boundaries, so backups with overlapping redo share them. */

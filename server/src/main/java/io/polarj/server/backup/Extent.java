@@ -23,6 +23,14 @@ record Extent(long firstPageId, String hash, String base, String delta) {
     return delta == null ? pages : xor(repository.readBlock(delta), pages);
   }
 
+  static int nonZeroBytes(byte[] bytes) {
+    int count = 0;
+    for (byte value : bytes) {
+      count += value == 0 ? 0 : 1;
+    }
+    return count;
+  }
+
   /** The result has the length of {@code bytes}. */
   static byte[] xor(byte[] bytes, byte[] base) {
     byte[] result = bytes.clone();

@@ -1,5 +1,6 @@
 package io.polarj.server.backup;
 
+import io.polarj.engine.redo.RedoGroup;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -7,11 +8,15 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The backups, timelines and redo segments in a repository at one moment. */
 public final class Inventory {
+  private static final int SEGMENTS_SEARCHED_FOR_TIME = 16;
+
   private final Repository repository;
   private final List<String> damage = new ArrayList<>();
   private final List<Manifest> backups;
@@ -20,7 +25,7 @@ public final class Inventory {
   private final List<Segment> segments;
   private final Map<Long, TimelineHead> heads = new LinkedHashMap<>();
 
-  /** An unbroken range of restorable points that ends at the head of a timeline. */
+  /** An unbroken range of restorable points in the history of a timeline. */
   public record Window(String timeline, long fromMillis, long fromLsn, long toMillis, long toLsn) {}
 
   public Inventory(Repository repository) throws IOException {
@@ -28,10 +33,10 @@ public final class Inventory {
   }
 
   /**
-   * Takes each timeline's range from its head, and so does not notice a lost segment. Servers use
-   * it, because a busy database adds a segment every second and the listing can exhaust a heap.
+   * Merges adjacent segments, so it takes little memory but cannot be used to read redo. Servers
+   * use it.
    */
-  public static Inventory withoutSegments(Repository repository) throws IOException {
+  public static Inventory ofRanges(Repository repository) throws IOException {
     return new Inventory(repository, false);
   }
 
@@ -42,7 +47,7 @@ public final class Inventory {
     timelineKeys = TimelineHead.keys(repository);
     archives = readAll(timelineKeys, TimelineHead.class);
     // Listed after the heads, because a running archiver writes them in the opposite order.
-    segments = listSegments ? Segment.list(repository) : ranges(archives);
+    segments = listSegments ? Segment.list(repository) : Segment.ranges(repository);
     Set<Long> known = new HashSet<>();
     Stream.concat(archives.stream(), backups.stream().map(TimelineHead::of))
         .forEach(head -> {
@@ -63,18 +68,12 @@ public final class Inventory {
     }
   }
 
-  private static List<Segment> ranges(List<TimelineHead> archives) {
-    return archives.stream()
-        .map(head -> new Segment(head.id(), head.startLsn(), head.endLsn()))
-        .sorted(Comparator.comparingLong(Segment::startLsn))
-        .toList();
-  }
-
   private <T> List<T> readAll(List<String> keys, Class<T> type) throws IOException {
     List<T> values = new ArrayList<>();
+    ReadAhead objects = new ReadAhead(repository, keys.iterator());
     for (String key : keys) {
       try {
-        values.add(repository.readJson(key, type));
+        values.add(repository.parseJson(key, objects.next(), type));
       } catch (DamagedObjectException e) {
         damage.add(e.getMessage());
       }
@@ -133,21 +132,89 @@ public final class Inventory {
     return backups.stream().filter(backup -> head.includes(TimelineHead.of(backup))).toList();
   }
 
-  public List<Window> windows() {
+  /** The damage, and the gaps that keep the end of a history from being restored. */
+  public List<String> problems() {
+    List<String> problems = new ArrayList<>(damage);
+    for (TimelineHead head : leaves()) {
+      afterNewestBackup(head)
+          .flatMap(ArchivedRedo::gap)
+          .ifPresent(gap -> problems.add(gap.getMessage()));
+    }
+    return problems;
+  }
+
+  /** Empty if the head's history has no backup. */
+  Optional<ArchivedRedo> afterNewestBackup(TimelineHead head) {
+    return backupsOf(head).reversed().stream()
+        .findFirst()
+        .map(newest -> new ArchivedRedo(this, head, newest.endLsn()));
+  }
+
+  /**
+   * Each window begins at a backup, and ends at the next gap or at the head. A backup that no redo
+   * continues has none, unless it is the head.
+   */
+  public List<Window> windows() throws IOException {
     List<Window> windows = new ArrayList<>();
     for (TimelineHead head : leaves()) {
-      backupsOf(head).stream()
-          .filter(backup -> new ArchivedRedo(this, head, backup.endLsn()).gap().isEmpty())
-          .findFirst()
-          .ifPresent(first ->
-              windows.add(
-                  new Window(
-                      head.name(),
-                      first.millis(),
-                      first.endLsn(),
-                      Math.max(first.millis(), head.endMillis()),
-                      head.endLsn())));
+      long covered = 0;
+      for (Manifest backup : backupsOf(head)) {
+        if (backup.endLsn() <= covered) {
+          continue;
+        }
+        Optional<Segment> gap = new ArchivedRedo(this, head, backup.endLsn()).missing();
+        covered = gap.map(Segment::startLsn).orElse(head.endLsn());
+        if (gap.isEmpty() || covered > backup.endLsn()) {
+          long toMillis = gap.isEmpty() ? head.endMillis() : timeBefore(head, covered);
+          windows.add(
+              new Window(
+                  head.name(),
+                  backup.millis(),
+                  backup.endLsn(),
+                  Math.max(backup.millis(), toMillis),
+                  covered));
+        }
+      }
     }
     return windows;
+  }
+
+  /**
+   * The last time that is known to be complete before a gap, or 0. Further commits may share the
+   * millisecond of the last archived one.
+   */
+  private long timeBefore(TimelineHead head, long gapLsn) throws IOException {
+    TreeMap<Long, Segment> last = new TreeMap<>();
+    Segment.forEach(
+        repository,
+        segment -> {
+          if (segment.endLsn() <= gapLsn
+              && head.timelines().contains(segment.timeline(), segment.endLsn())) {
+            last.put(segment.endLsn(), segment);
+            if (last.size() > SEGMENTS_SEARCHED_FOR_TIME) {
+              last.pollFirstEntry();
+            }
+          }
+        });
+    for (Segment segment : last.reversed().values()) {
+      long millis = newestTime(segment);
+      if (millis != 0) {
+        return millis - 1;
+      }
+    }
+    return 0;
+  }
+
+  private long newestTime(Segment segment) throws IOException {
+    try {
+      return RedoGroup.split(segment.startLsn(), repository.read(segment.key())).stream()
+          .flatMap(group -> LogicalRecord.of(group).stream())
+          .mapToLong(LogicalRecord::millis)
+          .max()
+          .orElse(0);
+    } catch (DamagedObjectException e) {
+      damage.add(e.getMessage());
+      return 0;
+    }
   }
 }

@@ -10,6 +10,7 @@ import io.polarj.pfs.file.FileSystem;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -52,17 +53,21 @@ final class RedoArchive {
     return gapEndLsn;
   }
 
+  long nanosSinceResponse() {
+    return repository.nanosSinceResponse();
+  }
+
   /** Archives every commit that was acknowledged before the call. */
   void catchUp() throws IOException {
     long millis = System.currentTimeMillis();
     long durableLsn = kernel.durableLsn();
-    if (head == null || !readable(archivedLsn)) {
+    if (head == null || !readable(archivedLsn) || !targetHasHead()) {
       locate();
     }
-    long end = appendSegment(durableLsn);
+    long end = writeSegment(archivedLsn, durableLsn);
     while (end > archivedLsn && end < durableLsn) {
       advanceHead(end, 0);
-      end = appendSegment(durableLsn);
+      end = writeSegment(archivedLsn, durableLsn);
     }
     advanceHead(end, millis);
     if (gapEndLsn != 0 && newestBackupLsn() >= gapEndLsn) {
@@ -70,21 +75,66 @@ final class RedoArchive {
     }
   }
 
-  /** Returns the segment's end. Writes nothing if no whole group lies before the durable LSN. */
-  private long appendSegment(long durableLsn) throws IOException {
-    if (archivedLsn >= durableLsn) {
-      return archivedLsn;
+  /** False if the target was emptied or replaced by an older copy, or a write's reply was lost. */
+  private boolean targetHasHead() throws IOException {
+    try {
+      return repository.readJson(head.key(), TimelineHead.class).endLsn() == head.endLsn();
+    } catch (DamagedObjectException e) {
+      LOG.debug("the archive's head is gone", e);
+      return false;
+    }
+  }
+
+  /**
+   * Lists the segments after the newest backup. It uploads missing ones again if the volume still
+   * has their redo, and otherwise reports a gap.
+   */
+  void audit() throws IOException {
+    audit(head);
+  }
+
+  private void audit(TimelineHead upTo) throws IOException {
+    Optional<Segment> missing;
+    do {
+      missing =
+          Inventory.ofRanges(repository).afterNewestBackup(upTo).flatMap(ArchivedRedo::missing);
+    } while (missing.isPresent() && refill(missing.get()));
+    long previous = gapEndLsn;
+    gapEndLsn = missing.map(Segment::endLsn).orElse(0L);
+    if (gapEndLsn != 0 && gapEndLsn != previous) {
+      LOG.error(
+          "the redo archive has a gap before LSN {}; later points need a new backup", gapEndLsn);
+    }
+  }
+
+  /** Returns whether it uploaded anything. */
+  private boolean refill(Segment gap) throws IOException {
+    long lsn = gap.startLsn();
+    while (lsn < gap.endLsn() && readable(lsn)) {
+      long end = writeSegment(lsn, gap.endLsn());
+      if (end == lsn) {
+        break;
+      }
+      lsn = end;
+    }
+    return lsn > gap.startLsn();
+  }
+
+  /** Returns the segment's end. Writes nothing if no whole group lies before the limit. */
+  private long writeSegment(long fromLsn, long limitLsn) throws IOException {
+    if (fromLsn >= limitLsn) {
+      return fromLsn;
     }
     long limit =
         kernel.timelines().entries().stream()
             .mapToLong(Timelines.Timeline::forkLsn)
-            .filter(fork -> fork > archivedLsn)
-            .reduce(durableLsn, Math::min);
+            .filter(fork -> fork > fromLsn)
+            .reduce(limitLsn, Math::min);
     ByteArrayOutputStream groups = new ByteArrayOutputStream();
-    long end = read(archivedLsn, limit, SEGMENT_BYTES, groups);
-    if (end > archivedLsn) {
-      long timeline = kernel.timelines().idAt(archivedLsn + 1);
-      repository.write(new Segment(timeline, archivedLsn, end).key(), groups.toByteArray());
+    long end = read(fromLsn, limit, SEGMENT_BYTES, groups);
+    if (end > fromLsn) {
+      long timeline = kernel.timelines().idAt(fromLsn + 1);
+      repository.write(new Segment(timeline, fromLsn, end).key(), groups.toByteArray());
     }
     return end;
   }
@@ -99,8 +149,9 @@ final class RedoArchive {
 
   /** Starts at the archive's end, or else at the earliest later point whose redo still exists. */
   private void locate() throws IOException {
-    repository.claim(kernel.checkpoint());
-    Inventory inventory = Inventory.withoutSegments(repository);
+    head = null; // If a step fails, the next pass begins here again.
+    ArchiveTarget.claim(repository, kernel.checkpoint(), volume);
+    Inventory inventory = Inventory.ofRanges(repository);
     long archiveEnd = ownEnds(inventory.archives().stream()).max().orElse(0);
     TreeSet<Long> starts =
         new TreeSet<>(List.of(archiveEnd, kernel.recoveredLsn(), kernel.checkpointLsn()));
@@ -110,23 +161,13 @@ final class RedoArchive {
         TimelineHead first =
             new TimelineHead(kernel.timelines(), RedoFormat.VERSION, start, start, startMillis, 0);
         repository.writeJson(first.key(), first);
+        audit(first);
         head = first;
         archivedLsn = start;
-        checkContinuity(inventory);
         return;
       }
     }
     throw new IOException("the redo after LSN " + archiveEnd + " cannot be read");
-  }
-
-  private void checkContinuity(Inventory inventory) {
-    List<Manifest> backups = inventory.backupsOf(head);
-    if (!backups.isEmpty()
-        && new ArchivedRedo(inventory, head, backups.getLast().endLsn()).gap().isPresent()) {
-      gapEndLsn = head.startLsn();
-      LOG.error(
-          "the redo archive has a gap before LSN {}; later points need a new backup", gapEndLsn);
-    }
   }
 
   private LongStream ownEnds(Stream<TimelineHead> heads) {

@@ -24,17 +24,25 @@ public final class RedoArchiver {
   private static final Logger LOG = LoggerFactory.getLogger(RedoArchiver.class);
   private static final Duration FINAL_PASS_LIMIT = Duration.ofSeconds(10);
   private static final int IDLE_INTERVALS = 10;
+  private static final long STALL_SECONDS = 10;
+  private static final long AUDIT_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(10);
   private static final int MAX_STATUS_CHARS = 400;
 
   private final Kernel kernel;
+  private final ObjectStore store;
   private final RedoArchive archive;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("redo-archiver").factory());
   private volatile String error = "";
   private int idleIntervals;
+  private long auditNanos = System.nanoTime();
 
-  private RedoArchiver(Kernel kernel, RedoArchive archive, Duration interval) {
+  /** The start of the pass in flight, or null. */
+  private volatile Long passStartNanos;
+
+  private RedoArchiver(Kernel kernel, ObjectStore store, RedoArchive archive, Duration interval) {
+    this.store = store;
     this.kernel = kernel;
     this.archive = archive;
     var _ =
@@ -56,6 +64,7 @@ public final class RedoArchiver {
         .map(store ->
             new RedoArchiver(
                 kernel,
+                store,
                 new RedoArchive(kernel, volume, new Repository(store), maxHeldBytes),
                 settings.get(Keys.BACKUP_ARCHIVE_INTERVAL)));
   }
@@ -69,8 +78,16 @@ public final class RedoArchiver {
   }
 
   private void catchUp() {
+    passStartNanos = System.nanoTime();
     try {
       archive.catchUp();
+      if (System.nanoTime() - auditNanos > AUDIT_INTERVAL_NANOS) {
+        archive.audit();
+        auditNanos = System.nanoTime();
+      }
+      if (!error.isEmpty()) {
+        LOG.info("archiving redo has resumed");
+      }
       error = "";
     } catch (IOException | RuntimeException | LinkageError e) {
       // A LinkageError means that the native compression library cannot be loaded.
@@ -78,8 +95,34 @@ public final class RedoArchiver {
       if (error.isEmpty() && !thread.isShutdown()) {
         LOG.error("archiving redo failed and will be retried: {}", reason);
       }
-      error = reason.substring(0, Math.min(reason.length(), MAX_STATUS_CHARS));
+      error = reason;
+    } finally {
+      passStartNanos = null;
     }
+  }
+
+  /**
+   * Why the archive is behind or incomplete. A hanging request counts, although it has no error.
+   */
+  private Optional<String> problem() {
+    if (!error.isEmpty()) {
+      return Optional.of(error);
+    }
+    Long start = passStartNanos;
+    long silentSeconds =
+        start == null
+            ? 0
+            : TimeUnit.NANOSECONDS.toSeconds(
+                Math.min(System.nanoTime() - start, archive.nanosSinceResponse()));
+    if (silentSeconds >= STALL_SECONDS) {
+      return store
+          .retriedError()
+          .or(() ->
+              Optional.of(store.location() + " has not responded for " + silentSeconds + " s"));
+    }
+    return archive.gapEndLsn() == 0
+        ? Optional.empty()
+        : Optional.of("gap before LSN " + archive.gapEndLsn() + "; create a new backup");
   }
 
   private long lagBytes() {
@@ -90,12 +133,9 @@ public final class RedoArchiver {
   public Map<String, String> details() {
     Map<String, String> details = new TreeMap<>();
     details.put("archived_lsn", String.valueOf(archive.archivedLsn()));
-    if (!error.isEmpty()) {
-      details.put("archive_error", error);
-    } else if (archive.gapEndLsn() != 0) {
-      details.put(
-          "archive_error", "gap before LSN " + archive.gapEndLsn() + "; create a new backup");
-    }
+    problem()
+        .map(text -> text.substring(0, Math.min(text.length(), MAX_STATUS_CHARS)))
+        .ifPresent(text -> details.put("archive_error", text));
     return details;
   }
 
@@ -119,5 +159,6 @@ public final class RedoArchiver {
   public void stop() {
     thread.shutdown();
     archive.detach();
+    store.close();
   }
 }

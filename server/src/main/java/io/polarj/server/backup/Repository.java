@@ -15,6 +15,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * The compressed and checksummed objects of one database in a backup target. An object is the bytes
@@ -23,13 +24,14 @@ import java.util.UUID;
  */
 public final class Repository {
   static final String BLOCKS = "blocks/";
-  private static final String IDENTITY = "polarj-repository";
+  private static final String IDENTITY = ObjectStore.MARKER;
   private static final byte[] MAGIC = {'P', 'J', 'B', 1};
   private static final int HEADER_BYTES = MAGIC.length + 32;
   private static final int COMPRESSION_LEVEL = 1;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final ObjectStore store;
+  private volatile long responseNanos = System.nanoTime();
 
   record Identity(UUID database) {}
 
@@ -76,6 +78,20 @@ public final class Repository {
     readJson(IDENTITY, Identity.class);
   }
 
+  /** The time since a write or a listing last made progress. */
+  long nanosSinceResponse() {
+    return System.nanoTime() - responseNanos;
+  }
+
+  void forEachKey(String prefix, Consumer<String> visitor) throws IOException {
+    store.forEachKey(
+        prefix,
+        key -> {
+          responseNanos = System.nanoTime();
+          visitor.accept(key);
+        });
+  }
+
   static String blockKey(String hash) {
     return BLOCKS + hash.substring(0, 2) + "/" + hash;
   }
@@ -98,6 +114,7 @@ public final class Repository {
             .put(frame)
             .array();
     store.put(key, object);
+    responseNanos = System.nanoTime();
     return object.length;
   }
 
@@ -126,8 +143,12 @@ public final class Repository {
   }
 
   <T> T readJson(String key, Class<T> type) throws IOException {
+    return parseJson(key, read(key), type);
+  }
+
+  <T> T parseJson(String key, byte[] content, Class<T> type) throws IOException {
     try {
-      return JSON.readValue(read(key), type);
+      return JSON.readValue(content, type);
     } catch (JacksonException e) {
       throw new IOException(
           "cannot parse %s/%s: %s".formatted(location(), key, e.getOriginalMessage()), e);

@@ -1,6 +1,7 @@
 package io.polarj.server.backup;
 
 import io.polarj.engine.redo.RedoGroup;
+import io.polarj.engine.replay.LogSummary;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -156,7 +157,7 @@ public final class RestorePlan {
   /** Stops after the last timed record: untimed redo after it may belong to a later statement. */
   private long lsnAt(long millis) throws IOException {
     long lsn = backup.endLsn();
-    ArchivedRedo redo = redo();
+    ArchivedRedo redo = redoFrom(lsn);
     if (millis == backup.millis() && redo.gap().isPresent()) {
       return lsn; // A backup's own time needs no archive.
     }
@@ -184,8 +185,13 @@ public final class RestorePlan {
     return stopLsn;
   }
 
-  /** The archived redo after the backup. */
-  ArchivedRedo redo() {
-    return new ArchivedRedo(inventory, head, backup.endLsn());
+  /** Whether that log is a prefix of the one to restore. */
+  boolean passesThrough(LogSummary log) {
+    return log.endLsn() <= stopLsn
+        && head.timelines().contains(log.timelines().idAt(log.endLsn()), log.endLsn());
+  }
+
+  ArchivedRedo redoFrom(long lsn) {
+    return new ArchivedRedo(inventory, head, lsn);
   }
 }

@@ -77,7 +77,7 @@ public final class RestoredDatabase {
       Path partial = PrivateFiles.createDirectories(data.resolve(PARTIAL));
       LogSummary end;
       try (FileSystem files = new LocalFileSystem(partial, false)) {
-        end = Restore.run(plan, files, output);
+        end = new Restore(plan, files, output).run();
         if (Files.notExists(data.resolve(Settings.FILE))) {
           PrivateFiles.write(
               data.resolve(Settings.FILE),
@@ -124,7 +124,8 @@ public final class RestoredDatabase {
     try (FileSystem files = open()) {
       Map<String, Long> sizes = sizes(files);
       Progress progress = new Progress("from the restored database", totalBytes(sizes), output);
-      Workers.forEach(sizes.keySet(), path -> copy(files, volume, path, progress));
+      Workers.forEach(
+          sizes.keySet(), Workers.VOLUME_COPIES, path -> copy(files, volume, path, progress));
     }
     PrivateFiles.rename(data.resolve(READY), data.resolve(IMPORTED));
     Directories.delete(data.resolve(IMPORTED));

@@ -42,9 +42,9 @@ public record Retention(int count, long sinceMillis) {
               lock.renew();
               repository.store().delete(key);
             };
-        Workers.forEach(expired, delete);
+        Workers.forEach(expired, Workers.TRANSFERS, delete);
         for (List<String> keys : unused) {
-          Workers.forEach(keys, delete);
+          Workers.forEach(keys, Workers.TRANSFERS, delete);
         }
         repository.store().removePartialWrites();
       }
@@ -80,6 +80,7 @@ public record Retention(int count, long sinceMillis) {
       throws IOException {
     Workers.forEach(
         repository.readJson(manifest, Manifest.class).blockKeys(repository),
+        Workers.TRANSFERS,
         key -> {
           lock.renew();
           try {

@@ -14,8 +14,10 @@ import java.util.Set;
  * A DDL statement in the archive, as its exclusive metadata locks describe it.
  *
  * @param lsnBefore the restore point just before the statement took those locks
+ * @param statement its kind, such as DROP TABLE; empty if the redo does not record it
  */
-public record SchemaChange(String timeline, long millis, long lsnBefore, List<String> objects) {
+public record SchemaChange(
+    String timeline, long millis, long lsnBefore, List<String> objects, String statement) {
   /** Reads the redo of every restorable window. */
   public static List<SchemaChange> find(Inventory inventory) throws IOException {
     List<SchemaChange> changes = new ArrayList<>();
@@ -24,7 +26,9 @@ public record SchemaChange(String timeline, long millis, long lsnBefore, List<St
       ArchivedRedo redo = new ArchivedRedo(inventory, head, window.fromLsn());
       Set<Long> reported = new HashSet<>();
       List<DdlLock> held = List.of();
-      for (RedoGroup group; (group = redo.next()) != null; ) {
+      for (long lsn = window.fromLsn(); lsn < window.toLsn(); ) {
+        RedoGroup group = redo.next();
+        lsn = group.endLsn();
         for (LogicalRecord record : LogicalRecord.of(group)) {
           if (record.type() == LogicalType.DDL_LOCKS) {
             held = record.ddlLocks();
@@ -47,6 +51,7 @@ public record SchemaChange(String timeline, long millis, long lsnBefore, List<St
         head.name(),
         millis,
         lock.id(),
-        lock.names().stream().map(ObjectName::toString).sorted().toList());
+        lock.names().stream().map(ObjectName::toString).sorted().toList(),
+        lock.statement());
   }
 }

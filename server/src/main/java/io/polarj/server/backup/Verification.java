@@ -16,7 +16,7 @@ public final class Verification {
   /** Returns one message for each damaged or missing object. */
   public static List<String> run(Inventory inventory, Consumer<String> output) throws IOException {
     Repository repository = inventory.repository();
-    Queue<String> findings = new ConcurrentLinkedQueue<>(inventory.damage());
+    Queue<String> findings = new ConcurrentLinkedQueue<>(inventory.problems());
     if (inventory.backups().isEmpty()) {
       findings.add(
           "there is no complete backup: no valid manifest in "
@@ -39,6 +39,7 @@ public final class Verification {
     Progress progress = new Progress("verifying objects", users.size(), Long::toString, output);
     Workers.forEach(
         users.keySet(),
+        Workers.TRANSFERS,
         key -> {
           try {
             repository.read(key);
@@ -59,12 +60,6 @@ public final class Verification {
         new ArchivedRedo(inventory, head, Math.max(head.startLsn(), backups.getFirst().endLsn()))
             .gap()
             .ifPresent(report);
-      }
-    }
-    for (TimelineHead head : inventory.leaves()) {
-      List<Manifest> backups = inventory.backupsOf(head);
-      if (!backups.isEmpty()) {
-        new ArchivedRedo(inventory, head, backups.getLast().endLsn()).gap().ifPresent(report);
       }
     }
   }

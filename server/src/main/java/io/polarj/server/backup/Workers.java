@@ -13,7 +13,11 @@ import java.util.stream.IntStream;
 
 /** Overlaps the latency of a few transfers. */
 final class Workers {
-  private static final int THREADS = 4;
+  /** Concurrent requests to a target. Each holds up to a few MiB. */
+  static final int TRANSFERS = 16;
+
+  /** Concurrent copies from or to a volume, which competes with commits. */
+  static final int VOLUME_COPIES = 4;
 
   interface Task<T> {
     void run(T item) throws IOException;
@@ -22,7 +26,7 @@ final class Workers {
   private Workers() {}
 
   /** After a failure, lets the running tasks finish, skips the others and throws. */
-  static <T> void forEach(Collection<T> items, Task<T> task) throws IOException {
+  static <T> void forEach(Collection<T> items, int count, Task<T> task) throws IOException {
     Queue<T> queue = new ConcurrentLinkedQueue<>(items);
     Callable<Void> worker =
         () -> {
@@ -39,7 +43,7 @@ final class Workers {
     try (ExecutorService threads =
         Executors.newThreadPerTaskExecutor(
             Thread.ofPlatform().daemon().name("backup-", 1).factory())) {
-      results = IntStream.range(0, THREADS).mapToObj(_ -> threads.submit(worker)).toList();
+      results = IntStream.range(0, count).mapToObj(_ -> threads.submit(worker)).toList();
     }
     for (Future<Void> result : results) {
       if (result.state() == Future.State.FAILED) {

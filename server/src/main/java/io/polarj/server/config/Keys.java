@@ -306,6 +306,18 @@ public final class Keys {
           text("a secret key"),
           "",
           "Secret of backup.s3.access.key. If both are empty, AWS_SECRET_ACCESS_KEY is used.");
+  public static final Setting<String> BACKUP_S3_CREDENTIALS_COMMAND =
+      declare(
+          "backup.s3.credentials.command",
+          text("a shell command"),
+          "",
+          "Prints temporary credentials in the JSON form of AWS's credential_process. It runs again before they expire.");
+  public static final Setting<String> BACKUP_S3_CA =
+      declare(
+          "backup.s3.ca",
+          inputFile(),
+          "",
+          "PEM file with the CA of the S3 server. If empty, AWS_CA_BUNDLE or the JDK's trust store is used.");
 
   // Volume and disks
 

@@ -6,6 +6,7 @@ import io.polarj.server.backup.store.ObjectStore;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 
@@ -14,6 +15,8 @@ import java.util.List;
  */
 record BackupListing(
     String target, List<Backup> backups, List<Inventory.Window> windows, List<String> problems) {
+  private static final Duration RETRY_LIMIT = Duration.ofSeconds(5);
+
   record Backup(String id, long millis, long endLsn, long dataBytes, long storedBytes) {}
 
   static BackupListing read(Settings settings) {
@@ -22,12 +25,12 @@ record BackupListing(
     if (target.isEmpty()) {
       return empty;
     }
-    try {
-      Repository repository = new Repository(ObjectStore.open(target, settings));
+    try (ObjectStore store = ObjectStore.open(target, settings, RETRY_LIMIT)) {
+      Repository repository = new Repository(store);
       if (!repository.exists()) {
         return empty;
       }
-      Inventory inventory = Inventory.withoutSegments(repository);
+      Inventory inventory = Inventory.ofRanges(repository);
       return new BackupListing(
           target,
           inventory.backups().stream()
@@ -41,7 +44,7 @@ record BackupListing(
               .sorted(Comparator.comparingLong(Backup::millis).reversed())
               .toList(),
           inventory.windows(),
-          inventory.damage());
+          inventory.problems());
     } catch (IOException | StartException e) {
       return new BackupListing(
           target, List.of(), List.of(), List.of("Cannot list the backups: " + e.getMessage()));

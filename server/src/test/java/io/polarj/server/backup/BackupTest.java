@@ -7,18 +7,23 @@ import static org.awaitility.Awaitility.await;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.server.backup.store.MissingTargetException;
 import io.polarj.server.backup.store.ObjectStore;
+import io.polarj.server.config.Directories;
 import io.polarj.server.config.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,8 +55,8 @@ class BackupTest {
     }
 
     @Override
-    public List<String> list(String prefix) throws IOException {
-      return store.list(prefix);
+    public void forEachKey(String prefix, Consumer<String> visitor) throws IOException {
+      store.forEachKey(prefix, visitor);
     }
 
     @Override
@@ -237,6 +242,133 @@ class BackupTest {
   }
 
   @Test
+  void aTargetThatIsNotMountedIsNeverCreatedAgain() throws IOException {
+    database.backUp(repository);
+    RedoArchive archive = database.archive(repository, AMPLE);
+    archive.catchUp();
+    Path away = Files.move(target, root.resolve("away"));
+    database.insert(1, 1);
+
+    assertThatThrownBy(archive::catchUp).isInstanceOf(MissingTargetException.class);
+    assertThatThrownBy(() -> database.backUp(repository)).hasMessageContaining("--init");
+    RedoArchive successor = database.archive(repository, AMPLE);
+    assertThatThrownBy(successor::catchUp).isInstanceOf(MissingTargetException.class);
+    assertThat(target).doesNotExist();
+    Files.createDirectory(target); // The target is the mount point itself.
+    assertThatThrownBy(() -> repository.write("redo/x", new byte[1]))
+        .isInstanceOf(MissingTargetException.class);
+    assertThat(target).isEmptyDirectory();
+
+    Files.move(away, target, StandardCopyOption.REPLACE_EXISTING);
+    successor.catchUp();
+    assertThat(ids(LATEST)).containsExactly(1L);
+  }
+
+  @Test
+  void anEmptiedTargetIsUsedAgainAfterABackupWithInit() throws IOException {
+    database.archive(repository, AMPLE).catchUp();
+    Directories.delete(target);
+
+    database.backUp(repository, true);
+    database.insert(1, 1);
+    database.archive(repository, AMPLE).catchUp();
+
+    assertThat(ids(LATEST)).containsExactly(1L);
+  }
+
+  @Test
+  void aLostSegmentEndsTheWindowUntilTheAuditUploadsItAgain() throws IOException {
+    database.backUp(repository);
+    RedoArchive archive = database.archive(repository, AMPLE);
+    List<Long> ends = new ArrayList<>();
+    for (int id = 0; id < 4; id++) {
+      now();
+      database.insert(id, 1);
+      archive.catchUp();
+      ends.add(archive.archivedLsn());
+    }
+    repository.store().delete(Segment.list(repository).reversed().get(1).key());
+
+    for (Inventory inventory : List.of(new Inventory(repository), Inventory.ofRanges(repository))) {
+      Inventory.Window window = inventory.windows().getLast();
+      assertThat(window.toLsn()).isEqualTo(ends.get(1));
+      assertThat(ids(new RestorePoint.Lsn(window.toLsn()))).containsExactly(0L, 1L);
+      assertThat(ids(new RestorePoint.Time(window.toMillis()))).containsExactly(0L);
+      assertThat(inventory.problems()).singleElement().asString().contains("is missing");
+    }
+
+    archive.audit();
+    assertThat(archive.gapEndLsn()).isZero();
+    assertThat(ids(LATEST)).hasSize(4);
+  }
+
+  @Test
+  void aTargetThatWentBackToAnOlderCopyIsFilledAgain() throws IOException {
+    database.backUp(repository);
+    RedoArchive archive = database.archive(repository, AMPLE);
+    archive.catchUp();
+    String head = repository.store().list(TimelineHead.PREFIX).getFirst();
+    byte[] olderHead = repository.store().get(head).orElseThrow();
+    database.insert(1, 1);
+    archive.catchUp();
+    repository.store().put(head, olderHead);
+    repository.store().delete(Segment.list(repository).getLast().key());
+
+    database.insert(2, 1);
+    archive.catchUp();
+
+    assertThat(ids(LATEST)).containsExactly(1L, 2L);
+  }
+
+  @Test
+  void anInterruptedRestoreDownloadsOnlyWhatItLacks() throws IOException {
+    database.insert(0, 4000);
+    List<Extent> extents = Contents.read(repository, database.backUp(repository)).extents();
+    RedoArchive archive = database.archive(repository, AMPLE);
+    long early = database.insert(4000, 1);
+    for (int batch = 0; batch < 3; batch++) {
+      database.insert(5000 + batch * 2500L, 2500);
+      archive.catchUp();
+    }
+    String lastBlock = Repository.blockKey(extents.getLast().base());
+    String firstBlock = Repository.blockKey(extents.getFirst().base());
+    String lastSegment = Segment.list(repository).getLast().key();
+    String firstSegment = Segment.list(repository).getFirst().key();
+    RestoredDatabase resumed = new RestoredDatabase(root.resolve("resumed"));
+    RestoredDatabase rewound = new RestoredDatabase(root.resolve("rewound"));
+
+    assertThatThrownBy(() -> restoreWithout(resumed, lastBlock)).hasMessageContaining(lastBlock);
+    assertThatThrownBy(() -> restoreWithout(resumed, firstBlock, lastSegment))
+        .hasMessageContaining(lastSegment);
+    restoreWithout(resumed, firstBlock, lastBlock, firstSegment);
+    try (LocalDatabase restored = new LocalDatabase(resumed)) {
+      assertThat(restored.ids()).hasSize(11_501);
+    }
+
+    assertThatThrownBy(() -> restoreWithout(rewound, lastSegment))
+        .hasMessageContaining(lastSegment);
+    rewound.create(plan(new RestorePoint.Lsn(early)), _ -> {});
+    try (LocalDatabase restored = new LocalDatabase(rewound)) {
+      assertThat(restored.ids()).hasSize(4001);
+    }
+  }
+
+  /** Restores the latest state while the objects cannot be read. */
+  private void restoreWithout(RestoredDatabase restored, String... keys) throws IOException {
+    RestorePlan plan = plan(LATEST);
+    for (String key : keys) {
+      Files.move(target.resolve(key), target.resolve(key + ".away"));
+    }
+    try {
+      restored.create(plan, _ -> {});
+    } finally {
+      for (String key : keys) {
+        Files.move(target.resolve(key + ".away"), target.resolve(key));
+      }
+    }
+  }
+
+  @Test
   void aRestoredDatabaseForksTheArchiveWithoutHidingTheOriginal() throws IOException {
     database.backUp(repository);
     RedoArchive archive = database.archive(repository, AMPLE);
@@ -317,7 +449,7 @@ class BackupTest {
     successor.catchUp();
     assertThat(successor.gapEndLsn()).isZero();
     assertThat(findings()).isEmpty();
-    assertThat(Inventory.withoutSegments(repository).windows())
+    assertThat(Inventory.ofRanges(repository).windows())
         .hasSize(1)
         .isEqualTo(new Inventory(repository).windows());
   }

@@ -104,9 +104,13 @@ final class LocalDatabase implements AutoCloseable {
 
   /** The files of the stopped engine stand in for a snapshot. */
   Manifest backUp(Repository repository) throws IOException {
+    return backUp(repository, false);
+  }
+
+  Manifest backUp(Repository repository, boolean init) throws IOException {
     engine.close();
     try {
-      return new BackupWriter(repository, files, new BackupWriter.Options(0, true), _ -> {})
+      return new BackupWriter(repository, files, new BackupWriter.Options(0, true, init), _ -> {})
           .write(System.currentTimeMillis(), SourceSettings.of(Settings.defaults(), 1 << 30));
     } finally {
       reopen();

@@ -37,6 +37,13 @@ public record StatementDigest(String schema, String text, StatusCounter command)
     }
   }
 
+  /** The statement's leading keywords, such as DROP TABLE; empty if it has no counter. */
+  public String kind() {
+    return command == StatusCounter.COM_OTHER
+        ? ""
+        : command.name().substring("COM_".length()).replace("_DB", "_DATABASE").replace('_', ' ');
+  }
+
   private static StatementDigest scan(String schema, String sql, Lexer lexer) {
     StringBuilder text = new StringBuilder();
     List<String> words = new ArrayList<>();

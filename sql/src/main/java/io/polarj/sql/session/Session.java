@@ -17,7 +17,9 @@ import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.account.Resource;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.monitor.SessionStatistics;
+import io.polarj.sql.monitor.StatementDigest;
 import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.SystemVariable;
@@ -377,6 +379,12 @@ public final class Session implements SessionContext, Client {
   @Override
   public long connectionId() {
     return connectionId;
+  }
+
+  @Override
+  public String statementKind() {
+    String sql = currentStatement();
+    return sql == null ? "" : StatementDigest.of(null, sql, LexerOptions.DEFAULT).kind();
   }
 
   @Override

@@ -44,13 +44,18 @@ public final class BackupCommand {
       @Option(
               names = "--quick",
               description = "Reuse the target's unchanged blocks without reading them back.")
-          boolean quick) {
+          boolean quick,
+      @Option(
+              names = "--init",
+              description = "Create the repository again in an archive target that was emptied.")
+          boolean init) {
     if (rate != 0 && rate < MIN_RATE) {
       throw new StartException("--rate must be 0 or at least 64K");
     }
     target.run(repository -> {
       Manifest backup =
-          SnapshotBackup.create(target.data(), repository, new BackupWriter.Options(rate, !quick));
+          SnapshotBackup.create(
+              target.data(), repository, new BackupWriter.Options(rate, !quick, init));
       System.out.printf(
           "backup %s is complete at LSN %d: %s of data, %s added to the target%n",
           backup.id(),
@@ -92,17 +97,19 @@ public final class BackupCommand {
             window.timeline());
       }
       if (ddl) {
-        TextTable changes = new TextTable("TIMELINE", "DDL TIME", "LSN BEFORE", "OBJECTS");
+        TextTable changes =
+            new TextTable("TIMELINE", "DDL TIME", "LSN BEFORE", "OBJECTS", "STATEMENT");
         for (SchemaChange change : SchemaChange.find(inventory)) {
           changes.row(
               change.timeline(),
               Instant.ofEpochMilli(change.millis()),
               change.lsnBefore(),
-              String.join(", ", change.objects()).replaceAll("\\p{Cc}", "?"));
+              String.join(", ", change.objects()).replaceAll("\\p{Cc}", "?"),
+              change.statement().isEmpty() ? "unknown" : change.statement());
         }
         System.out.print(changes);
       }
-      requireNone(inventory.damage());
+      requireNone(inventory.problems());
     });
   }
 

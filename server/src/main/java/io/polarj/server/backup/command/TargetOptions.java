@@ -37,8 +37,7 @@ final class TargetOptions {
     if (location.isEmpty()) {
       throw new StartException("name the backup target with --to or --from, or set backup.target");
     }
-    ObjectStore store = ObjectStore.open(location, settings);
-    try {
+    try (ObjectStore store = ObjectStore.open(location, settings)) {
       action.run(new Repository(store));
     } catch (FileSystemException e) {
       throw new StartException("cannot access a file: " + e, e);

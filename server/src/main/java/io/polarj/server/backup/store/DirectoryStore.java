@@ -3,24 +3,47 @@ package io.polarj.server.backup.store;
 import io.polarj.platform.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Stores each object as a file that only its owner can read. */
 record DirectoryStore(Path root) implements ObjectStore {
   private static final String PARTIAL = ".polarj-partial/";
 
+  /**
+   * The second check notices a mount that went away during the write, which may then have reached
+   * the directory below the mount point.
+   */
   @Override
   public void put(String key, byte[] content) throws IOException {
+    if (key.equals(MARKER)) {
+      write(key, content);
+      return;
+    }
+    requireMarker();
+    write(key, content);
+    requireMarker();
+  }
+
+  private void requireMarker() throws MissingTargetException {
+    if (Files.notExists(root.resolve(MARKER))) {
+      throw new MissingTargetException(location());
+    }
+  }
+
+  private void write(String key, byte[] content) throws IOException {
     Path file = root.resolve(key);
     try {
-      PrivateFiles.createDirectories(file.getParent());
-      Path partial =
-          Files.createTempFile(PrivateFiles.createDirectories(root.resolve(PARTIAL)), null, null);
+      if (key.equals(MARKER)) {
+        PrivateFiles.createDirectories(root);
+      }
+      createBelowRoot(file.getParent());
+      createBelowRoot(root.resolve(PARTIAL));
+      Path partial = Files.createTempFile(root.resolve(PARTIAL), null, null);
       try {
         Files.write(partial, content);
         PrivateFiles.sync(partial);
@@ -35,6 +58,22 @@ record DirectoryStore(Path root) implements ObjectStore {
     }
   }
 
+  /** Fails if the root is missing. */
+  private void createBelowRoot(Path directory) throws IOException {
+    if (directory.equals(root) || Files.isDirectory(directory)) {
+      return;
+    }
+    createBelowRoot(directory.getParent());
+    try {
+      Files.createDirectory(directory, PrivateFiles.DIRECTORY_MODE);
+    } catch (FileAlreadyExistsException e) {
+      if (!Files.isDirectory(directory)) {
+        throw e;
+      }
+    }
+    PrivateFiles.sync(directory.getParent());
+  }
+
   @Override
   public Optional<byte[]> get(String key) throws IOException {
     try {
@@ -47,17 +86,20 @@ record DirectoryStore(Path root) implements ObjectStore {
   }
 
   @Override
-  public List<String> list(String prefix) throws IOException {
-    List<String> keys = new ArrayList<>();
+  public void forEachKey(String prefix, Consumer<String> visitor) throws IOException {
+    if (Files.notExists(root.resolve(prefix))) {
+      return;
+    }
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(root.resolve(prefix))) {
       for (Path entry : entries) {
         String key = prefix + entry.getFileName();
-        keys.addAll(Files.isDirectory(entry) ? list(key + "/") : List.of(key));
+        if (Files.isDirectory(entry)) {
+          forEachKey(key + "/", visitor);
+        } else {
+          visitor.accept(key);
+        }
       }
-    } catch (NoSuchFileException _) {
-      return List.of();
     }
-    return keys.stream().sorted().toList();
   }
 
   @Override

@@ -4,15 +4,26 @@ import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Objects of a few MiB under slash-separated keys. Thread-safe. */
-public interface ObjectStore {
+public interface ObjectStore extends AutoCloseable {
+  /** The object that distinguishes a target from an empty mount point or a mistyped prefix. */
+  String MARKER = "polarj-repository";
+
   /** Opens a directory or an {@code s3://BUCKET/PREFIX} URL without accessing it. */
   static ObjectStore open(String target, Settings settings) {
+    return open(target, settings, Duration.ofMinutes(2));
+  }
+
+  /** {@code retryLimit} bounds the retries of one request to a server. */
+  static ObjectStore open(String target, Settings settings, Duration retryLimit) {
     if (target.startsWith(S3Store.SCHEME)) {
-      return new S3Store(target, S3Access.of(settings, System.getenv()));
+      return new S3Store(target, S3Access.of(settings, System.getenv()), retryLimit);
     }
     if (target.isBlank() || target.matches("\\w+:/.*")) {
       throw new StartException(
@@ -21,13 +32,24 @@ public interface ObjectStore {
     return new DirectoryStore(Path.of(target).toAbsolutePath().normalize());
   }
 
-  /** Creates or replaces an object atomically and durably. */
+  /**
+   * Creates or replaces an object atomically and durably. Only the {@link #MARKER} may be written
+   * to a target that does not have it.
+   */
   void put(String key, byte[] content) throws IOException;
 
   Optional<byte[]> get(String key) throws IOException;
 
+  /** Visits the keys under a prefix that ends with a slash, in any order. */
+  void forEachKey(String prefix, Consumer<String> visitor) throws IOException;
+
   /** The sorted keys under a prefix that ends with a slash. */
-  List<String> list(String prefix) throws IOException;
+  default List<String> list(String prefix) throws IOException {
+    List<String> keys = new ArrayList<>();
+    forEachKey(prefix, keys::add);
+    keys.sort(null);
+    return keys;
+  }
 
   /** Does nothing if the object does not exist. */
   void delete(String key) throws IOException;
@@ -37,4 +59,13 @@ public interface ObjectStore {
 
   /** The path or URL of the target, for messages. */
   String location();
+
+  /** The error of a request that is being retried. */
+  default Optional<String> retriedError() {
+    return Optional.empty();
+  }
+
+  /** Releases connections, and ends the retries of requests in flight. */
+  @Override
+  default void close() {}
 }

@@ -1,26 +1,28 @@
 package io.polarj.server.backup.store;
 
-import com.github.davidmoten.aws.lw.client.Client;
-import com.github.davidmoten.aws.lw.client.HttpMethod;
-import com.github.davidmoten.aws.lw.client.MaxAttemptsExceededException;
-import com.github.davidmoten.aws.lw.client.Request;
-import com.github.davidmoten.aws.lw.client.Response;
-import com.github.davidmoten.aws.lw.client.xml.XmlElement;
-import com.github.davidmoten.aws.lw.client.xml.XmlParseException;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.NoSuchFileException;
-import java.util.ArrayList;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.utils.Md5Utils;
 
 /**
  * Stores objects in an S3 bucket, with path-style requests. Each object is a single signed PUT, so
@@ -28,20 +30,24 @@ import java.util.regex.Pattern;
  */
 final class S3Store implements ObjectStore {
   static final String SCHEME = "s3://";
+
+  private static final Logger LOG = LoggerFactory.getLogger(S3Store.class);
   private static final Pattern TARGET =
       Pattern.compile("s3://(\\w[\\w.-]*)((?:/[\\w-][\\w.-]*)*)/?");
-  private static final Pattern ERROR_CODE = Pattern.compile("<Code>(\\w+)</Code>");
-  private static final Set<Integer> TRANSIENT_STATUS = Set.of(408, 429, 500, 502, 503, 504);
-  private static final int ATTEMPTS = 5;
-  private static final long FIRST_RETRY_NANOS = 200_000_000L;
+  private static final Duration MAX_ATTEMPT = Duration.ofSeconds(30);
+  private static final Duration FIRST_CONTACT_LIMIT = Duration.ofSeconds(5);
 
-  private final String endpoint;
+  private final S3Access access;
+  private final Duration retryLimit;
   private final String bucket;
   private final String root;
   private final String location;
-  private final Client client;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private S3Client client;
+  private volatile boolean reached;
+  private volatile String retriedError;
 
-  S3Store(String target, S3Access access) {
+  S3Store(String target, S3Access access, Duration retryLimit) {
     Matcher parts = TARGET.matcher(target);
     if (!parts.matches()) {
       throw new StartException(
@@ -49,124 +55,144 @@ final class S3Store implements ObjectStore {
               + target
               + "' is not s3://BUCKET/PREFIX; the names may contain letters, digits, '.', '_' and '-'");
     }
-    endpoint = access.endpoint();
+    this.access = access;
+    this.retryLimit = retryLimit;
     bucket = parts.group(1);
     root = (parts.group(2) + "/").substring(1);
     location = SCHEME + bucket + parts.group(2);
-    client =
-        Client.s3()
-            .region(access.region())
-            .credentials(access.credentials())
-            .baseUrlFactory((_, _) -> endpoint)
-            .connectTimeout(5, TimeUnit.SECONDS)
-            .readTimeout(30, TimeUnit.SECONDS)
-            .retryMaxAttempts(1)
-            .retryCondition(_ -> false)
-            .build();
   }
 
   @Override
   public void put(String key, byte[] content) throws IOException {
+    // Buckets with Object Lock refuse an upload without a checksum.
+    String checksum = Base64.getEncoder().encodeToString(Md5Utils.computeMD5Hash(content));
     send(
         "write",
         key,
-        () ->
-            object(key)
-                .method(HttpMethod.PUT)
-                .header("Content-Type", "application/octet-stream")
-                .requestBody(content));
+        s3 ->
+            s3.putObject(
+                put -> put.bucket(bucket).key(root + key).contentMD5(checksum),
+                RequestBody.fromBytes(content)));
   }
 
   @Override
   public Optional<byte[]> get(String key) throws IOException {
-    try {
-      return Optional.of(send("read", key, () -> object(key)).content());
-    } catch (NoSuchFileException _) {
-      return Optional.empty();
-    }
+    return send(
+        "read",
+        key,
+        s3 -> {
+          try {
+            return Optional.of(
+                s3.getObjectAsBytes(get -> get.bucket(bucket).key(root + key)).asByteArrayUnsafe());
+          } catch (NoSuchKeyException _) {
+            return Optional.empty();
+          }
+        });
   }
 
   @Override
-  public List<String> list(String prefix) throws IOException {
-    List<String> keys = new ArrayList<>();
-    try {
-      String token = null;
-      do {
-        XmlElement page = page(prefix, token);
-        page.childrenWithName("Contents")
-            .forEach(entry -> keys.add(entry.content("Key").substring(root.length())));
-        token =
-            Boolean.parseBoolean(page.content("IsTruncated"))
-                ? page.content("NextContinuationToken")
-                : null;
-      } while (token != null);
-    } catch (XmlParseException | NoSuchElementException e) {
-      throw new IOException(endpoint + " did not return an S3 listing; check the endpoint", e);
-    }
-    return keys.stream().filter(key -> !key.endsWith("/")).sorted().toList();
-  }
-
-  private XmlElement page(String prefix, String token) throws IOException {
-    Supplier<Request> request =
-        () -> {
-          Request first =
-              client.path(bucket).query("list-type", "2").query("prefix", root + prefix);
-          return token == null ? first : first.query("continuation-token", token);
-        };
-    return XmlElement.parse(send("list", prefix, request).contentUtf8());
+  public void forEachKey(String prefix, Consumer<String> visitor) throws IOException {
+    String token = null;
+    do {
+      ListObjectsV2Request request =
+          ListObjectsV2Request.builder()
+              .bucket(bucket)
+              .prefix(root + prefix)
+              .continuationToken(token)
+              .build();
+      ListObjectsV2Response page = send("list", prefix, s3 -> s3.listObjectsV2(request));
+      if (page.isTruncated() == null
+          || (page.isTruncated() && page.nextContinuationToken() == null)) {
+        throw new IOException(
+            access.endpoint() + " did not return an S3 listing; check the endpoint");
+      }
+      page.contents().stream()
+          .map(object -> object.key().substring(root.length()))
+          .filter(key -> !key.endsWith("/"))
+          .forEach(visitor);
+      token = page.isTruncated() ? page.nextContinuationToken() : null;
+    } while (token != null);
   }
 
   @Override
   public void delete(String key) throws IOException {
-    send("delete", key, () -> object(key).method(HttpMethod.DELETE));
+    send("delete", key, s3 -> s3.deleteObject(delete -> delete.bucket(bucket).key(root + key)));
   }
 
-  private Request object(String key) {
-    return client.path(bucket + "/" + root + key);
-  }
-
-  /** Retries here because the client's own retries do not cover a response that breaks off. */
-  private Response send(String verb, String key, Supplier<Request> request) throws IOException {
-    String failure = "cannot %s %s/%s at %s: ".formatted(verb, location, key, endpoint);
-    for (int attempt = 1; ; attempt++) {
-      String reason;
+  /** The SDK's own retries would report only a timeout at their limit, not the server's error. */
+  private <T> T send(String verb, String key, Function<S3Client, T> request) throws IOException {
+    long startNanos = System.nanoTime();
+    Backoff backoff = new Backoff(retryLimit, ThreadLocalRandom.current());
+    while (true) {
+      S3Client s3 = client();
       try {
-        Response response = request.get().response();
-        if (!response.isOk()) {
-          reason = transientError(response, failure);
-        } else if (response.firstHeader("Content-Length").map(Long::parseLong).orElse(0L)
-            > response.content().length) {
-          reason = "the response is incomplete";
-        } else {
-          return response;
+        T response = request.apply(s3);
+        reached = true;
+        retriedError = null;
+        return response;
+      } catch (RuntimeException e) {
+        S3Failure failure = S3Failure.of(e);
+        String error =
+            "cannot %s %s/%s at %s: %s"
+                .formatted(verb, location, key, access.endpoint(), failure.reason());
+        Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
+        Optional<Duration> pause = backoff.next(elapsed, failure.retryAfter());
+        if (pause.isEmpty() || !retryable(failure, elapsed)) {
+          retriedError = null;
+          throw new IOException(error + "; " + failure.remedy(), e);
         }
-      } catch (UncheckedIOException | MaxAttemptsExceededException e) {
-        reason = String.valueOf(e.getCause());
+        if (retriedError == null) {
+          LOG.warn("{}; retrying", error);
+        }
+        retriedError = error;
+        pause(pause.get());
       }
-      if (attempt == ATTEMPTS) {
-        throw new IOException(failure + reason + "; check the server and the network");
-      }
-      LockSupport.parkNanos(FIRST_RETRY_NANOS << (attempt - 1));
     }
   }
 
-  /** Describes an error that a retry can resolve, and throws for any other. */
-  private static String transientError(Response response, String failure) throws IOException {
-    Matcher body = ERROR_CODE.matcher(response.contentUtf8());
-    String code = body.find() ? body.group(1) : "";
-    String reason = ("HTTP " + response.statusCode() + " " + code).strip();
-    if (TRANSIENT_STATUS.contains(response.statusCode()) || code.equals("RequestTimeout")) {
-      return reason;
-    }
-    throw switch (code) {
-      case "NoSuchKey" -> new NoSuchFileException(failure + reason);
-      case "NoSuchBucket" -> new IOException(failure + reason + "; create the bucket first");
-      default -> new IOException(failure + reason + "; check the endpoint, region and credentials");
+  private boolean retryable(S3Failure failure, Duration elapsed) {
+    return switch (failure.kind()) {
+      case TRANSIENT -> true;
+      case UNREACHABLE -> reached || elapsed.compareTo(FIRST_CONTACT_LIMIT) < 0;
+      case PERMANENT -> false;
     };
+  }
+
+  private void pause(Duration pause) throws InterruptedIOException {
+    try {
+      var _ = closed.await(pause.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while waiting for " + access.endpoint());
+    }
+  }
+
+  /** Created on first use, because loading the SDK would delay a promotion. */
+  private synchronized S3Client client() throws IOException {
+    if (closed.getCount() == 0) {
+      throw new IOException("the connection to " + location + " is closed");
+    }
+    if (client == null) {
+      client = access.newClient(Collections.min(List.of(MAX_ATTEMPT, retryLimit)));
+    }
+    return client;
+  }
+
+  @Override
+  public Optional<String> retriedError() {
+    return Optional.ofNullable(retriedError);
   }
 
   @Override
   public String location() {
     return location;
+  }
+
+  @Override
+  public synchronized void close() {
+    closed.countDown();
+    if (client != null) {
+      client.close();
+    }
   }
 }

@@ -7,6 +7,8 @@ import io.polarj.server.config.Settings;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 
 /** Resolves configuration only, and opens no connection. */
 class S3AccessTest {
@@ -32,14 +34,14 @@ class S3AccessTest {
             "b",
             "AWS_SESSION_TOKEN",
             "c");
-    assertThat(S3Access.of(Settings.defaults(), environment).credentials().sessionToken())
-        .contains("c");
+    assertThat(S3Access.of(Settings.defaults(), environment).credentials().resolveCredentials())
+        .isEqualTo(AwsSessionCredentials.create("a", "b", "c"));
     Properties keys = new Properties();
     keys.setProperty("backup.s3.access.key", "own");
     keys.setProperty("backup.s3.secret.key", "xyzzy");
     S3Access access = S3Access.of(Settings.of(keys), environment);
-    assertThat(access.credentials().secretKey()).isEqualTo("xyzzy");
-    assertThat(access.credentials().sessionToken()).isEmpty();
+    assertThat(access.credentials().resolveCredentials())
+        .isEqualTo(AwsBasicCredentials.create("own", "xyzzy"));
     assertThat(Settings.of(keys).listing()).doesNotContain("xyzzy");
   }
 }
