@@ -331,10 +331,11 @@ void AlterCheck(List<AlterAction> actions) :
 {
     final String name;
     final boolean enforced;
+    boolean anyKind = false;
 }
 {
-    ( <CHECK> | <CONSTRAINT> ) name = Name() enforced = Enforcement()
-    { actions.add(new AlterAction.EnforceCheck(name, enforced)); }
+    ( <CHECK> | <CONSTRAINT> { anyKind = true; } ) name = Name() enforced = Enforcement()
+    { actions.add(new AlterAction.EnforceCheck(name, anyKind ? Constraint.class : CheckConstraint.class, enforced)); }
 }
 
 /** Its text is kept; read again, it is compiled for the table. */

@@ -99,7 +99,7 @@ SELECT `LOCKED` FROM DATABASECHANGELOGLOCK WHERE ID=1;
 = LOCKED
 = 1
 ALTER TABLE orders ADD note VARCHAR(100) DEFAULT 'none' NULL, MODIFY amount DECIMAL(12, 2) NOT NULL DEFAULT 0;
-=! error 1138 22004: Invalid use of NULL value
+= error 1265 01000: Data truncated for column 'amount' at row 3
 UPDATE orders SET amount = 0 WHERE amount IS NULL;
 = rows 1
 ALTER TABLE orders ADD note VARCHAR(100) DEFAULT 'none' NULL, MODIFY amount DECIMAL(12, 2) NOT NULL DEFAULT 0;

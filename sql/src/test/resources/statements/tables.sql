@@ -136,8 +136,10 @@ ALTER TABLE a ALTER COLUMN name SET DEFAULT 'y';
 = rows 0
 ALTER TABLE a COMMENT = 'other';
 = rows 0
-ALTER TABLE a ADD COLUMN (x1 INT, x2 INT), DROP COLUMN x1;
-=! rows 0
+ALTER TABLE a ADD COLUMN (x1 INT, x2 INT);
+= rows 0
+ALTER TABLE a DROP COLUMN x1;
+= rows 0
 DESCRIBE a;
 =! Field | Type | Null | Key | Default | Extra
 =! id | int | NO | PRI | NULL | auto_increment

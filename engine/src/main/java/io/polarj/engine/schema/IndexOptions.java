@@ -32,4 +32,8 @@ public record IndexOptions(
   public IndexOptions withUsingBtree() {
     return new IndexOptions(comment, visible, true, implicit, kind);
   }
+
+  public IndexOptions explicit() {
+    return new IndexOptions(comment, visible, usingBtree, false, kind);
+  }
 }

@@ -2,6 +2,7 @@ package io.polarj.engine.schema;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -19,6 +20,7 @@ public record TableDef(
     List<IndexDef> indexes,
     Map<String, String> options,
     List<Constraint> constraints) {
+  private static final String NO_DEFAULT = "NO_DEFAULT ";
   private static final Comparator<IndexDef> LOOKUP_PREFERENCE =
       Comparator.comparingInt((IndexDef index) -> index.columns().size())
           .thenComparing(index -> !index.unique());
@@ -82,6 +84,19 @@ public record TableDef(
       }
     }
     return -1;
+  }
+
+  /** Whether DROP DEFAULT has left a nullable column without even the default NULL. */
+  public boolean hasDroppedDefault(ColumnDef column) {
+    return column.nullable() && options.containsKey(NO_DEFAULT + column.name());
+  }
+
+  /** Sets the columns for which {@link #hasDroppedDefault} holds. */
+  public TableDef withDroppedDefaults(List<ColumnDef> value) {
+    Map<String, String> changed = new HashMap<>(options);
+    changed.keySet().removeIf(option -> option.startsWith(NO_DEFAULT));
+    value.forEach(column -> changed.put(NO_DEFAULT + column.name(), ""));
+    return withOptions(changed);
   }
 
   public boolean hasPrimaryKey() {

@@ -38,6 +38,7 @@ public final class ColumnBuilder {
   private String collation;
   private boolean binary;
   private boolean nullable = true;
+  private boolean explicitNull;
   private String defaultSql;
   private Generation generation;
   private boolean autoIncrement;
@@ -104,6 +105,7 @@ public final class ColumnBuilder {
 
   public void nullable(boolean given) {
     nullable = given;
+    explicitNull = given;
   }
 
   public void defaultValue(String sql) {
@@ -167,6 +169,7 @@ public final class ColumnBuilder {
             comment,
             collated || binary,
             generation);
-    return new PutColumn(replaced, column, collated, indexes, place);
+    return new PutColumn(
+        replaced, column, collated, (explicitNull || nothing) && !autoIncrement, indexes, place);
   }
 }

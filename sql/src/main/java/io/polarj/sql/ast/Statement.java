@@ -179,12 +179,14 @@ public sealed interface Statement {
 
     /**
      * ADD COLUMN ({@code replaced} null), MODIFY and CHANGE. {@code place} null: at the end, or
-     * where it was. {@code collationGiven}: else a character column has the table's.
+     * where it was. {@code collationGiven}: else a character column has the table's. {@code
+     * explicitNull}: the definition says NULL or DEFAULT NULL.
      */
     record PutColumn(
         String replaced,
         ColumnDef column,
         boolean collationGiven,
+        boolean explicitNull,
         List<IndexSpec> indexes,
         Place place)
         implements AlterAction {}
@@ -212,7 +214,9 @@ public sealed interface Statement {
     /** DROP FOREIGN KEY, DROP CHECK or, with {@code Constraint.class}, DROP CONSTRAINT. */
     record DropConstraint(String name, Class<? extends Constraint> kind) implements AlterAction {}
 
-    record EnforceCheck(String name, boolean enforced) implements AlterAction {}
+    /** ALTER CHECK or, with {@code Constraint.class}, ALTER CONSTRAINT. */
+    record EnforceCheck(String name, Class<? extends Constraint> kind, boolean enforced)
+        implements AlterAction {}
 
     /** DISABLE/ENABLE KEYS, ENGINE=, COMMENT= and the like. */
     record Options(Map<String, String> options) implements AlterAction {}

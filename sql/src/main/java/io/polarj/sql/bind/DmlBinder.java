@@ -235,7 +235,9 @@ final class DmlBinder {
       return TableExpressions.bind(column.defaultSql(), table, bind.session);
     }
     if (column.defaultSql() == null) {
-      return column.nullable() ? bind.rex.constant(null) : null;
+      // MySQL requires no value for an ENUM.
+      boolean dropped = table.hasDroppedDefault(column) && column.type().kind() != TypeKind.ENUM;
+      return column.nullable() && !dropped ? bind.rex.constant(null) : null;
     }
     SqlNode written =
         MySqlParser.parseExpression(TimestampDefaults.withOffset(column).defaultSql());

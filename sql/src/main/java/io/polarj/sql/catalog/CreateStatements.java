@@ -65,7 +65,7 @@ public final class CreateStatements {
     Collation collation = TableOptions.collation(table, catalog);
     List<String> lines = new ArrayList<>();
     for (ColumnDef column : table.declaredColumns()) {
-      lines.add("  " + columnLine(TimestampDefaults.inZone(column, zone), collation));
+      lines.add("  " + columnLine(table, TimestampDefaults.inZone(column, zone), collation));
     }
     for (IndexDef index : TableDescription.orderedIndexes(table)) {
       lines.add("  " + indexLine(table, index));
@@ -99,7 +99,7 @@ public final class CreateStatements {
     return text.toString();
   }
 
-  private String columnLine(ColumnDef column, Collation tableCollation) {
+  private String columnLine(TableDef table, ColumnDef column, Collation tableCollation) {
     StringBuilder line = new StringBuilder(name(column.name())).append(' ');
     line.append(TypeText.full(column.type()));
     if (MySqlTypes.isText(column.type().kind())) {
@@ -122,7 +122,10 @@ public final class CreateStatements {
     }
     if (column.defaultSql() != null) {
       line.append(" DEFAULT ").append(defaultClause(column));
-    } else if (column.nullable() && !column.generated() && takesDefault(column.type())) {
+    } else if (column.nullable()
+        && !column.generated()
+        && takesDefault(column.type())
+        && !table.hasDroppedDefault(column)) {
       line.append(" DEFAULT NULL");
     }
     if (column.onUpdateNow()) {

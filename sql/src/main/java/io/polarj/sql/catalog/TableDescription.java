@@ -10,7 +10,6 @@ import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /** A table described as MySQL describes it: SHOW COLUMNS and SHOW INDEX. */
@@ -56,15 +55,8 @@ public final class TableDescription {
   static List<IndexDef> orderedIndexes(TableDef table) {
     return table.indexes().stream()
         .filter(index -> !index.columns().isEmpty())
-        .sorted(Comparator.comparingInt(index -> rank(table, index)))
+        .sorted(IndexOrder.of(table.columns()))
         .toList();
-  }
-
-  private static int rank(TableDef table, IndexDef index) {
-    if (index.unique()) {
-      return canBePrimary(table, index) ? 0 : 1;
-    }
-    return index.kind() == IndexKind.FULLTEXT ? 3 : 2;
   }
 
   private static boolean canBePrimary(TableDef table, IndexDef index) {

@@ -34,10 +34,10 @@ public enum SqlError {
   MULTIPLE_PRI_KEY(1068, "42000", "Multiple primary key defined"),
   TOO_LONG_KEY(1071, "42000", "Specified key was too long; max key length is %d bytes"),
   KEY_COLUMN_DOES_NOT_EXIST(1072, "42000", "Key column '%s' doesn't exist in table"),
-  BLOB_USED_AS_KEY(
-      1073,
+  JSON_USED_AS_KEY(
+      3152,
       "42000",
-      "BLOB column '%s' can't be used in key specification with the used table type"),
+      "JSON column '%s' supports indexing only via generated columns on a specified JSON path."),
   TOO_BIG_FIELDLENGTH(
       1074, "42000", "Column length too big for column '%s' (max = %d); use BLOB or TEXT instead"),
   WRONG_AUTO_KEY(
@@ -60,7 +60,11 @@ public enum SqlError {
   RECORD_FILE_FULL(1114, "HY000", "The table '%s' is full"),
   TABLE_MUST_HAVE_COLUMNS(1113, "42000", "A table must have at least 1 column"),
   UNKNOWN_CHARACTER_SET(1115, "42000", "Unknown character set: '%s'"),
-  TOO_BIG_ROWSIZE(1118, "42000", "Row size too large. The maximum row size is %d bytes"),
+  TOO_BIG_ROWSIZE(
+      1118,
+      "42000",
+      "Row size too large. The maximum row size for the used table type, not counting BLOBs, is %s."
+          + " This includes storage overhead, check the manual. You have to change some columns to TEXT or BLOBs"),
   NO_SUCH_TABLE(1146, "42S02", "Table '%s.%s' doesn't exist"),
   PACKET_TOO_LARGE(1153, "08S01", "Got a packet bigger than 'max_allowed_packet' bytes"),
   NET_ERROR_ON_WRITE(1160, "08S01", "Got an error writing communication packets"),
@@ -76,6 +80,7 @@ public enum SqlError {
       "You are using safe update mode and you tried to update a table without a WHERE that uses a KEY column."),
   UNRESOLVED_TABLE_LOCK(3568, "HY000", "Unresolved table name `%s` in locking clause."),
   DUPLICATE_TABLE_LOCK(3569, "HY000", "Table `%s` appears in multiple locking clauses."),
+  WRONG_NAME_FOR_INDEX(1280, "42000", "Incorrect index name '%s'"),
   KEY_DOES_NOT_EXIST(1176, "42000", "Key '%s' doesn't exist in table '%s'"),
   UNKNOWN_SYSTEM_VARIABLE(1193, "HY000", "Unknown system variable '%s'"),
   LOCK_WAIT_TIMEOUT(1205, "HY000", "Lock wait timeout exceeded; try restarting transaction"),
@@ -452,6 +457,11 @@ public enum SqlError {
       3939,
       "HY000",
       "Table has multiple constraints with the name '%s'. Use constraint specific 'DROP' clause."),
+  ENFORCEMENT_NOT_SUPPORTED(
+      3941,
+      "HY000",
+      "Altering constraint enforcement is not supported for the constraint '%s'. Enforcement state"
+          + " alter is not supported for the PRIMARY, UNIQUE and FOREIGN KEY type constraints."),
   CONSTRAINT_NOT_FOUND(3940, "HY000", "Constraint '%s' does not exist."),
   DEPENDENT_BY_CHECK(
       3959,

@@ -11,6 +11,7 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.ddl.Defaults;
 import io.polarj.sql.exec.write.RowChecks;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.expr.ImplicitDefault;
 import io.polarj.sql.expr.RexCompiler;
 import io.polarj.sql.expr.StoreConversion;
 import io.polarj.sql.expr.ValueText;

@@ -9,6 +9,7 @@ import io.polarj.sql.ast.Statement.InsertMode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.write.TableWriter;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.expr.ImplicitDefault;
 import io.polarj.sql.expr.StoreConversion;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.program.Trigger;
@@ -233,15 +234,13 @@ final class InsertRun {
     if (DEFAULT.equals(value)) {
       if (target.defaults()[column] != null) {
         given = target.defaults()[column].eval(row, execution);
-      } else if (definition.nullable()) {
-        return null;
       } else if (session.strictMode() && !target.ignore()) {
         throw SqlError.NO_DEFAULT_FOR_FIELD.with(definition.name());
       } else {
         if (records == 1) {
           session.warn(SqlError.NO_DEFAULT_FOR_FIELD, definition.name());
         }
-        return ImplicitDefault.of(definition.type());
+        return definition.nullable() ? null : ImplicitDefault.of(definition.type());
       }
     }
     return StoreConversion.toColumn(given, definition, session, records, forgiving());

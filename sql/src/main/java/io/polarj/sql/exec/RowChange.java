@@ -74,13 +74,16 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
 
   /** The second half of {@link #apply}. */
   boolean set(Object[] values, Object[] stored) {
-    boolean changed = false;
+    Object[] before = stored.clone();
     for (int i = 0; i < values.length; i++) {
-      int column = assignments.get(i).column();
-      changed |= !same(stored[column], values[i]);
-      stored[column] = values[i];
+      stored[assignments.get(i).column()] = values[i];
     }
-    return changed || hasTriggers();
+    for (Assignment assignment : assignments) {
+      if (!same(before[assignment.column()], stored[assignment.column()])) {
+        return true;
+      }
+    }
+    return hasTriggers();
   }
 
   private boolean hasTriggers() {

@@ -21,6 +21,7 @@ import io.polarj.sql.exec.write.GeneratedColumns;
 import io.polarj.sql.exec.write.RowChecks;
 import io.polarj.sql.exec.write.WriteTarget;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.expr.ImplicitDefault;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.IndexJoinNode;
 import io.polarj.sql.operator.LimitNode;
@@ -328,10 +329,14 @@ final class StatementPlanner {
           : (row, execution) ->
               defaults[column].eval(Arrays.copyOfRange(row, offset, row.length), execution);
     }
-    if (!def.columns().get(column).nullable()) {
-      throw SqlError.NO_DEFAULT_FOR_FIELD.with(def.columns().get(column).name());
+    ColumnDef required = def.columns().get(column);
+    if (required.generated()) {
+      return (_, _) -> null;
     }
-    return (row, execution) -> null;
+    return (_, execution) -> {
+      execution.lost(SqlError.NO_DEFAULT_FOR_FIELD, required.name());
+      return required.nullable() ? null : ImplicitDefault.of(required.type());
+    };
   }
 
   private StatementPlan update(BoundUpdate update, PlanContext context, long catalogVersion) {

@@ -75,7 +75,7 @@ public class EvalContext {
   }
 
   /** Something of a value was lost: a warning, or the statement's error. */
-  void lost(SqlError error, Object... arguments) {
+  public void lost(SqlError error, Object... arguments) {
     if (strict || settings == null) {
       throw error.with(arguments);
     }

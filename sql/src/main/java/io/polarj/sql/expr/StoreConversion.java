@@ -160,20 +160,10 @@ public final class StoreConversion {
   }
 
   private Object zero() {
-    return switch (type.kind()) {
-      case TINYINT, SMALLINT, MEDIUMINT, INT, BIGINT, BIT, YEAR -> 0L;
-      case DECIMAL -> BigDecimal.ZERO.setScale(type.scale());
-      case FLOAT -> 0f;
-      case DOUBLE -> 0d;
-      case ENUM -> type.members().isEmpty() ? "" : type.members().get(0);
-      case BINARY -> new byte[type.length()];
-      case VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> new byte[0];
-      case GEOMETRY -> throw SqlError.BAD_NULL.with(column.name());
-      case DATE -> Temporals.ZERO.toLocalDate();
-      case DATETIME, TIMESTAMP -> Temporals.ZERO;
-      case TIME -> Duration.ZERO;
-      default -> "";
-    };
+    if (type.kind() == TypeKind.GEOMETRY) {
+      throw SqlError.BAD_NULL.with(column.name());
+    }
+    return ImplicitDefault.of(type);
   }
 
   private Object failed(SqlError error, Object nearest, Object... arguments) {
@@ -410,8 +400,11 @@ public final class StoreConversion {
     }
     boolean place =
         !text.isEmpty() && text.length() < 6 && text.chars().allMatch(Character::isDigit);
-    int index = place ? Integer.parseInt(text) : 0;
-    return index >= 1 && index <= members.size() ? members.get(index - 1) : truncated();
+    if (!place || Integer.parseInt(text) > members.size()) {
+      return truncated();
+    }
+    int index = Integer.parseInt(text);
+    return index == 0 ? "" : members.get(index - 1);
   }
 
   private Object truncated() {
@@ -425,6 +418,7 @@ public final class StoreConversion {
         || (member(Values.toText(value)) < 0 && Values.toText(value).matches("\\d{1,20}"))) {
       bits = Values.toBits(Values.toDecimal(value).setScale(0, RoundingMode.DOWN));
       all = type.members().size() == 64 || bits >>> type.members().size() == 0;
+      bits = all || value instanceof Number ? bits : 0;
     } else {
       String text = decoded(value);
       for (String item : text.isEmpty() ? new String[0] : text.split(",", -1)) {

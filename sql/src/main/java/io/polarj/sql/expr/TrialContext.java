@@ -17,7 +17,7 @@ public final class TrialContext extends EvalContext {
   }
 
   @Override
-  void lost(SqlError error, Object... arguments) {
+  public void lost(SqlError error, Object... arguments) {
     throw error.with(arguments);
   }
 }

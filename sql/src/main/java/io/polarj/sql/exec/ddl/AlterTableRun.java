@@ -7,7 +7,6 @@ import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.TableChange.Contents;
 import io.polarj.engine.api.TableStore;
 import io.polarj.engine.schema.CheckConstraint;
-import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.TableDef;
@@ -22,7 +21,9 @@ import io.polarj.sql.program.TableTriggers;
 import io.polarj.sql.session.SessionContext;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -59,19 +60,18 @@ final class AlterTableRun {
 
   /** Returns the affected rows: all rows where MySQL needs ALGORITHM=COPY, and otherwise 0. */
   long run(List<AlterAction> actions, AlterMethod method, int waitSeconds) {
-    ConstraintAlteration constraints = new ConstraintAlteration(old, edit, rules);
-    Collation collation =
-        TableAlteration.defaultCollation(actions, TableOptions.collation(old, edit));
+    ConstraintAlteration constraints = new ConstraintAlteration(old, actions, edit, rules);
+    List<AlterAction> clauses = new ArrayList<>(actions);
+    clauses.addAll(constraints.droppedIndexes());
     TableAlteration alteration =
-        new TableAlteration(old, collation, constraints, session, defaults);
-    actions.forEach(alteration::apply);
+        new TableAlteration(old, TableOptions.collation(old, edit), clauses, session, defaults);
     ColumnMapping columns = alteration.result();
     List<ObjectName> affected = affectedTables(constraints, columns);
     store.blockDdl(affected, waitSeconds);
     List<Constraint> verified = constraints.apply(columns).stream().filter(this::applies).toList();
     AlterPlan plan =
         new AlterPlan(work(alteration, columns, verified), method, old.schema() + "/" + old.name());
-    redefine(alteration, columns, plan);
+    redefine(columns, plan);
     if (plan.blocksWriters()) {
       store.blockWriters(affected, waitSeconds);
     }
@@ -118,8 +118,12 @@ final class AlterTableRun {
             case EVALUATE_DEFAULT -> columns.addsExpressionDefault();
             case VERIFY_FOREIGN_KEY -> verified.stream().anyMatch(ForeignKey.class::isInstance);
             case VERIFY_CHECK -> verified.stream().anyMatch(CheckConstraint.class::isInstance);
+            case COMPUTE_STORED_COLUMN -> columns.computesStoredColumn();
             case REBUILD ->
-                old.temporary() || alteration.rebuildRequested() || !columns.keepsRows();
+                old.temporary()
+                    || alteration.rebuildRequested()
+                    || !columns.keepsRows()
+                    || columns.addsForbiddenZeroDate(session);
             case CHANGE_INDEXES -> columns.addsOrDropsIndexes();
             case RESET_ROW_VERSIONS ->
                 columns.addsOrDropsColumns() && !store.hasFreeRowVersion(old);
@@ -131,20 +135,32 @@ final class AlterTableRun {
     return work;
   }
 
-  private void redefine(TableAlteration alteration, ColumnMapping columns, AlterPlan plan) {
+  private void redefine(ColumnMapping columns, AlterPlan plan) {
     TableDef definition = edit.table(old.schema(), old.name());
     if (plan.rebuilds()) {
-      edit.redefine(definition, alteration.conversion(definition, columns.addsAutoIncrement()));
+      edit.redefine(
+          definition,
+          new RowConversion(columns, definition, plan.reportsRows(), session, defaults));
     } else {
       edit.redefineInPlace(
-          definition,
-          new TableChange.Columns(columns.sources(), alteration.addedValues(definition)));
+          definition, new TableChange.Columns(columns.sources(), addedValues(columns)));
     }
     if (!newName.equals(oldName)) {
       TableTriggers.requireMovable(old, newName.schema());
       edit.rename(oldName, newName);
       rules.validate(edit.table(newName.schema(), newName.table()), List.of());
     }
+  }
+
+  /** The values that the existing rows have in the added columns, by ordinal. */
+  private Map<Integer, Object> addedValues(ColumnMapping columns) {
+    Map<Integer, Object> values = new HashMap<>();
+    for (int i = 0; i < columns.sources().size(); i++) {
+      if (columns.sources().get(i) < 0) {
+        values.put(i, defaults.values(columns.after().columns().get(i), session).get());
+      }
+    }
+    return values;
   }
 
   /** Checks the existing rows against the added constraints, in one pass. */

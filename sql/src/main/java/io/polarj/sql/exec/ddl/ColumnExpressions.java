@@ -4,7 +4,6 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.Generation;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.ast.Statement.IndexSpec;
 import io.polarj.sql.bind.TableExpressions;
 import io.polarj.sql.catalog.QueryText;
 import io.polarj.sql.error.SqlError;
@@ -14,10 +13,8 @@ import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.session.SessionContext;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
@@ -157,26 +154,6 @@ record ColumnExpressions(TableDef table, SessionContext session) {
             .stream()
             .map(table.columns()::get)
             .toList();
-  }
-
-  /** ALTER TABLE cannot drop or rename a column that a remaining expression reads. */
-  void requireInputsRemain(List<ColumnDef> columns, List<IndexSpec> indexes) {
-    Set<String> remaining = new HashSet<>(FunctionalIndexes.expressions(indexes));
-    columns.forEach(column -> remaining.add(expressionOf(column)));
-    TableDef after = table.withColumns(columns);
-    for (ColumnDef column : table.columns()) {
-      for (ColumnDef input : inputs(column)) {
-        if (remaining.contains(expressionOf(column)) && after.column(input.name()) < 0) {
-          SqlError error =
-              column.hidden()
-                  ? SqlError.DEPENDENT_BY_FUNCTIONAL_INDEX
-                  : column.generated()
-                      ? SqlError.DEPENDENT_BY_GENERATED_COLUMN
-                      : SqlError.DEPENDENT_BY_DEFAULT;
-          throw error.with(input.name(), table.name());
-        }
-      }
-    }
   }
 
   /** A referential action may change neither a generated column nor an input of a stored one. */

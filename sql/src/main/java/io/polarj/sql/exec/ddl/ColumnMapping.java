@@ -6,7 +6,10 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.variable.SqlMode;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -16,8 +19,44 @@ import java.util.stream.IntStream;
  * Relates the columns of a table before and after ALTER TABLE.
  *
  * @param sources the old ordinal of each new column, or -1 for an added column
+ * @param recomputed the generated columns, by new ordinal, whose stored results become outdated
  */
-record ColumnMapping(TableDef before, TableDef after, List<Integer> sources) {
+record ColumnMapping(
+    TableDef before, TableDef after, List<Integer> sources, Set<Integer> recomputed) {
+  static ColumnMapping of(
+      TableDef before, TableDef after, List<Integer> sources, SessionContext session) {
+    ColumnExpressions expressions = new ColumnExpressions(after, session);
+    ColumnMapping mapping = new ColumnMapping(before, after, sources, new HashSet<>());
+    for (int i = 0; i < sources.size(); i++) {
+      ColumnDef column = after.columns().get(i);
+      if (column.generated() && !mapping.hasSameResults(i, expressions.inputs(column))) {
+        mapping.recomputed.add(i);
+      }
+    }
+    return mapping;
+  }
+
+  /** The same text can have other results, because its names may now mean other columns. */
+  private boolean hasSameResults(int ordinal, List<ColumnDef> inputs) {
+    if (sources.get(ordinal) < 0) {
+      return false;
+    }
+    ColumnDef old = before.columns().get(sources.get(ordinal));
+    ColumnDef column = after.columns().get(ordinal);
+    return column.generation().equals(old.generation())
+        && column.type().equals(old.type())
+        && (column.nullable() || !old.nullable())
+        && inputs.stream()
+            .map(input -> after.column(input.name()))
+            .allMatch(input ->
+                sources.get(input) == before.column(after.columns().get(input).name())
+                    && keepsValues(input));
+  }
+
+  ColumnMapping withIndexes(List<IndexDef> indexes) {
+    return new ColumnMapping(before, after.withIndexes(indexes), sources, recomputed);
+  }
+
   /** The new definition of an old column, or null if the column is dropped. */
   ColumnDef successor(String oldName) {
     int ordinal = sources.indexOf(before.column(oldName));
@@ -52,10 +91,9 @@ record ColumnMapping(TableDef before, TableDef after, List<Integer> sources) {
   private boolean keepsValues(int ordinal) {
     ColumnDef old = before.columns().get(sources.get(ordinal));
     ColumnDef column = after.columns().get(ordinal);
-    return (column.nullable() || !old.nullable())
-        && (column.generated()
-            ? column.generation().equals(old.generation()) && column.type().equals(old.type())
-            : keepsEncoding(old.type(), column.type()));
+    return column.generated()
+        ? !recomputed.contains(ordinal)
+        : (column.nullable() || !old.nullable()) && keepsEncoding(old.type(), column.type());
   }
 
   private static boolean keepsEncoding(ColumnType from, ColumnType to) {
@@ -96,6 +134,33 @@ record ColumnMapping(TableDef before, TableDef after, List<Integer> sources) {
           return !includes(column.type(), old.type())
               || (column.autoIncrement() && !old.autoIncrement());
         });
+  }
+
+  /** Whether a stored generated column is added or gets new values. */
+  boolean computesStoredColumn() {
+    return recomputed.stream().anyMatch(i -> !after.columns().get(i).virtual());
+  }
+
+  boolean isIndexed(int ordinal) {
+    return after.indexes().stream()
+        .flatMap(index -> index.columns().stream())
+        .anyMatch(part -> part.column() == ordinal);
+  }
+
+  /** Whether the existing rows would get a zero date that sql_mode forbids. */
+  boolean addsForbiddenZeroDate(SessionContext session) {
+    return ordinals()
+        .anyMatch(
+            i -> sources.get(i) < 0 && getsForbiddenZeroDate(after.columns().get(i), session));
+  }
+
+  static boolean getsForbiddenZeroDate(ColumnDef added, SessionContext session) {
+    TypeKind kind = added.type().kind();
+    return (kind == TypeKind.DATE || kind == TypeKind.DATETIME)
+        && !added.nullable()
+        && !added.generated()
+        && added.defaultSql() == null
+        && session.sqlMode(SqlMode.NO_ZERO_DATE);
   }
 
   boolean addsExpressionDefault() {

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * The effect of one ALTER TABLE on constraints: those it adds and drops, and those that depend on
- * the columns and indexes it changes. Used once, by one thread.
+ * the columns and indexes it changes. DROP and ALTER name constraints of the old table. Used once,
+ * by one thread.
  */
 final class ConstraintAlteration {
   private final TableDef old;
@@ -28,51 +29,116 @@ final class ConstraintAlteration {
   private final List<Constraint> dropped = new ArrayList<>();
   private final List<Constraint> written = new ArrayList<>();
 
-  ConstraintAlteration(TableDef old, CatalogEdit catalog, ConstraintRules rules) {
+  /** The CHECK constraints that the statement begins to enforce. */
+  private final List<Constraint> enforced = new ArrayList<>();
+
+  private final List<AlterAction.DropIndex> droppedIndexes = new ArrayList<>();
+
+  ConstraintAlteration(
+      TableDef old, List<AlterAction> actions, CatalogEdit catalog, ConstraintRules rules) {
     this.old = old;
     this.catalog = catalog;
     this.rules = rules;
     kept = new ArrayList<>(old.constraints());
+    actions.forEach(this::requireNamedConstraint);
+    Clauses.of(actions, AlterAction.DropConstraint.class).forEach(this::drop);
+    kept.removeIf(c -> c instanceof CheckConstraint check && !survives(check, actions));
+    Clauses.of(actions, AlterAction.EnforceCheck.class).forEach(this::enforce);
+    Clauses.of(actions, AlterAction.AddConstraint.class)
+        .forEach(add -> written.add(add.constraint()));
   }
 
-  void add(Constraint constraint) {
-    written.add(constraint);
+  /** The unique indexes that DROP CONSTRAINT names. */
+  List<AlterAction.DropIndex> droppedIndexes() {
+    return droppedIndexes;
   }
 
-  /** Returns false if the name belongs to a unique index, which the caller must drop. */
-  boolean drop(AlterAction.DropConstraint drop) {
-    List<Constraint> matches = named(drop.name(), drop.kind());
-    boolean anyKind = drop.kind() == Constraint.class;
+  /** MySQL resolves DROP CONSTRAINT and ALTER CONSTRAINT before all other clauses. */
+  private void requireNamedConstraint(AlterAction action) {
+    if (action instanceof AlterAction.DropConstraint drop && drop.kind() == Constraint.class) {
+      find(drop.name(), drop.kind());
+    } else if (action instanceof AlterAction.EnforceCheck change
+        && change.kind() == Constraint.class
+        && !(find(change.name(), change.kind()) instanceof CheckConstraint)) {
+      throw SqlError.ENFORCEMENT_NOT_SUPPORTED.with(change.name());
+    }
+  }
+
+  private void drop(AlterAction.DropConstraint drop) {
+    Constraint constraint = find(drop.name(), drop.kind());
+    if (constraint == null) {
+      droppedIndexes.add(new AlterAction.DropIndex(drop.name()));
+    } else if (kept.remove(constraint)) {
+      dropped.add(constraint);
+    } else if (constraint instanceof ForeignKey) {
+      throw SqlError.CANT_DROP_FIELD_OR_KEY.with(drop.name());
+    }
+  }
+
+  private void enforce(AlterAction.EnforceCheck change) {
+    CheckConstraint before = (CheckConstraint) find(change.name(), CheckConstraint.class);
+    CheckConstraint check =
+        new CheckConstraint(before.name(), before.condition(), change.enforced());
+    if (!kept.removeIf(c -> c instanceof CheckConstraint && c.name().equals(check.name()))) {
+      throw SqlError.CHECK_CONSTRAINT_NOT_FOUND.with(change.name());
+    }
+    kept.add(check);
+    enforced.removeIf(c -> c.name().equals(check.name()));
+    if (check.enforced() && !before.enforced()) {
+      enforced.add(check);
+    }
+  }
+
+  /** Returns null if the name belongs to a unique index. */
+  private Constraint find(String name, Class<? extends Constraint> kind) {
+    List<Constraint> matches =
+        old.constraints().stream()
+            .filter(c -> kind.isInstance(c) && c.name().equalsIgnoreCase(name))
+            .toList();
+    boolean anyKind = kind == Constraint.class;
     boolean index =
         anyKind
-            && old.indexes().stream()
-                .anyMatch(i -> i.unique() && i.name().equalsIgnoreCase(drop.name()));
+            && old.indexes().stream().anyMatch(i -> i.unique() && i.name().equalsIgnoreCase(name));
     int count = matches.size() + (index ? 1 : 0);
     if (count > 1) {
-      throw SqlError.AMBIGUOUS_CONSTRAINT.with(drop.name());
+      throw SqlError.AMBIGUOUS_CONSTRAINT.with(name);
     }
     if (count == 0) {
       SqlError specific =
-          drop.kind() == ForeignKey.class
+          kind == ForeignKey.class
               ? SqlError.CANT_DROP_FIELD_OR_KEY
               : SqlError.CHECK_CONSTRAINT_NOT_FOUND;
-      throw (anyKind ? SqlError.CONSTRAINT_NOT_FOUND : specific).with(drop.name());
+      throw (anyKind ? SqlError.CONSTRAINT_NOT_FOUND : specific).with(name);
     }
-    kept.removeAll(matches);
-    dropped.addAll(matches);
-    return !index;
+    return index ? null : matches.getFirst();
   }
 
-  void enforce(AlterAction.EnforceCheck change) {
-    drop(new AlterAction.DropConstraint(change.name(), CheckConstraint.class));
-    CheckConstraint check = (CheckConstraint) dropped.getLast();
-    add(new CheckConstraint(check.name(), check.condition(), change.enforced()));
+  /** A CHECK on a single column is dropped with that column. Its columns cannot be renamed. */
+  private boolean survives(CheckConstraint check, List<AlterAction> actions) {
+    List<Integer> used = rules.expressions().columnsOf(check, old, rules.session());
+    boolean survives = true;
+    for (AlterAction action : actions) {
+      String name = vacatedName(action);
+      if (name != null && used.contains(old.column(name))) {
+        if (used.size() > 1 || !(action instanceof AlterAction.DropColumn)) {
+          throw SqlError.DEPENDENT_BY_CHECK.with(check.name(), name);
+        }
+        survives = false;
+      }
+    }
+    return survives;
   }
 
-  private List<Constraint> named(String name, Class<? extends Constraint> kind) {
-    return kept.stream()
-        .filter(c -> kind.isInstance(c) && c.name().equalsIgnoreCase(name))
-        .toList();
+  /** The column that a clause drops or renames, or null. */
+  private static String vacatedName(AlterAction action) {
+    return switch (action) {
+      case AlterAction.DropColumn drop -> drop.name();
+      case AlterAction.RenameColumn rename when !rename.to().equalsIgnoreCase(rename.from()) ->
+          rename.from();
+      case AlterAction.PutColumn put when !put.column().name().equalsIgnoreCase(put.replaced()) ->
+          put.replaced();
+      default -> null;
+    };
   }
 
   /** The tables that gain or lose a reference. */
@@ -83,7 +149,7 @@ final class ConstraintAlteration {
 
   /**
    * Enters the new definition and its effect on child tables into the catalog, and validates them.
-   * Returns the added constraints.
+   * Returns the constraints that the existing rows have not been checked against.
    */
   List<Constraint> apply(ColumnMapping columns) {
     catalog.redefine(old.withConstraints(kept));
@@ -94,17 +160,22 @@ final class ConstraintAlteration {
     TableDef current = catalog.table(old.schema(), old.name());
     List<Constraint> constraints = new ArrayList<>();
     current.foreignKeys().forEach(key -> constraints.add(followChild(key, columns)));
-    current.checks().stream().filter(check -> survives(check, columns)).forEach(constraints::add);
-    List<Constraint> added =
-        NewConstraints.complete(written, old.constraints(), columns.after(), catalog);
+    constraints.addAll(current.checks());
+    // MySQL reuses the number of a dropped CHECK, but not that of a dropped foreign key.
+    List<Constraint> numbered = new ArrayList<>(current.checks());
+    numbered.addAll(old.foreignKeys());
+    List<Constraint> added = NewConstraints.complete(written, numbered, columns.after(), catalog);
     constraints.addAll(added);
     TableDef definition = columns.after().withConstraints(constraints);
     catalog.redefine(definition);
     rules.validate(definition, added);
+    if (columns.addsAutoIncrement()) {
+      definition.checks().forEach(check -> rules.validateCheck(definition, check, true));
+    }
     if (rules.checksEnabled()) {
       requireSameValues(current.foreignKeys(), incoming, columns);
     }
-    return added;
+    return Stream.concat(added.stream(), enforced.stream()).toList();
   }
 
   private ForeignKey followChild(ForeignKey key, ColumnMapping columns) {
@@ -152,22 +223,6 @@ final class ConstraintAlteration {
 
   private SqlException indexNeeded(List<String> oldNames) {
     return SqlError.DROP_INDEX_FK.with(old.indexStartingWith(old.ordinals(oldNames)).name());
-  }
-
-  /** A CHECK on a single column is dropped with that column. */
-  private boolean survives(CheckConstraint check, ColumnMapping columns) {
-    List<Integer> used = rules.expressions().columnsOf(check, old, rules.session());
-    for (int ordinal : used) {
-      String name = old.columns().get(ordinal).name();
-      ColumnDef successor = columns.successor(name);
-      if (successor == null && used.size() == 1) {
-        return false;
-      }
-      if (successor == null || !successor.name().equalsIgnoreCase(name)) {
-        throw SqlError.DEPENDENT_BY_CHECK.with(check.name(), name);
-      }
-    }
-    return true;
   }
 
   private void requireSameValues(

@@ -191,7 +191,7 @@ record ConstraintRules(
   }
 
   /** A CHECK is evaluated neither for generated ids nor for cascaded changes. */
-  private void validateCheck(TableDef table, CheckConstraint check, boolean added) {
+  void validateCheck(TableDef table, CheckConstraint check, boolean added) {
     for (int ordinal : expressions.columnsOf(check, table, session)) {
       ColumnDef column = table.columns().get(ordinal);
       if (added && column.autoIncrement()) {

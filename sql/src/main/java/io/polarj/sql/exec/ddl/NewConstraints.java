@@ -10,6 +10,7 @@ import io.polarj.sql.error.SqlError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.LongStream;
 
 /** Completes constraints as the parser delivers them, with null for an omitted name or schema. */
 final class NewConstraints {
@@ -36,15 +37,16 @@ final class NewConstraints {
           };
       if (constraint.name() == null) {
         constraint =
-            constraint.withName(nextName(constraint.generatedNamePrefix(table.name()), numbered));
+            constraint.withName(
+                nextName(constraint.generatedNamePrefix(table.name()), numbered, written));
+        numbered.add(constraint);
       }
-      numbered.add(constraint);
       completed.add(constraint);
     }
     return completed;
   }
 
-  private static String nextName(String prefix, List<Constraint> taken) {
+  private static String nextName(String prefix, List<Constraint> taken, List<Constraint> written) {
     long highest =
         taken.stream()
             .filter(constraint -> constraint.name().startsWith(prefix))
@@ -52,7 +54,11 @@ final class NewConstraints {
             .filter(suffix -> suffix.matches("[0-9]{1,18}"))
             .mapToLong(Long::parseLong)
             .reduce(0, Math::max);
-    return prefix + (highest + 1);
+    return LongStream.iterate(highest + 1, number -> number + 1)
+        .mapToObj(number -> prefix + number)
+        .filter(name -> written.stream().noneMatch(other -> name.equalsIgnoreCase(other.name())))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static ObjectName parent(ForeignKey key, String childSchema) {

@@ -52,6 +52,11 @@ final class StringColumns {
             : MySqlTypes.collated(type, collation));
   }
 
+  /** CONVERT TO CHARACTER SET for a column whose type the same statement declares. */
+  static ColumnDef recollate(ColumnDef column, Collation collation) {
+    return column.withType(MySqlTypes.collated(column.type(), collation));
+  }
+
   private static ColumnType smallestText(long characters, Collation collation) {
     long bytes = characters * collation.characterSet().maxBytes();
     TypeKind kind =

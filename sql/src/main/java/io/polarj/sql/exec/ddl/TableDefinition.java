@@ -9,12 +9,12 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.Statement.CreateTable;
 import io.polarj.sql.ast.Statement.IndexPart;
 import io.polarj.sql.ast.Statement.IndexSpec;
+import io.polarj.sql.catalog.IndexOrder;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +24,6 @@ import java.util.Set;
 /** Checks what CREATE TABLE and CREATE INDEX say, and makes definitions of it. Stateless. */
 public final class TableDefinition {
   static final int MAX_KEY_BYTES = 3072;
-  private static final int MAX_ROW_BYTES = 65535;
 
   private static final String PRIMARY = "PRIMARY";
   private static final String HIDDEN = "GEN_CLUST_INDEX";
@@ -48,7 +47,7 @@ public final class TableDefinition {
         spec.parts().forEach(part -> makeNotNull(columns, part.column()));
       }
     }
-    checkRowSize(columns);
+    StorageSizes.requireRowFits(columns);
     ColumnExpressions expressions =
         new ColumnExpressions(
             new TableDef(
@@ -73,7 +72,7 @@ public final class TableDefinition {
         indexes.add(index(specs.get(i), columns, indexes));
       }
     }
-    indexes.sort(Comparator.comparingInt(i -> i.primary() ? 0 : i.unique() ? 1 : 2));
+    indexes.sort(IndexOrder.of(columns));
     if (indexes.isEmpty() || !indexes.get(0).primary()) {
       indexes.add(0, new IndexDef(0, HIDDEN, true, true, List.of()));
     }
@@ -158,11 +157,21 @@ public final class TableDefinition {
 
   /** {@code existing}: the table's other indexes, whose names are taken. */
   static IndexDef index(IndexSpec spec, List<ColumnDef> columns, List<IndexDef> existing) {
+    String name =
+        spec.primary()
+            ? PRIMARY
+            : spec.name() != null ? spec.name() : chosenName(spec, columns, existing);
+    if (!spec.primary() && name.equalsIgnoreCase(PRIMARY)) {
+      throw SqlError.WRONG_NAME_FOR_INDEX.with(name);
+    }
+    if (taken(name, existing)) {
+      throw SqlError.DUP_KEYNAME.with(name);
+    }
     IndexKind kind =
         SearchIndexes.kind(
             spec, spec.parts().stream().map(part -> columns.get(ordinal(columns, part))).toList());
     List<IndexColumn> parts = new ArrayList<>();
-    int bytes = 0;
+    long bytes = 0;
     for (IndexPart part : spec.parts()) {
       int ordinal = ordinal(columns, part);
       ColumnDef column = columns.get(ordinal);
@@ -180,20 +189,10 @@ public final class TableDefinition {
               ordinal,
               kind == IndexKind.BTREE ? prefix(column, part.length()) : 0,
               part.descending()));
-      bytes += keyBytes(column.type(), parts.getLast().prefixLength());
+      bytes += StorageSizes.keyBytes(column.type(), parts.getLast().prefixLength());
     }
     if (kind == IndexKind.BTREE && bytes > MAX_KEY_BYTES) {
       throw SqlError.TOO_LONG_KEY.with(MAX_KEY_BYTES);
-    }
-    String name =
-        spec.primary()
-            ? PRIMARY
-            : spec.name() != null ? spec.name() : chosenName(spec, columns, existing);
-    if (!spec.primary() && name.equalsIgnoreCase(PRIMARY)) {
-      throw SqlError.DUP_KEYNAME.with(name);
-    }
-    if (existing.stream().anyMatch(i -> i.name().equalsIgnoreCase(name))) {
-      throw SqlError.DUP_KEYNAME.with(name);
     }
     if (spec.primary() && !spec.options().visible()) {
       throw SqlError.PK_INDEX_CANT_BE_INVISIBLE.with();
@@ -223,11 +222,11 @@ public final class TableDefinition {
   private static String chosenName(
       IndexSpec spec, List<ColumnDef> columns, List<IndexDef> existing) {
     String base =
-        spec.parts().getFirst().functional()
+        spec.parts().stream().anyMatch(IndexPart::functional)
             ? FunctionalIndexes.DEFAULT_NAME
             : columns.get(ordinal(columns, spec.parts().get(0))).name();
     String name = base;
-    for (int i = 2; taken(name, existing); i++) {
+    for (int i = 2; taken(name, existing) || name.equalsIgnoreCase(PRIMARY); i++) {
       name = base + "_" + i;
     }
     return name;
@@ -235,6 +234,14 @@ public final class TableDefinition {
 
   private static boolean taken(String name, List<IndexDef> existing) {
     return existing.stream().anyMatch(i -> i.name().equalsIgnoreCase(name));
+  }
+
+  static boolean allowsPrefix(ColumnType type) {
+    return switch (type.kind()) {
+      case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT -> true;
+      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> true;
+      default -> false;
+    };
   }
 
   private static int prefix(ColumnDef column, int length) {
@@ -252,7 +259,7 @@ public final class TableDefinition {
         }
         yield length;
       }
-      case JSON -> throw SqlError.BLOB_USED_AS_KEY.with(column.name());
+      case JSON -> throw SqlError.JSON_USED_AS_KEY.with(column.name());
       default -> {
         if (length > 0) {
           throw SqlError.WRONG_SUB_KEY.with();
@@ -260,43 +267,6 @@ public final class TableDefinition {
         yield 0;
       }
     };
-  }
-
-  private static int keyBytes(ColumnType type, int prefix) {
-    return switch (type.kind()) {
-      case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT ->
-          (prefix > 0 ? prefix : type.length()) * characterBytes(type);
-      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB ->
-          prefix > 0 ? prefix : type.length();
-      default -> 8;
-    };
-  }
-
-  private static int characterBytes(ColumnType type) {
-    return type.collation().characterSet().maxBytes();
-  }
-
-  private static void checkRowSize(List<ColumnDef> columns) {
-    long bytes = 0;
-    for (ColumnDef column : columns) {
-      ColumnType type = column.type();
-      bytes +=
-          switch (type.kind()) {
-            case CHAR, VARCHAR -> {
-              long size = (long) type.length() * characterBytes(type);
-              if (size > MAX_ROW_BYTES) {
-                throw SqlError.TOO_BIG_FIELDLENGTH.with(
-                    column.name(), MAX_ROW_BYTES / characterBytes(type));
-              }
-              yield size + 2;
-            }
-            case BINARY, VARBINARY -> type.length() + 2L;
-            default -> 9;
-          };
-    }
-    if (bytes > MAX_ROW_BYTES) {
-      throw SqlError.TOO_BIG_ROWSIZE.with(MAX_ROW_BYTES);
-    }
   }
 
   private static void checkAutoIncrement(List<ColumnDef> columns, List<IndexDef> indexes) {

@@ -1,5 +1,6 @@
 package io.polarj.sql.exec.write;
 
+import io.polarj.engine.api.Row;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.TableExpressions;
@@ -10,10 +11,13 @@ import io.polarj.sql.expr.StoreConversion;
 import io.polarj.sql.session.SessionContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rex.RexNode;
 
 /** The compiled expressions of a table's generated columns. Immutable. */
 public final class GeneratedColumns {
-  private record Column(int ordinal, ColumnDef def, Expr value) {}
+  private record Column(int ordinal, ColumnDef def, Expr value, List<Integer> inputs) {}
 
   private final List<Column> columns = new ArrayList<>();
 
@@ -21,12 +25,13 @@ public final class GeneratedColumns {
     for (int i = 0; i < table.columns().size(); i++) {
       ColumnDef column = table.columns().get(i);
       if (column.generated()) {
+        RexNode expression = TableExpressions.bind(column.generation().sql(), table, session);
         columns.add(
             new Column(
                 i,
                 column,
-                new RexCompiler(null)
-                    .toStore(TableExpressions.bind(column.generation().sql(), table, session))));
+                new RexCompiler(null).toStore(expression),
+                RelOptUtil.InputFinder.bits(expression).toList()));
       }
     }
   }
@@ -43,14 +48,28 @@ public final class GeneratedColumns {
   public void computeBefore(
       int end, Object[] row, EvalContext context, int rowNumber, boolean ignore) {
     for (int i = 0; i < columns.size() && columns.get(i).ordinal() < end; i++) {
-      Column column = columns.get(i);
-      row[column.ordinal()] =
-          StoreConversion.toColumn(
-              column.value().eval(row, context),
-              column.def(),
-              context.session(),
-              rowNumber,
-              ignore);
+      store(columns.get(i), row, context, rowNumber, ignore);
     }
+  }
+
+  /**
+   * Like {@link #compute}, for the new version of {@code current}. A column whose inputs are
+   * unchanged keeps its value, so an adjusted value does not fail updates of other columns.
+   */
+  void update(Row current, Object[] row, EvalContext context, int rowNumber, boolean ignore) {
+    for (Column column : columns) {
+      if (column.inputs().stream().allMatch(i -> Objects.deepEquals(current.get(i), row[i]))) {
+        row[column.ordinal()] = current.get(column.ordinal());
+      } else {
+        store(column, row, context, rowNumber, ignore);
+      }
+    }
+  }
+
+  private static void store(
+      Column column, Object[] row, EvalContext context, int rowNumber, boolean ignore) {
+    row[column.ordinal()] =
+        StoreConversion.toColumn(
+            column.value().eval(row, context), column.def(), context.session(), rowNumber, ignore);
   }
 }

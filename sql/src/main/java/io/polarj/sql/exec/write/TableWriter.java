@@ -102,7 +102,7 @@ public final class TableWriter {
 
   public boolean update(Row current, Object[] row) {
     return write(() -> {
-      target.generated().compute(row, execution, ++rowNumber, target.ignore());
+      target.generated().update(current, row, execution, ++rowNumber, target.ignore());
       target.checks().require(row, execution);
       store.update(current, row);
       ids.updated(current, row);

@@ -1,23 +1,23 @@
-package io.polarj.sql.exec;
+package io.polarj.sql.expr;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.expr.Temporals;
 import java.math.BigDecimal;
 import java.time.Duration;
 
-/** What a NOT NULL column without a default gets outside of strict mode. */
-final class ImplicitDefault {
+/** The value of a NOT NULL column that has no default and gets no valid value. */
+public final class ImplicitDefault {
   private ImplicitDefault() {}
 
-  static Object of(ColumnType type) {
+  public static Object of(ColumnType type) {
     return switch (type.kind()) {
       case TINYINT, SMALLINT, MEDIUMINT, INT, BIGINT, BIT, YEAR -> 0L;
       case DECIMAL -> BigDecimal.ZERO.setScale(type.scale());
       case FLOAT -> 0f;
       case DOUBLE -> 0d;
       case ENUM -> type.members().get(0);
-      case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, SET, JSON -> "";
+      case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, SET -> "";
+      case JSON -> "null";
       case BINARY -> new byte[type.length()];
       case VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> new byte[0];
       case GEOMETRY -> throw SqlError.INVALID_USE_OF_NULL.with();

@@ -1,0 +1,152 @@
+package io.polarj.sql.exec.ddl;
+
+import io.polarj.engine.schema.AutoIncrementSequence;
+import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.bind.TableExpressions;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.exec.write.GeneratedIds;
+import io.polarj.sql.expr.EvalContext;
+import io.polarj.sql.expr.Expr;
+import io.polarj.sql.expr.ImplicitDefault;
+import io.polarj.sql.expr.RexCompiler;
+import io.polarj.sql.expr.StoreConversion;
+import io.polarj.sql.expr.TypeChange;
+import io.polarj.sql.session.SessionContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** Converts the rows of a table that ALTER TABLE rebuilds. Used by one thread. */
+final class RowConversion implements UnaryOperator<Object[]> {
+  private final ColumnMapping columns;
+  private final TableDef target;
+  private final boolean validatesAll;
+  private final SessionContext session;
+  private final Defaults defaults;
+
+  /** For each new column, its value given the old row. */
+  private final List<Function<Object[], Object>> values = new ArrayList<>();
+
+  /** The expressions over the new row, in column order. */
+  private final List<Consumer<Object[]>> expressions = new ArrayList<>();
+
+  /** Null unless NULL and 0 are replaced with new ids. */
+  private final GeneratedIds ids;
+
+  private final Consumer<Object[]> checks;
+  private int rowNumber;
+
+  /**
+   * {@code target} is the new definition with its constraints. {@code validatesAll} is set where
+   * MySQL copies the table, and so evaluates every generated column. Otherwise MySQL does not
+   * evaluate a virtual column without an index, whose invalid values must not fail the statement.
+   */
+  RowConversion(
+      ColumnMapping columns,
+      TableDef target,
+      boolean validatesAll,
+      SessionContext session,
+      Defaults defaults) {
+    this.columns = columns;
+    this.target = target;
+    this.validatesAll = validatesAll;
+    this.session = session;
+    this.defaults = defaults;
+    for (int i = 0; i < target.columns().size(); i++) {
+      if (isComputed(i)) {
+        values.add(_ -> null);
+        expressions.add(expression(i));
+      } else {
+        values.add(columns.sources().get(i) < 0 ? added(i) : copied(i));
+      }
+    }
+    ids = columns.addsAutoIncrement() ? newIds() : null;
+    checks = defaults.checks(target, session);
+  }
+
+  @Override
+  public Object[] apply(Object[] oldRow) {
+    rowNumber++;
+    Object[] row = new Object[values.size()];
+    for (int i = 0; i < row.length; i++) {
+      row[i] = values.get(i).apply(oldRow);
+    }
+    if (ids != null) {
+      ids.assign(row);
+      ids.inserted(row);
+    }
+    expressions.forEach(expression -> expression.accept(row));
+    checks.accept(row);
+    return row;
+  }
+
+  private boolean isComputed(int ordinal) {
+    ColumnDef column = target.columns().get(ordinal);
+    return column.generated()
+        ? validatesAll || columns.recomputed().contains(ordinal)
+        : columns.sources().get(ordinal) < 0 && column.hasExpressionDefault();
+  }
+
+  private Consumer<Object[]> expression(int ordinal) {
+    ColumnDef column = target.columns().get(ordinal);
+    String sql = column.generated() ? column.generation().sql() : column.defaultSql();
+    Expr value = new RexCompiler(null).toStore(TableExpressions.bind(sql, target, session));
+    boolean adjusts = column.virtual() && !validatesAll && !columns.isIndexed(ordinal);
+    EvalContext context = new EvalContext(null, session);
+    context.strict(!adjusts);
+    return row ->
+        row[ordinal] =
+            StoreConversion.toColumn(value.eval(row, context), column, session, rowNumber, adjusts);
+  }
+
+  private Function<Object[], Object> added(int ordinal) {
+    ColumnDef column = target.columns().get(ordinal);
+    if (column.autoIncrement()) {
+      return _ -> null;
+    }
+    Supplier<Object> value = defaults.values(column, session);
+    return ColumnMapping.getsForbiddenZeroDate(column, session)
+        ? _ -> StoreConversion.toColumn(value.get(), column, session, rowNumber, false)
+        : _ -> value.get();
+  }
+
+  private Function<Object[], Object> copied(int ordinal) {
+    int source = columns.sources().get(ordinal);
+    ColumnDef before = columns.before().columns().get(source);
+    ColumnDef column = target.columns().get(ordinal);
+    TypeChange change = new TypeChange(before.type(), column, session);
+    return row -> {
+      Object value = row[source];
+      if (value == null) {
+        return column.nullable() || column.autoIncrement() ? null : replacementOfNull(column);
+      }
+      return change.apply(value, rowNumber);
+    };
+  }
+
+  private Object replacementOfNull(ColumnDef column) {
+    if (session.strictMode()) {
+      throw validatesAll
+          ? SqlError.WARN_DATA_TRUNCATED.with(column.name(), rowNumber)
+          : SqlError.INVALID_USE_OF_NULL.with();
+    }
+    session.warn(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
+    return ImplicitDefault.of(column.type());
+  }
+
+  private GeneratedIds newIds() {
+    AtomicLong counter = new AtomicLong(TableDefinition.firstAutoIncrement(target.options()));
+    return new GeneratedIds(
+        target,
+        function ->
+            counter.getAndUpdate(
+                value -> AutoIncrementSequence.max(value, function.applyAsLong(value))),
+        session,
+        0);
+  }
+}

@@ -1,0 +1,74 @@
+package io.polarj.sql.exec.ddl;
+
+import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.error.SqlError;
+import java.util.List;
+
+/** The sizes that MySQL counts towards its limits on rows and keys. PolarJ's own sizes differ. */
+final class StorageSizes {
+  private static final int MAX_ROW_BYTES = 65535;
+
+  /** A row holds only the length of a large value and a pointer to it. */
+  private static final int POINTER_BYTES = 8;
+
+  private StorageSizes() {}
+
+  static void requireRowFits(List<ColumnDef> columns) {
+    long bytes = 0;
+    for (ColumnDef column : columns) {
+      ColumnType type = column.type();
+      if (isVarying(type) && valueBytes(type) > MAX_ROW_BYTES) {
+        throw SqlError.TOO_BIG_FIELDLENGTH.with(
+            column.name(), MAX_ROW_BYTES / characterBytes(type));
+      }
+      bytes += valueBytes(type) + (!isVarying(type) ? 0 : valueBytes(type) < 256 ? 1 : 2);
+    }
+    long nullBytes = Math.ceilDiv(columns.stream().filter(ColumnDef::nullable).count(), Byte.SIZE);
+    if (bytes + nullBytes > MAX_ROW_BYTES) {
+      throw SqlError.TOO_BIG_ROWSIZE.with(MAX_ROW_BYTES);
+    }
+  }
+
+  /** {@code prefix} is 0 for the whole column. */
+  static long keyBytes(ColumnType type, int prefix) {
+    return prefix > 0 ? prefix * characterBytes(type) : valueBytes(type);
+  }
+
+  private static boolean isVarying(ColumnType type) {
+    return type.kind() == TypeKind.VARCHAR || type.kind() == TypeKind.VARBINARY;
+  }
+
+  private static long characterBytes(ColumnType type) {
+    return type.collation().characterSet().maxBytes();
+  }
+
+  private static long valueBytes(ColumnType type) {
+    return switch (type.kind()) {
+      case TINYINT, YEAR -> 1;
+      case SMALLINT -> 2;
+      case MEDIUMINT, DATE -> 3;
+      case INT, FLOAT -> 4;
+      case BIGINT, DOUBLE -> 8;
+      case DECIMAL -> digitBytes(type.length() - type.scale()) + digitBytes(type.scale());
+      case BIT -> Math.ceilDiv(type.length(), Byte.SIZE);
+      case TIME -> 3 + digitBytes(type.scale());
+      case TIMESTAMP -> 4 + digitBytes(type.scale());
+      case DATETIME -> 5 + digitBytes(type.scale());
+      case ENUM -> type.members().size() < 256 ? 1 : 2;
+      case SET -> type.members().size() > 32 ? 8 : Math.ceilDiv(type.members().size(), Byte.SIZE);
+      case CHAR, VARCHAR -> type.length() * characterBytes(type);
+      case BINARY, VARBINARY -> type.length();
+      case TINYTEXT, TINYBLOB -> 1 + POINTER_BYTES;
+      case TEXT, BLOB -> 2 + POINTER_BYTES;
+      case MEDIUMTEXT, MEDIUMBLOB -> 3 + POINTER_BYTES;
+      case LONGTEXT, LONGBLOB, JSON, GEOMETRY -> 4 + POINTER_BYTES;
+    };
+  }
+
+  /** Nine digits take four bytes, and the remaining digits one byte per pair. */
+  private static int digitBytes(int digits) {
+    return digits / 9 * 4 + Math.ceilDiv(digits % 9, 2);
+  }
+}
