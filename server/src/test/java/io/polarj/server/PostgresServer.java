@@ -8,20 +8,46 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A PostgreSQL server for PolarCtrl's state. It ends with its {@link Sandbox}. */
+/**
+ * A PostgreSQL server for PolarCtrl's state. It ends with {@link #stop} or with its {@link
+ * Sandbox}.
+ */
 final class PostgresServer {
   private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
   private static final String NOBODY = "65534";
 
-  private final String address;
+  private final Path directory;
+  private final String host;
+  private final int port;
 
-  PostgresServer(Path directory, String address) throws IOException, InterruptedException {
-    this.address = address;
+  PostgresServer(Path directory, String host) throws IOException, InterruptedException {
+    this(directory, host, 5432, null);
+  }
+
+  /** A streaming standby of {@code source}, unless that is null. */
+  PostgresServer(Path directory, String host, int port, PostgresServer source)
+      throws IOException, InterruptedException {
+    this.directory = directory;
+    this.host = host;
+    this.port = port;
     Program.run("install", "-d", "-m", "700", "-o", NOBODY, directory.toString());
     Program.run("chmod", "a+x", directory.getParent().toString());
-    run(directory, "initdb", "--no-sync", "--auth=trust", "--username=polarj", "--no-locale");
-    Files.writeString(directory.resolve("pg_hba.conf"), "host all polarj samenet trust\n");
-    String options = "-F -h " + address + " -c unix_socket_directories=''";
+    if (source == null) {
+      run(directory, "initdb", "--no-sync", "--auth=trust", "--username=polarj", "--no-locale");
+      Files.writeString(
+          directory.resolve("pg_hba.conf"),
+          "host all polarj samenet trust\nhost replication polarj samenet trust\n");
+    } else {
+      run(
+          directory,
+          "pg_basebackup",
+          "-NR",
+          "-cfast",
+          "-Upolarj",
+          "-h" + source.host,
+          "-p" + source.port);
+    }
+    String options = "-F -h " + host + " -p " + port + " -c unix_socket_directories=''";
     run(
         directory,
         "pg_ctl",
@@ -33,6 +59,26 @@ final class PostgresServer {
         options);
   }
 
+  String address() {
+    return host + ":" + port;
+  }
+
+  /** Changes a setting for all sessions, without closing them. */
+  void set(String setting, String value) throws SQLException {
+    try (SqlSession sql = SqlSession.open(url("postgres"))) {
+      sql.run("ALTER SYSTEM SET " + setting + " = '" + value + "'");
+      sql.run("SELECT pg_reload_conf()");
+    }
+  }
+
+  void promote() throws IOException, InterruptedException {
+    run(directory, "pg_ctl", "promote", "-w");
+  }
+
+  void stop() throws IOException, InterruptedException {
+    run(directory, "pg_ctl", "stop", "-w", "-m", "immediate");
+  }
+
   /** Creates a database and returns its URL. */
   String createDatabase(String name) throws SQLException {
     try (SqlSession sql = SqlSession.open(url("postgres"))) {
@@ -41,8 +87,8 @@ final class PostgresServer {
     return url(name);
   }
 
-  private String url(String database) {
-    return "jdbc:postgresql://" + address + "/" + database + "?user=polarj";
+  String url(String database) {
+    return "jdbc:postgresql://" + address() + "/" + database + "?user=polarj";
   }
 
   /** PostgreSQL refuses to run as root. */

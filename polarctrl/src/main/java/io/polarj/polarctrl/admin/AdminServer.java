@@ -374,7 +374,11 @@ public final class AdminServer implements AutoCloseable {
     CtrlMetrics.Snapshot now =
         await(operator ->
             new CtrlMetrics.Snapshot(
-                operator.cluster(), operator.nodes(), operator.volumes(), operator.plans(false)));
+                operator.cluster(),
+                operator.nodes(),
+                operator.volumes(),
+                operator.plans(false),
+                operator.storeFailing()));
     scraping.lock();
     try {
       return metrics.scrape(now);

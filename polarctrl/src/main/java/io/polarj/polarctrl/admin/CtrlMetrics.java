@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
 
 /**
  * The cluster as gauges, brought up to date when they are read. One reader at a time; the caller
@@ -26,7 +27,19 @@ import java.util.function.ToDoubleFunction;
 final class CtrlMetrics implements AutoCloseable {
   /** All that is measured at one moment. */
   record Snapshot(
-      ClusterView cluster, List<NodeView> nodes, List<VolumeView> volumes, List<PlanView> plans) {}
+      ClusterView cluster,
+      List<NodeView> nodes,
+      List<VolumeView> volumes,
+      List<PlanView> plans,
+      boolean storeFailing) {}
+
+  /**
+   * The sums that only grow until a server restarts. Micrometer would append {@code _total} to the
+   * released names of counters, so they are registered as gauges and get their type in the text.
+   */
+  private static final Pattern COUNTER_TYPE =
+      Pattern.compile(
+          "(?m)^(# TYPE polarj_(?:node_events|disk_(?:errors|damaged_sectors|repaired_sectors|scrub_passes))) gauge$");
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -37,7 +50,11 @@ final class CtrlMetrics implements AutoCloseable {
     nodes(now.nodes());
     volumes(now.volumes());
     plans(now.plans());
-    return registry.scrape();
+    register(
+        "polarj.ctrl.store.failing",
+        "1 while PolarCtrl cannot write to its database",
+        List.of(Row.of(Tags.empty(), now.storeFailing() ? 1 : 0)));
+    return COUNTER_TYPE.matcher(registry.scrape()).replaceAll("$1 counter");
   }
 
   private void cluster(ClusterView cluster) {

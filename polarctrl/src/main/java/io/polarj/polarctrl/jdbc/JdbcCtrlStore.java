@@ -27,6 +27,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +58,9 @@ public final class JdbcCtrlStore implements CtrlStore {
   private final boolean h2;
   private Connection connection;
   private StoreOwner owner;
+
+  /** Whether the connection has had an error, and may lead to a former primary. */
+  private boolean stale;
 
   private JdbcCtrlStore(StoreConnector connector) throws SQLException {
     this.connector = connector;
@@ -124,6 +128,7 @@ public final class JdbcCtrlStore implements CtrlStore {
       connection.commit();
       return state;
     } catch (SQLException e) {
+      stale = true;
       throw new StoreException("cannot load PolarCtrl's state: " + e.getMessage(), e);
     }
   }
@@ -218,6 +223,7 @@ public final class JdbcCtrlStore implements CtrlStore {
       connection.commit();
       return topologies;
     } catch (SQLException e) {
+      stale = true;
       throw new StoreException("cannot load the database topology: " + e.getMessage(), e);
     }
   }
@@ -230,6 +236,16 @@ public final class JdbcCtrlStore implements CtrlStore {
   @Override
   public String successor() {
     return owner.successor();
+  }
+
+  @Override
+  public boolean ended() {
+    return owner.ended();
+  }
+
+  @Override
+  public Optional<String> failure() {
+    return owner.failure();
   }
 
   @Override
@@ -256,7 +272,9 @@ public final class JdbcCtrlStore implements CtrlStore {
       owner.release(connection);
       connection.commit();
     } catch (SQLException e) {
-      LOG.warn("PolarCtrl's database was not released: the next start takes longer", e);
+      LOG.warn(
+          "PolarCtrl's database was not released, so the next start takes longer: {}",
+          e.toString());
     }
   }
 
@@ -652,19 +670,42 @@ public final class JdbcCtrlStore implements CtrlStore {
     }
   }
 
+  /**
+   * A server's error may mean that it is no longer the primary, so the work is repeated once on a
+   * new connection. If that fails too, another instance may have better luck.
+   */
   private void transaction(String what, Work work) {
-    try {
-      reconnect();
+    for (int attempts = h2 ? 1 : 2; ; ) {
       try {
-        owner.require(connection);
-        work.run();
-        commit();
-      } catch (SQLException | StoreException e) {
-        rollback(e);
-        throw e;
+        attempt(work);
+        return;
+      } catch (SQLException e) {
+        if (--attempts > 0) {
+          LOG.debug("saving {} failed and is repeated", what, e);
+          continue;
+        }
+        // Classes 22 and 23 reject the data, which every instance would have to save.
+        if (!String.valueOf(e.getSQLState()).matches("2[23].*")) {
+          owner.resignIfShared();
+        }
+        throw new StoreException("cannot save " + what + ": " + e.getMessage(), e);
       }
+    }
+  }
+
+  private void attempt(Work work) throws SQLException {
+    reconnect();
+    try {
+      owner.require(connection);
+      work.run();
+      commit();
+    } catch (StoreException e) {
+      rollback(e);
+      throw e;
     } catch (SQLException e) {
-      throw new StoreException("cannot save " + what + ": " + e.getMessage(), e);
+      rollback(e);
+      stale = true;
+      throw e;
     }
   }
 
@@ -679,10 +720,11 @@ public final class JdbcCtrlStore implements CtrlStore {
 
   /** A database server may have been restarted since the last transaction. */
   private void reconnect() throws SQLException {
-    if (!h2 && !connection.isValid(VALID_SECONDS)) {
+    if (!h2 && (stale || !connection.isValid(VALID_SECONDS))) {
       connection.close();
       connection = connector.connect();
       connection.setAutoCommit(false);
+      stale = false;
     }
   }
 

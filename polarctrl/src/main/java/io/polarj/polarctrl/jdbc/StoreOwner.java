@@ -3,6 +3,7 @@ package io.polarj.polarctrl.jdbc;
 import io.polarj.polarctrl.state.StoreException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -17,11 +18,15 @@ import org.slf4j.LoggerFactory;
  * <p>Reads: a thread answers the probes of other instances. One of several instances also holds a
  * lease, which runs from the start of a round that left no probe unanswered. A {@link Takeover}
  * waits longer than that.
+ *
+ * <p>The thread also writes the row once a second, so an owner whose server has become read-only
+ * loses its lease and reconnects although it has nothing to save.
  */
 final class StoreOwner implements AutoCloseable {
   static final long LEASE_MILLIS = 1_500;
   private static final Logger LOG = LoggerFactory.getLogger(StoreOwner.class);
   private static final long ROUND_MILLIS = 200;
+  private static final long WRITE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final long generation;
 
@@ -32,6 +37,8 @@ final class StoreOwner implements AutoCloseable {
   private final Thread answering;
   private volatile long leaseEndNanos = System.nanoTime();
   private volatile String successor;
+  private volatile String roundFailure;
+  private long writtenNanos = System.nanoTime() - WRITE_INTERVAL_NANOS;
 
   private StoreOwner(StoreConnector connector, long generation, StoreCandidate candidate) {
     this.generation = generation;
@@ -83,6 +90,23 @@ final class StoreOwner implements AutoCloseable {
     return successor;
   }
 
+  /** Ends the ownership of one of several instances, so that another can take over. */
+  void resignIfShared() {
+    if (candidate != null) {
+      closed.countDown();
+    }
+  }
+
+  /** Whether this instance will never answer again. */
+  boolean ended() {
+    return successor != null || closed.getCount() == 0;
+  }
+
+  /** Why the last round failed, if it did. */
+  Optional<String> failure() {
+    return Optional.ofNullable(roundFailure);
+  }
+
   /** Whether this instance may answer clients. */
   boolean current() {
     return successor == null
@@ -91,18 +115,20 @@ final class StoreOwner implements AutoCloseable {
   }
 
   private void answer(StoreConnector connector) {
-    boolean reachable = true;
     while (successor == null && closed.getCount() > 0) {
       try (Connection connection = connector.connect()) {
-        reachable = true;
         do {
           round(connection);
+          if (roundFailure != null) {
+            LOG.info("PolarCtrl's database {} can be written again", connector);
+            roundFailure = null;
+          }
         } while (successor == null && !awaitClose());
       } catch (SQLException e) {
-        if (reachable) {
-          LOG.warn("cannot reach PolarCtrl's database {}: {}", connector, e.toString());
+        if (roundFailure == null) {
+          LOG.warn("cannot write to PolarCtrl's database {}: {}", connector, e.toString());
         }
-        reachable = false;
+        roundFailure = String.valueOf(e.getMessage());
         awaitClose();
       }
     }
@@ -116,12 +142,21 @@ final class StoreOwner implements AutoCloseable {
         candidate == null
             ? row.holder()
             : candidate.name() + (candidate.isolated() ? OwnerRow.ISOLATED : "");
-    boolean upToDate = row.asked() == row.answered() && row.holder().equals(holder);
-    if (successor == null
-        && (upToDate
-            || OwnerRow.update(connection, generation, "answered = asked, holder = ?", holder))) {
-      leaseEndNanos = startNanos + TimeUnit.MILLISECONDS.toNanos(LEASE_MILLIS);
+    boolean mustWrite =
+        row.asked() != row.answered()
+            || !row.holder().equals(holder)
+            || roundFailure != null
+            || startNanos - writtenNanos >= WRITE_INTERVAL_NANOS;
+    if (successor != null) {
+      return;
     }
+    if (mustWrite) {
+      if (!OwnerRow.update(connection, generation, "answered = asked, holder = ?", holder)) {
+        return;
+      }
+      writtenNanos = startNanos;
+    }
+    leaseEndNanos = startNanos + TimeUnit.MILLISECONDS.toNanos(LEASE_MILLIS);
   }
 
   private boolean awaitClose() {

@@ -6,7 +6,9 @@ public enum ServiceKind {
   PRIMARY(1),
   REPLICA(2),
   STANDBY(3),
-  PROXY(4);
+  PROXY(4),
+  /** PolarCtrl itself. It is listed only while it cannot write to its database. */
+  POLARCTRL(5);
 
   private static final ServiceKind[] BY_CODE = values();
   private final int code;

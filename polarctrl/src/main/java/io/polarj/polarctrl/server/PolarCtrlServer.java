@@ -197,10 +197,13 @@ public final class PolarCtrlServer implements AutoCloseable {
   private void tick() {
     ticks.incrementAndGet();
     try {
-      if (term != null && term.store().successor() != null) {
+      if (term != null && term.store().ended()) {
+        String successor = term.store().successor();
         LOG.warn(
-            "this PolarCtrl no longer answers: its database was taken over by {}",
-            term.store().successor());
+            "this PolarCtrl no longer answers: {}",
+            successor == null
+                ? "it cannot save its state"
+                : "its database was taken over by " + successor);
         endTerm();
       }
       if (active()) {

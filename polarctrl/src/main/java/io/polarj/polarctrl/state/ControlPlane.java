@@ -17,6 +17,9 @@ import io.polarj.polarctrl.protocol.RenewWriter;
 import io.polarj.polarctrl.protocol.RouteRequest;
 import io.polarj.polarctrl.protocol.ServiceHeartbeat;
 import io.polarj.polarctrl.protocol.ServiceHeartbeatReply;
+import io.polarj.polarctrl.protocol.ServiceInfo;
+import io.polarj.polarctrl.protocol.ServiceKind;
+import io.polarj.polarctrl.protocol.ServiceStatus;
 import io.polarj.polarctrl.protocol.StatusReply;
 import io.polarj.polarctrl.protocol.StatusRequest;
 import io.polarj.polarctrl.protocol.WatchRoutes;
@@ -32,6 +35,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +46,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class ControlPlane {
   private static final Logger LOG = LoggerFactory.getLogger(ControlPlane.class);
+  private static final int MAX_STATE_CHARS = 200;
+
   private final CtrlSettings settings;
   private final Clock clock;
   private final CtrlStore store;
@@ -254,8 +260,27 @@ public final class ControlPlane {
         request.requestId(),
         settings.clusterId(),
         nodeStatus(now),
-        services.status(now),
+        Stream.concat(
+                services.status(now).stream(), store.failure().map(ControlPlane::failing).stream())
+            .toList(),
         volumes.infos());
+  }
+
+  private static ServiceStatus failing(String reason) {
+    String state = "cannot write to its database: " + reason.lines().findFirst().orElse("");
+    ServiceInfo self =
+        new ServiceInfo(
+            "polarctrl",
+            ServiceKind.POLARCTRL,
+            0,
+            new Address("", 0),
+            0,
+            0,
+            0,
+            0,
+            0,
+            state.substring(0, Math.min(state.length(), MAX_STATE_CHARS)));
+    return new ServiceStatus(self, true, 0);
   }
 
   private List<NodeStatus> nodeStatus(long nowNanos) {

@@ -3,6 +3,7 @@ package io.polarj.polarctrl.state;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.topology.Topology;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What PolarCtrl must not forget. Every call is one transaction, durable on return; one that fails
@@ -44,6 +45,16 @@ public interface CtrlStore extends AutoCloseable {
    */
   default String successor() {
     return null;
+  }
+
+  /** Whether this instance has lost the store or has given it up. */
+  default boolean ended() {
+    return successor() != null;
+  }
+
+  /** Why the store cannot be written at present. Thread-safe. */
+  default Optional<String> failure() {
+    return Optional.empty();
   }
 
   /** Whether no successor can be serving yet. PolarCtrl answers only while this holds. */

@@ -177,6 +177,10 @@ public final class Operator {
     return views.cluster(now());
   }
 
+  public boolean storeFailing() {
+    return parts.store().failure().isPresent();
+  }
+
   public List<NodeView> nodes() {
     return views.nodes(now());
   }

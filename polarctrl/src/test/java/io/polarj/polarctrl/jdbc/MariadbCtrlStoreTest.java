@@ -4,6 +4,7 @@ package io.polarj.polarctrl.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.polarj.polarctrl.protocol.VolumeInfo;
@@ -13,6 +14,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,36 @@ final class MariadbCtrlStoreTest extends JdbcCtrlStoreContract {
       vanished.load();
       statement.execute("SET lock_wait_timeout = 5");
       statement.execute("ALTER TABLE volume ADD COLUMN more INT DEFAULT 0 NOT NULL");
+    }
+  }
+
+  @Test
+  void aReadOnlyServerIsReportedUntilItTakesWritesAgain() throws Exception {
+    VolumeInfo volume = new VolumeInfo(1, "v", 0, 0, 1 << 20, 2, 41, "w");
+    try (Connection admin = DriverManager.getConnection(url);
+        Statement statement = admin.createStatement()) {
+      statement.execute("CREATE OR REPLACE USER ctrl@'127.0.0.1'");
+      statement.execute("GRANT ALL ON polarctrl.* TO ctrl@'127.0.0.1'");
+      try (JdbcCtrlStore store = JdbcCtrlStore.open(url.replace("user=root", "user=ctrl"), 1)) {
+        statement.execute("SET GLOBAL read_only = ON");
+        await().atMost(Duration.ofMinutes(1)).until(() -> store.failure().isPresent());
+        assertThatThrownBy(() -> store.saveVolume(volume)).hasMessageContaining("read-only");
+
+        statement.execute("SET GLOBAL read_only = OFF");
+        store.saveVolume(volume);
+        await().atMost(Duration.ofMinutes(1)).until(() -> store.failure().isEmpty());
+      }
+    }
+  }
+
+  @Test
+  void aBlockedSaveEndsWithALockTimeoutOnTheServer() throws Exception {
+    try (JdbcCtrlStore store = JdbcCtrlStore.open(url, 1);
+        Connection admin = DriverManager.getConnection(url);
+        Statement statement = admin.createStatement()) {
+      statement.execute("FLUSH TABLES WITH READ LOCK");
+      assertThatThrownBy(() -> store.saveVolume(new VolumeInfo(1, "v", 0, 0, 1 << 20, 2, 41, "w")))
+          .hasMessageContaining("Lock wait timeout");
     }
   }
 

@@ -36,6 +36,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = "Show a cluster's nodes, roles and lag. Exits with 1 if no node takes writes.")
 public final class StatusCommand implements Callable<Integer> {
+  private static final String ACTIVE = "active";
   private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
   private static final int HANDSHAKE_TIMEOUT_MILLIS = 5_000;
 
@@ -57,13 +58,15 @@ public final class StatusCommand implements Callable<Integer> {
         TopologyConnection topology = RemoteCtrl.topology(data.path())) {
       StatusReply status = remote.ctrl().status();
       List<NodeRow> nodes = NodeRow.of(topology.view(), status.services());
-      Map<Address, String> instances = instances(remote.cluster(), topology.activePolarCtrl());
+      Map<Address, String> instances =
+          instances(remote.cluster(), topology.activePolarCtrl(), status);
       if (json) {
         System.out.println(toJson(true, nodes, status.nodes(), instances, proxies(status)));
       } else {
         instances.forEach((address, state) ->
             System.out.printf(
-                "polarctrl      %-22s %s%n", address, instances.size() == 1 ? "live" : state));
+                "polarctrl      %-22s %s%n",
+                address, instances.size() == 1 && state.equals(ACTIVE) ? "live" : state));
         status.nodes().forEach(StatusCommand::print);
         status.volumes().forEach(StatusCommand::print);
         status.services().stream()
@@ -84,8 +87,13 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   /** A standby answers no request, so only a TLS handshake shows that it is running. */
-  private Map<Address, String> instances(ClusterIdentity cluster, Address active) {
-    Map<Address, String> states = new TreeMap<>(Map.of(active, "active"));
+  private Map<Address, String> instances(
+      ClusterIdentity cluster, Address active, StatusReply status) {
+    Map<Address, String> states = new TreeMap<>(Map.of(active, ACTIVE));
+    status.services().stream()
+        .map(ServiceStatus::service)
+        .filter(service -> service.kind() == ServiceKind.POLARCTRL)
+        .forEach(failing -> states.put(active, failing.state()));
     cluster
         .polarCtrlInstances()
         .forEach(instance ->

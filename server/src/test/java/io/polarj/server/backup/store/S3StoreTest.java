@@ -81,9 +81,11 @@ class S3StoreTest {
     Backoff other = new Backoff(AMPLE, new Random(2));
     Duration elapsed = Duration.ZERO;
     int differing = 0;
-    for (Optional<Duration> pause; (pause = backoff.next(elapsed, Duration.ZERO)).isPresent(); ) {
+    Optional<Duration> pause = backoff.next(elapsed, Duration.ZERO);
+    while (pause.isPresent()) {
       differing += pause.equals(other.next(elapsed, Duration.ZERO)) ? 0 : 1;
       elapsed = elapsed.plus(pause.get());
+      pause = backoff.next(elapsed, Duration.ZERO);
     }
     assertThat(elapsed).isBetween(AMPLE.minusSeconds(10), AMPLE);
     assertThat(differing).isPositive();
