@@ -114,9 +114,10 @@ SELECT USER() LIKE 'root@%', CURRENT_USER IS NOT NULL, SESSION_USER() IS NOT NUL
 SELECT trx_id FROM information_schema.INNODB_TRX WHERE 0;
 = trx_id
 SELECT * FROM performance_schema.global_variables WHERE variable_name = 'nothing';
-= error 1146 42S02: Table 'performance_schema.global_variables' doesn't exist
+= VARIABLE_NAME | VARIABLE_VALUE
 SELECT * FROM performance_schema.session_variables WHERE variable_name = 'autocommit';
-= error 1146 42S02: Table 'performance_schema.session_variables' doesn't exist
+= VARIABLE_NAME | VARIABLE_VALUE
+= autocommit | ON
 KILL 999999;
 = error 1094 HY000: Unknown thread id: 999999
 SELECT BENCHMARK(10, 1 + 1), SLEEP(0);

@@ -89,6 +89,7 @@ public class StatementBenchmark {
                 SystemClock.INSTANCE,
                 SystemClock.INSTANCE.wallMillis()),
             false);
+    session.security().logInAsSystem();
     session.currentSchema("sbtest");
     run("CREATE TABLE sbtest1 (id INT NOT NULL PRIMARY KEY, k INT NOT NULL, c CHAR(120) NOT NULL)");
     for (int from = 1; from <= ROWS; from += RANGE) {

@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** A user or a role, as stored in the catalog. A role is an account that is created locked. */
+/** A user or a role. A role is an account that is created locked. */
 public record Account(
     AccountName name,
     Login login,
@@ -58,6 +58,11 @@ public record Account(
         grants,
         roles.stream().filter(grant -> !grant.role().equals(role)).collect(Collectors.toSet()),
         defaultRoles.stream().filter(other -> !other.equals(role)).collect(Collectors.toSet()));
+  }
+
+  /** Whether SYSTEM_USER is granted directly, which is what protects an account. */
+  public boolean isSystemUser() {
+    return grants.contains(Grant.global(Privilege.SYSTEM_USER));
   }
 
   public Set<AccountName> roleNames() {

@@ -1,5 +1,7 @@
 package io.polarj.sql.account;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.ObjectKey;
 import io.polarj.sql.error.SqlError;
@@ -18,8 +20,12 @@ import java.util.stream.Collectors;
 
 /** The accounts in a snapshot of the catalog. Changes produce a new snapshot. Not thread-safe. */
 public final class AccountCatalog {
-  private static final ObjectType<Account> TYPE =
-      new ObjectType<>(ObjectKey.Kind.ACCOUNT, Account.class);
+  private static final ObjectType<StoredAccount> TYPE =
+      new ObjectType<>(ObjectKey.Kind.ACCOUNT, StoredAccount.class);
+
+  /** Keyed by identity, so an entry lives as long as its catalog snapshot. */
+  private static final LoadingCache<StoredAccount, Account> CONVERTED =
+      Caffeine.newBuilder().weakKeys().build(StoredAccount::toAccount);
 
   private CatalogObjects objects;
 
@@ -32,12 +38,13 @@ public final class AccountCatalog {
   }
 
   public List<Account> all() {
-    return TYPE.list(objects, "");
+    return TYPE.list(objects, "").stream().map(CONVERTED::get).toList();
   }
 
   /** Returns the account, or null. */
   public Account find(AccountName name) {
-    return TYPE.find(objects, "", name.toSql());
+    StoredAccount stored = TYPE.find(objects, "", name.toSql());
+    return stored == null ? null : CONVERTED.get(stored);
   }
 
   public Account require(AccountName name) {
@@ -90,8 +97,18 @@ public final class AccountCatalog {
             .collect(Collectors.toUnmodifiableSet()));
   }
 
+  /** Whether the account or one of its roles, active or not, has SYSTEM_USER. */
+  public boolean reachesSystemUser(AccountName name) {
+    return closure(List.of(name)).values().stream().anyMatch(Account::isSystemUser);
+  }
+
+  /** The nearest account that {@link #put} stores in a form that release 0.2 can read. */
+  public static Account inFormerFormat(Account account) {
+    return StoredAccount.withImpliedGrants(account);
+  }
+
   public void put(Account account) {
-    objects = TYPE.put(objects, "", account.name().toSql(), account);
+    objects = TYPE.put(objects, "", account.name().toSql(), StoredAccount.of(account));
   }
 
   /** Removes an account and revokes it from every account that has it as a role. */

@@ -23,16 +23,12 @@ public final class AccountText {
         grant -> byObject.computeIfAbsent(grant.on().object(), _ -> new ArrayList<>()).add(grant));
     String to = " TO " + account.name().toSql();
     List<String> lines = new ArrayList<>();
-    byObject.forEach((on, held) ->
-        lines.add(
-            "GRANT "
-                + privileges(on, held)
-                + " ON "
-                + on.toSql()
-                + to
-                + (held.contains(new Grant(Privilege.GRANT_OPTION, on))
-                    ? " WITH GRANT OPTION"
-                    : "")));
+    byObject.forEach((on, held) -> {
+      String option =
+          held.contains(new Grant(Privilege.GRANT_OPTION, on)) ? " WITH GRANT OPTION" : "";
+      privileges(on, held)
+          .forEach(list -> lines.add("GRANT " + list + " ON " + on.toSql() + to + option));
+    });
     for (boolean admin : List.of(false, true)) {
       List<AccountName> roles =
           account.roles().stream()
@@ -46,16 +42,18 @@ public final class AccountText {
     return lines;
   }
 
-  private static String privileges(Resource on, List<Grant> held) {
+  /** Dynamic privileges get a statement of their own. */
+  private static List<String> privileges(Resource on, List<Grant> held) {
     List<Privilege> all = Privilege.all(on.level());
     boolean routine = on.level() == Level.PROCEDURE || on.level() == Level.FUNCTION;
     if (!routine && all.stream().allMatch(privilege -> held.contains(new Grant(privilege, on)))) {
-      return "ALL PRIVILEGES";
+      return List.of("ALL PRIVILEGES");
     }
     StringJoiner text = new StringJoiner(", ").setEmptyValue("USAGE");
+    StringJoiner dynamic = new StringJoiner(",");
     for (Privilege privilege : all) {
       if (held.contains(new Grant(privilege, on))) {
-        text.add(privilege.sqlName());
+        (privilege.dynamic() ? dynamic : text).add(privilege.sqlName());
       }
       List<String> columns =
           held.stream()
@@ -67,7 +65,9 @@ public final class AccountText {
         text.add(privilege.sqlName() + " (" + String.join(", ", columns) + ")");
       }
     }
-    return text.toString();
+    return dynamic.length() == 0
+        ? List.of(text.toString())
+        : List.of(text.toString(), dynamic.toString());
   }
 
   public static String names(Collection<AccountName> names) {

@@ -4,6 +4,10 @@ import io.polarj.sql.account.Resource.Level;
 
 /** One privilege on one resource. */
 public record Grant(Privilege privilege, Resource on) {
+  public static Grant global(Privilege privilege) {
+    return new Grant(privilege, Resource.GLOBAL);
+  }
+
   boolean covers(Resource resource) {
     return on.level() == Level.DATABASE
         ? resource.level() != Level.GLOBAL && NamePatterns.matches(on.schema(), resource.schema())

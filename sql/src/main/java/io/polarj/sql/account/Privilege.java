@@ -40,11 +40,13 @@ public enum Privilege {
   CREATE_TABLESPACE(Level.GLOBAL),
   CREATE_ROLE(Level.GLOBAL),
   DROP_ROLE(Level.GLOBAL),
+  ALLOW_NONEXISTENT_DEFINER(Level.GLOBAL),
   CONNECTION_ADMIN(Level.GLOBAL),
   FLUSH_TABLES(Level.GLOBAL),
   ROLE_ADMIN(Level.GLOBAL),
   SET_ANY_DEFINER(Level.GLOBAL),
   SHOW_ROUTINE(Level.GLOBAL),
+  SYSTEM_USER(Level.GLOBAL),
   SYSTEM_VARIABLES_ADMIN(Level.GLOBAL),
   XA_RECOVER_ADMIN(Level.GLOBAL);
 
@@ -75,7 +77,7 @@ public enum Privilege {
    * MySQL spells its dynamic privileges with underscores and gives them no column in mysql.user.
    */
   public boolean dynamic() {
-    return compareTo(CONNECTION_ADMIN) >= 0;
+    return compareTo(DROP_ROLE) > 0;
   }
 
   public String sqlName() {

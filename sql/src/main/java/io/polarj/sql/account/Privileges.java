@@ -23,6 +23,10 @@ public record Privileges(
     Set<AccountName> administeredRoles) {
   public static final Privileges SYSTEM = all(new AccountName("root", "localhost"));
 
+  /** The tables of performance_schema that every account can read. */
+  private static final Set<String> PUBLIC_TABLES =
+      Set.of("global_status", "global_variables", "session_status", "session_variables");
+
   public static Privileges all(AccountName account) {
     return new Privileges(account, true, List.of(), Set.of(), Set.of());
   }
@@ -38,14 +42,19 @@ public record Privileges(
         : account.toSql() + activeRoles.stream().map(AccountName::toSql).toList();
   }
 
-  /** Every account can read information_schema, whose rows are filtered instead. */
   public boolean allows(Privilege privilege, Resource resource) {
     return unrestricted
         || resource.equals(Resource.TEMPORARY_TABLE)
-        || (privilege == Privilege.SELECT
-            && resource.schema().equalsIgnoreCase("information_schema"))
+        || (privilege == Privilege.SELECT && isPublic(resource))
         || grants.stream()
             .anyMatch(grant -> grant.privilege() == privilege && grant.covers(resource));
+  }
+
+  /** Every account can read these tables, whose rows are filtered instead. */
+  private static boolean isPublic(Resource resource) {
+    return resource.schema().equalsIgnoreCase("information_schema")
+        || (resource.schema().equals("performance_schema")
+            && PUBLIC_TABLES.contains(resource.name()));
   }
 
   /** Whether the account has any one of these global privileges. */
@@ -62,13 +71,17 @@ public record Privileges(
 
   /** Whether the account may know that the resource exists. */
   public boolean sees(Resource resource) {
+    boolean routine = resource.level() == Level.PROCEDURE || resource.level() == Level.FUNCTION;
     return unrestricted
+        || (routine && allows(Privilege.CREATE_ROUTINE, resource))
         || Privilege.all(resource.level()).stream()
             .anyMatch(privilege -> allowsOnPart(privilege, resource));
   }
 
   public boolean seesDatabaseName(String schema) {
-    return allowsGlobal(Privilege.SHOW_DATABASES) || sees(Resource.database(schema));
+    return schema.equals("performance_schema")
+        || allowsGlobal(Privilege.SHOW_DATABASES)
+        || sees(Resource.database(schema));
   }
 
   public boolean seesSessionsOf(String user) {
@@ -78,6 +91,20 @@ public record Privileges(
   public void require(Privilege privilege, Resource resource) {
     if (!allows(privilege, resource)) {
       throw denied(privilege, resource);
+    }
+  }
+
+  /** Requires one of the privileges on the table or on some of its columns. */
+  public void requireOnPart(List<Privilege> alternatives, Resource table) {
+    if (alternatives.stream().noneMatch(privilege -> allowsOnPart(privilege, table))) {
+      throw denied(alternatives.getFirst(), table);
+    }
+  }
+
+  /** For a column that the statement does not name, so the error must not name it either. */
+  public void requireUnnamed(Privilege privilege, Resource column) {
+    if (!allows(privilege, column)) {
+      throw denied(privilege, column.object());
     }
   }
 
@@ -94,23 +121,31 @@ public record Privileges(
     }
   }
 
-  /** Checks the DEFINER clause of a view, routine or trigger. */
-  public void requireDefiner(AccountName definer) {
-    if (!definer.equals(account)) {
-      requireGlobal(Privilege.SUPER, Privilege.SET_ANY_DEFINER);
-    }
-  }
-
   /** Granting or revoking needs the privilege itself and GRANT OPTION. */
   public void requireGrantable(Grant wanted) {
     Resource on = wanted.on();
-    for (Privilege needed : List.of(wanted.privilege(), Privilege.GRANT_OPTION)) {
+    for (Privilege needed : List.of(Privilege.GRANT_OPTION, wanted.privilege())) {
       if (!(on.level() == Level.DATABASE
           ? allowsOnPattern(needed, on.schema())
           : allows(needed, on))) {
-        throw denied(needed, on);
+        throw notGrantable(wanted.privilege(), needed, on);
       }
     }
+  }
+
+  private SqlException notGrantable(Privilege wanted, Privilege missing, Resource on) {
+    if (on.level() != Level.GLOBAL) {
+      return denied(missing, allowsOnPart(missing, on.object()) ? on : on.object());
+    }
+    return wanted.dynamic()
+        ? denied(missing, on)
+        : new SqlException(
+            SqlError.ACCESS_DENIED,
+            "Access denied for user "
+                + account.quoted()
+                + ", which lacks "
+                + missing.sqlName()
+                + " on *.*");
   }
 
   private boolean allowsOnPattern(Privilege privilege, String databases) {
@@ -131,11 +166,8 @@ public record Privileges(
           SqlError.DBACCESS_DENIED.with(account.user(), account.host(), resource.schema());
       case TABLE -> SqlError.TABLEACCESS_DENIED.with(command, account.quoted(), resource.name());
       case COLUMN ->
-          allowsOnPart(privilege, resource.object())
-                  || (privilege == Privilege.SELECT && sees(resource.object()))
-              ? SqlError.COLUMNACCESS_DENIED.with(
-                  command, account.quoted(), resource.column(), resource.name())
-              : denied(privilege, resource.object());
+          SqlError.COLUMNACCESS_DENIED.with(
+              command, account.quoted(), resource.column(), resource.name());
       case PROCEDURE, FUNCTION ->
           SqlError.PROCACCESS_DENIED.with(
               command.toLowerCase(Locale.ROOT),

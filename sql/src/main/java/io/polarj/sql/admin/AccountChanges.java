@@ -1,16 +1,11 @@
 package io.polarj.sql.admin;
 
 import io.polarj.engine.api.CatalogObjects;
-import io.polarj.engine.api.ObjectKey;
-import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.Account;
 import io.polarj.sql.account.AccountCatalog;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Credentials;
-import io.polarj.sql.account.Grant;
 import io.polarj.sql.account.Privilege;
-import io.polarj.sql.account.Resource;
-import io.polarj.sql.account.Resource.Level;
 import io.polarj.sql.ast.AccountCommand;
 import io.polarj.sql.ast.AccountCommand.AlterUser;
 import io.polarj.sql.ast.AccountCommand.ChangePrivileges;
@@ -25,9 +20,9 @@ import io.polarj.sql.ast.AccountCommand.RoleSelection;
 import io.polarj.sql.ast.AccountCommand.SetDefaultRole;
 import io.polarj.sql.ast.AccountCommand.UserSpec;
 import io.polarj.sql.ast.AccountReference;
-import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.Session;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -39,11 +34,13 @@ import java.util.Set;
 final class AccountChanges {
   private final Session session;
   private final AccountCatalog accounts;
+  private final Definers definers;
   private final AccountName current;
 
   AccountChanges(Session session, CatalogObjects objects) {
     this.session = session;
     this.accounts = new AccountCatalog(objects);
+    this.definers = new Definers(session);
     this.current = session.privileges().account();
   }
 
@@ -54,19 +51,19 @@ final class AccountChanges {
       case DropUser drop -> drop.users().forEach(user -> drop(drop, user));
       case RenameUser rename -> rename.steps().forEach(this::rename);
       case ChangePrivileges revoke when revoke.revoke() ->
-          revoke.users().forEach(user -> revoke(revoke, stored(user, "REVOKE")));
+          revokees(revoke.users(), revoke.ignoreUnknownUser())
+              .forEach(new GrantChanges(session, accounts, revoke)::revoke);
       case ChangePrivileges grant ->
-          grant.users().forEach(user -> grant(grant, user.resolve(current)));
+          grant.users().stream()
+              .map(this::changeable)
+              .forEach(new GrantChanges(session, accounts, grant)::grant);
       case RevokeAll revoke ->
-          revoke
-              .users()
-              .forEach(user ->
-                  accounts.put(accounts.require(stored(user, "REVOKE")).editGrants(Set::clear)));
+          revokees(revoke.users(), revoke.ignoreUnknownUser()).forEach(this::revokeAll);
+      case ChangeRoles roles when roles.revoke() ->
+          revokees(roles.users(), roles.ignoreUnknownUser())
+              .forEach(name -> changeRoles(roles, name));
       case ChangeRoles roles ->
-          roles
-              .users()
-              .forEach(
-                  user -> changeRoles(roles, stored(user, roles.revoke() ? "REVOKE" : "GRANT")));
+          roles.users().forEach(user -> changeRoles(roles, stored(user, "GRANT")));
       case SetDefaultRole set ->
           set.users()
               .forEach(user ->
@@ -75,9 +72,27 @@ final class AccountChanges {
     return accounts.objects();
   }
 
-  /** Resolves a name that must not belong to a user of the settings file. */
-  private AccountName stored(AccountReference reference, String operation) {
+  /** Resolves a name. Changing an account that has SYSTEM_USER needs that privilege. */
+  private AccountName changeable(AccountReference reference) {
     AccountName name = reference.resolve(current);
+    Account account = accounts.find(name);
+    if (session.security().isConfigured(name) || (account != null && account.isSystemUser())) {
+      session.privileges().requireGlobal(Privilege.SYSTEM_USER);
+    }
+    return name;
+  }
+
+  /** Granting or revoking a role that has SYSTEM_USER needs that privilege. */
+  private AccountName grantable(AccountName role) {
+    if (accounts.require(role).isSystemUser()) {
+      session.privileges().requireGlobal(Privilege.SYSTEM_USER);
+    }
+    return role;
+  }
+
+  /** Like {@link #changeable}, for a name that must not belong to a user of the settings file. */
+  private AccountName stored(AccountReference reference, String operation) {
+    AccountName name = changeable(reference);
     if (session.security().isConfigured(name)) {
       throw SqlError.CANNOT_USER.with(
           operation, name.quoted() + ": this user is defined in polarj.conf; change it there");
@@ -94,8 +109,9 @@ final class AccountChanges {
 
   private void create(CreateUser create, UserSpec user) {
     String operation = create.role() ? "CREATE ROLE" : "CREATE USER";
+    definers.requireUnreferenced(operation, user.user().resolve(current));
     AccountName name =
-        create.ifNotExists() ? user.user().resolve(current) : stored(user.user(), operation);
+        create.ifNotExists() ? changeable(user.user()) : stored(user.user(), operation);
     if (name.user().isEmpty()) {
       throw SqlError.NOT_SUPPORTED_YET.with("anonymous accounts");
     }
@@ -107,7 +123,7 @@ final class AccountChanges {
         Account.of(
             name, login(new Account.Login(Credentials.NONE, false, false), user, create.options()));
     for (AccountName role : create.defaultRoles()) {
-      account = account.withRole(accounts.require(role).name(), false);
+      account = account.withRole(grantable(role), false);
     }
     accounts.put(account.withDefaultRoles(account.roleNames()));
   }
@@ -131,6 +147,7 @@ final class AccountChanges {
 
   private void drop(DropUser drop, AccountReference user) {
     String operation = drop.role() ? "DROP ROLE" : "DROP USER";
+    definers.requireUnreferenced(operation, user.resolve(current));
     AccountName name = stored(user, operation);
     Account account = accounts.find(name);
     if (account == null) {
@@ -147,6 +164,8 @@ final class AccountChanges {
 
   /** As in MySQL, an account that is granted as a role cannot be renamed. */
   private void rename(Renaming step) {
+    definers.requireUnreferenced("RENAME USER", step.from().resolve(current));
+    definers.requireUnreferenced("RENAME USER", step.to());
     AccountName from = stored(step.from(), "RENAME USER");
     AccountName to = stored(new AccountReference(step.to()), "RENAME USER");
     Account account = accounts.find(from);
@@ -162,80 +181,36 @@ final class AccountChanges {
             to, account.login(), account.grants(), account.roles(), account.defaultRoles()));
   }
 
-  private void grant(ChangePrivileges command, AccountName name) {
-    List<Grant> grants = command.grants(session.currentSchema());
-    boolean mayCreate = grants.stream().anyMatch(grant -> grant.privilege() == Privilege.CREATE);
-    grants.forEach(grant -> requireExists(grant.on(), mayCreate));
-    if (session.security().isConfigured(name)) {
-      return; // already has every privilege
+  /** The accounts of a REVOKE, without the unknown ones if it ignores them. */
+  private List<AccountName> revokees(List<AccountReference> users, boolean ignoreUnknown) {
+    List<AccountName> names = new ArrayList<>();
+    for (AccountReference user : users) {
+      AccountName name = stored(user, "REVOKE");
+      if (ignoreUnknown && accounts.find(name) == null) {
+        session.warn(SqlError.USER_DOES_NOT_EXIST, name.quoted());
+      } else {
+        names.add(name);
+      }
     }
-    Account account = accounts.find(name);
-    if (account == null) {
-      throw SqlError.CANT_CREATE_USER_WITH_GRANT.with();
-    }
-    accounts.put(account.editGrants(held -> held.addAll(grants)));
+    return names;
   }
 
-  private void requireExists(Resource on, boolean mayCreate) {
-    if (on.level() == Level.PROCEDURE || on.level() == Level.FUNCTION) {
-      ObjectKey.Kind kind = ObjectKey.Kind.valueOf(on.level().name());
-      if (accounts.objects().definitions().keySet().stream()
-          .noneMatch(key ->
-              key.kind() == kind
-                  && key.schema().equals(on.schema())
-                  && key.name().equalsIgnoreCase(on.name()))) {
-        throw SqlError.SP_DOES_NOT_EXIST.with(kind, on.name());
-      }
-    } else if (on.object().level() == Level.TABLE
-        && !SystemSchemas.is(on.schema())
-        && !accounts.objects().hasView(on.schema(), on.name())) {
-      TableDef table = session.services().table(on.schema(), on.name());
-      if (table == null && !(mayCreate && on.level() == Level.TABLE)) {
-        throw SqlError.NO_SUCH_TABLE.with(on.schema(), on.name());
-      }
-      if (on.level() == Level.COLUMN && table.column(on.column()) < 0) {
-        throw SqlError.BAD_FIELD.with(on.column(), on.name());
-      }
-    }
-  }
-
-  /** Revoking a privilege on a table also revokes it on the table's columns. */
-  private void revoke(ChangePrivileges command, AccountName name) {
+  private void revokeAll(AccountName name) {
     Account account = accounts.find(name);
     if (account == null) {
-      throw SqlError.NONEXISTING_GRANT.with(name.user(), name.host());
+      throw SqlError.REVOKE_GRANTS.with();
     }
-    Resource on = command.resource(session.currentSchema());
-    List<Grant> revoked = command.grants(session.currentSchema());
-    boolean exists =
-        on.equals(Resource.GLOBAL)
-            || (account.grants().stream().anyMatch(held -> held.on().object().equals(on))
-                && revoked.stream()
-                    .allMatch(grant ->
-                        grant.on().level() != Level.COLUMN || account.grants().contains(grant)));
-    if (!exists) {
-      SqlError error =
-          on.level() == Level.DATABASE
-              ? SqlError.NONEXISTING_GRANT
-              : SqlError.NONEXISTING_TABLE_GRANT;
-      if (!command.ifExists()) {
-        throw error.with(name.user(), name.host(), on.name());
-      }
-      session.warn(error, name.user(), name.host(), on.name());
-    }
-    boolean everyLevel = command.all() && on.equals(Resource.GLOBAL);
-    accounts.put(
-        account.editGrants(held ->
-            held.removeIf(grant ->
-                everyLevel
-                    || revoked.contains(grant)
-                    || revoked.contains(new Grant(grant.privilege(), grant.on().object())))));
+    accounts.put(account.editGrants(Set::clear));
   }
 
   private void changeRoles(ChangeRoles command, AccountName name) {
     Account account = accounts.require(name);
     for (AccountName role : command.roles()) {
-      accounts.require(role);
+      if (command.ifExists() && accounts.find(role) == null) {
+        session.warn(SqlError.UNKNOWN_AUTHID, role.toSql());
+        continue;
+      }
+      grantable(role);
       if (!command.revoke() && accounts.closure(List.of(role)).containsKey(name)) {
         throw SqlError.ROLE_GRANTED_TO_ITSELF.with(name.toSql(), role.toSql());
       }

@@ -87,10 +87,7 @@ public final class ProgramStatements {
       throw SqlError.BAD_DB.with(schema);
     }
     AccountName definer = written.resolve(session.privileges().account());
-    if (!session.security().isConfigured(definer)
-        && session.security().accounts().find(definer) == null) {
-      session.note(SqlError.NO_SUCH_DEFINER, definer.quoted());
-    }
+    new Definers(session).noteIfMissing(definer);
     return new CreationContext(
         definer,
         session.variable(Variables.SQL_MODE),
@@ -159,6 +156,7 @@ public final class ProgramStatements {
         report(ifExists, SqlError.SP_DOES_NOT_EXIST, kind, name);
         return objects;
       }
+      new Definers(session).requireChangeable(routine.context().definer());
       return change.apply(objects, routine);
     });
   }

@@ -272,7 +272,8 @@ public final class ShowStatement {
       table.text("Privileges", "Comment");
     }
     for (Object[] row :
-        TableDescription.columns(TimestampDefaults.inZone(definition, session.timeZone()), full)) {
+        TableDescription.columns(
+            TimestampDefaults.inZone(definition, session.timeZone()), full, session.privileges())) {
       if (session.privileges().sees(Resource.table(definition).withColumn((String) row[0]))) {
         table.row(row);
       }

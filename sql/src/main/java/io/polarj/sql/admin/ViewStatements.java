@@ -112,10 +112,7 @@ public final class ViewStatements {
           }
           return ViewDefinition.TYPE.put(objects, name.schema(), name.name(), view);
         });
-    if (!session.security().isConfigured(view.definer())
-        && session.security().accounts().find(view.definer()) == null) {
-      session.note(SqlError.NO_SUCH_DEFINER, view.definer().quoted());
-    }
+    new Definers(session).noteIfMissing(view.definer());
   }
 
   /** ALTER VIEW keeps the algorithm, definer and security that it does not mention. */
@@ -126,7 +123,7 @@ public final class ViewStatements {
     if (define.definer() != null) {
       definer = define.definer().resolve(session.privileges().account());
     }
-    session.privileges().requireDefiner(definer);
+    new Definers(session).requireAssignable(definer);
     ViewDefinition.Algorithm algorithm =
         Objects.requireNonNullElse(
             define.algorithm(), old == null ? ViewDefinition.Algorithm.UNDEFINED : old.algorithm());
@@ -172,8 +169,11 @@ public final class ViewStatements {
       if (isTable(name)) {
         throw SqlError.WRONG_OBJECT.with(name.schema(), name.name(), "VIEW");
       }
-      if (!objects.hasView(name.schema(), name.name())) {
+      ViewDefinition view = ViewDefinition.TYPE.find(objects, name.schema(), name.name());
+      if (view == null) {
         unknown.add(name.toString());
+      } else {
+        new Definers(session).requireChangeable(view.definer());
       }
       remaining = ViewDefinition.TYPE.remove(remaining, name.schema(), name.name());
     }

@@ -38,7 +38,8 @@ public sealed interface AccountCommand extends Statement.Command {
       List<PrivilegeSpec> privileges,
       boolean all,
       List<AccountReference> users,
-      boolean ifExists)
+      boolean ifExists,
+      boolean ignoreUnknownUser)
       implements Change {
     public Resource resource(String currentSchema) {
       if (on.equals(Resource.GLOBAL) || !on.schema().isEmpty()) {
@@ -62,11 +63,16 @@ public sealed interface AccountCommand extends Statement.Command {
     }
   }
 
-  /** REVOKE ALL PRIVILEGES, GRANT OPTION. */
-  record RevokeAll(List<AccountReference> users) implements Change {}
+  /** REVOKE ALL PRIVILEGES, GRANT OPTION, and its synonym REVOKE ALL ON *.*. */
+  record RevokeAll(List<AccountReference> users, boolean ignoreUnknownUser) implements Change {}
 
   record ChangeRoles(
-      boolean revoke, List<AccountName> roles, List<AccountReference> users, boolean admin)
+      boolean revoke,
+      List<AccountName> roles,
+      List<AccountReference> users,
+      boolean admin,
+      boolean ifExists,
+      boolean ignoreUnknownUser)
       implements Change {}
 
   record SetDefaultRole(RoleSelection roles, List<AccountReference> users) implements Change {}

@@ -3,6 +3,8 @@ package io.polarj.sql.bind;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.Privilege;
+import io.polarj.sql.account.Privileges;
+import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.MySqlInsert;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
@@ -78,8 +80,8 @@ record ChangeTarget(List<Source> views, Source base) {
         .orElse(null);
   }
 
-  private String viewName() {
-    return named().view().alias().view().fullName();
+  private ViewDefinition outermost() {
+    return named().view().alias().view();
   }
 
   /**
@@ -88,23 +90,40 @@ record ChangeTarget(List<Source> views, Source base) {
    */
   int column(String column, Privilege... needed) {
     if (of(named(), column, "UPDATE").base.offset() != base.offset()) {
-      throw SqlError.VIEW_MULTIUPDATE.with(viewName());
+      throw SqlError.VIEW_MULTIUPDATE.with(outermost().fullName());
     }
     String name = column;
     for (Source view : views) {
       ViewAlias alias = view.view().alias();
       for (Privilege privilege : needed) {
-        alias.caller().require(privilege, alias.view().resource().withColumn(name));
+        require(alias, privilege, alias.view().resource().withColumn(name));
       }
       name = underlying(view, name).name();
     }
     return base.ordinal(name);
   }
 
+  /** Like {@link #column}, for VALUES(column) and DEFAULT(column), which count as reading it. */
+  int readColumn(String column, Privileges session) {
+    if (views.isEmpty()) {
+      session.require(Privilege.SELECT, Resource.table(base.table().def()).withColumn(column));
+    }
+    return column(column, Privilege.SELECT);
+  }
+
+  /** Below the outermost view, a refusal must not reveal the view's definition. */
+  private void require(ViewAlias alias, Privilege privilege, Resource resource) {
+    if (alias.view().equals(outermost())) {
+      alias.caller().require(privilege, resource);
+    } else if (!alias.caller().allows(privilege, resource)) {
+      throw SqlError.VIEW_INVALID.with(outermost().schema(), outermost().name());
+    }
+  }
+
   void requireDelete() {
     views.stream()
         .map(view -> view.view().alias())
-        .forEach(alias -> alias.caller().require(Privilege.DELETE, alias.view().resource()));
+        .forEach(alias -> require(alias, Privilege.DELETE, alias.view().resource()));
   }
 
   /** The table's names for the columns that INSERT lists for a view. */
@@ -186,6 +205,6 @@ record ChangeTarget(List<Source> views, Source base) {
 
   private PolarTable tableWith(List<RexNode> checks) {
     return base.table()
-        .through(new ViewAccess(viewName(), views.getLast().view().alias().owner(), checks));
+        .through(new ViewAccess(outermost(), views.getLast().view().alias().owner(), checks));
   }
 }

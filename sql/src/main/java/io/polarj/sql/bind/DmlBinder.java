@@ -56,6 +56,7 @@ final class DmlBinder {
   }
 
   BoundInsert insert(MySqlInsert statement) {
+    WritePrivileges.checkTable(statement, bind.validator.views());
 
     List<String> columns =
         statement.getTargetColumnList() == null
@@ -70,6 +71,9 @@ final class DmlBinder {
     TableDef def = table.def();
     List<Integer> targets =
         targets(def, route.views().isEmpty() ? columns : route.insertedColumns(statement, columns));
+    if (columns.isEmpty() && route.views().isEmpty()) {
+      WritePrivileges.checkAllColumns(table, targets, bind.session.privileges());
+    }
     List<List<RexNode>> rows = null;
     RelNode source = null;
     InsertSource input = new InsertSource(statement, route.visibleDefinition(), targets.size());
@@ -101,7 +105,15 @@ final class DmlBinder {
     return bind.validator.views().find(name) == null
         ? binder.scan(bind.validator.table(TableNames.of(name)), name.names.getLast())
         : binder.bind(
-            bind.validator.feed(List.of(), new TableReference(name), null, null, null).getFrom());
+            bind.validator
+                .feed(
+                    List.of(Privilege.INSERT),
+                    List.of(),
+                    new TableReference(name),
+                    null,
+                    null,
+                    null)
+                .getFrom());
   }
 
   static PolarTable writable(PolarTable table) {
@@ -204,7 +216,7 @@ final class DmlBinder {
   }
 
   private int column(SqlIdentifier written) {
-    return route.column(written.names.getLast());
+    return route.readColumn(written.names.getLast(), bind.session.privileges());
   }
 
   /** Of a new row's columns: an ENUM that has none and may not be NULL gets its first member. */
@@ -341,6 +353,7 @@ final class DmlBinder {
     written.addAll(statement.getSourceExpressionList());
     SqlSelect feed =
         bind.validator.feed(
+            List.of(Privilege.UPDATE),
             written,
             statement.getTargetTable(),
             statement.getCondition(),
@@ -377,6 +390,7 @@ final class DmlBinder {
     }
     SqlSelect feed =
         bind.validator.feed(
+            List.of(Privilege.DELETE),
             List.of(),
             statement.getTargetTable(),
             statement.getCondition(),

@@ -44,7 +44,11 @@ final class JoinChangeBinder {
     if (!order.isEmpty() || limit != null) {
       throw SqlError.WRONG_USAGE.with(what, order.isEmpty() ? "LIMIT" : "ORDER BY");
     }
-    feed = bind.validator.feed(expressions, joined, where, order, null);
+    List<Privilege> privileges =
+        what.equals("UPDATE")
+            ? List.of(Privilege.SELECT, Privilege.UPDATE)
+            : List.of(Privilege.SELECT);
+    feed = bind.validator.feed(privileges, expressions, joined, where, order, null);
     from = new FromBinder(bind, queries, null).withRowIds().bind(feed.getFrom());
     scope = RowScope.over(bind, null, from);
   }

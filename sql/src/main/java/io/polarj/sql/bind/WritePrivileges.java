@@ -1,12 +1,16 @@
 package io.polarj.sql.bind;
 
-import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.account.Resource;
+import io.polarj.sql.ast.MySqlInsert;
 import io.polarj.sql.ast.Statement;
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.validate.PolarTable;
+import io.polarj.sql.validate.ViewAccess;
+import io.polarj.sql.validate.ViewExpansion;
 import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
 
 /**
  * Checks the privileges for the rows that a bound statement changes. The validator checks reads and
@@ -15,17 +19,32 @@ import java.util.List;
 final class WritePrivileges {
   private WritePrivileges() {}
 
+  /** The checks on the table of an INSERT, which precede its validation. */
+  static void checkTable(MySqlInsert insert, ViewExpansion names) {
+    SqlIdentifier table = (SqlIdentifier) insert.getTargetTable();
+    names.require(table, List.of(Privilege.INSERT));
+    if (insert.mode() == Statement.InsertMode.REPLACE) {
+      names.require(table, List.of(Privilege.DELETE));
+    } else if (!insert.duplicateTargets().isEmpty()) {
+      names.require(table, List.of(Privilege.UPDATE));
+    }
+  }
+
+  /** For an INSERT without a column list. */
+  static void checkAllColumns(PolarTable table, List<Integer> columns, Privileges privileges) {
+    columns.forEach(column -> privileges.requireUnnamed(Privilege.INSERT, column(table, column)));
+  }
+
   static void check(BoundStatement statement, Privileges privileges) {
 
     switch (statement) {
       case BoundQuery _ -> {}
       case BoundInsert insert -> {
-        TableDef table = insert.table().def();
         insert
             .targetColumns()
             .forEach(column ->
-                writer(insert.table(), privileges)
-                    .require(Privilege.INSERT, column(table, column)));
+                require(
+                    Privilege.INSERT, insert.table(), column(insert.table(), column), privileges));
         change(
             insert.table(),
             insert.mode() == Statement.InsertMode.REPLACE ? null : insert.onDuplicate(),
@@ -42,22 +61,26 @@ final class WritePrivileges {
   /** {@code assignments} is null if rows are deleted. */
   private static void change(
       PolarTable target, List<BoundAssignment> assignments, Privileges session) {
-    TableDef table = target.def();
-    Privileges privileges = writer(target, session);
     if (assignments == null) {
-      privileges.require(Privilege.DELETE, Resource.table(table));
+      require(Privilege.DELETE, target, Resource.table(target.def()), session);
     } else {
-      assignments.forEach(
-          assignment -> privileges.require(Privilege.UPDATE, column(table, assignment.column())));
+      assignments.forEach(assignment ->
+          require(Privilege.UPDATE, target, column(target, assignment.column()), session));
     }
   }
 
-  private static Resource column(TableDef table, int column) {
-    return Resource.table(table).withColumn(table.columns().get(column).name());
+  private static Resource column(PolarTable table, int column) {
+    return Resource.table(table.def()).withColumn(table.def().columns().get(column).name());
   }
 
-  /** Through a view, the table is written with the privileges of that view. */
-  private static Privileges writer(PolarTable target, Privileges session) {
-    return target.viewAccess() == null ? session : target.viewAccess().privileges();
+  /** Through a view, the view's privileges apply, and a refusal does not name the table. */
+  private static void require(
+      Privilege privilege, PolarTable target, Resource resource, Privileges session) {
+    ViewAccess access = target.viewAccess();
+    if (access == null) {
+      session.require(privilege, resource);
+    } else if (!access.privileges().allows(privilege, resource)) {
+      throw SqlError.VIEW_INVALID.with(access.view().schema(), access.view().name());
+    }
   }
 }

@@ -10,6 +10,7 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.account.Privileges;
 import io.polarj.sql.geometry.GeometryType;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.temporal.TimestampDefaults;
@@ -222,13 +223,13 @@ final class CatalogViews {
     tables.forEach(table -> {
       TableDef shown = TimestampDefaults.inZone(table, session.timeZone());
       for (int i = 0; i < table.columns().size() && !table.columns().get(i).hidden(); i++) {
-        rows.add(columnRow(shown, i));
+        rows.add(columnRow(shown, i, session.privileges()));
       }
     });
     return rows;
   }
 
-  private static Object[] columnRow(TableDef table, int ordinal) {
+  private static Object[] columnRow(TableDef table, int ordinal, Privileges privileges) {
     ColumnDef column = table.columns().get(ordinal);
     ColumnType type = column.type();
     return TypeColumns.row(
@@ -242,7 +243,7 @@ final class CatalogViews {
         TypeColumns.values(type),
         TableDescription.key(table, ordinal),
         TableDescription.extra(column),
-        "select,insert,update,references",
+        TableDescription.privileges(table, column, privileges),
         column.comment(),
         TableDescription.expression(column),
         GeometryType.srid(type));

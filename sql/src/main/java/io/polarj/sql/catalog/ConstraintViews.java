@@ -6,6 +6,8 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.account.Privileges;
+import io.polarj.sql.account.Resource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -33,7 +35,8 @@ record ConstraintViews(Catalog catalog) {
             .selectedRows((_, selection) -> collect(selection, ConstraintViews::constraints)),
         view("CHECK_CONSTRAINTS", NameKind.CHECK)
             .longText("CHECK_CLAUSE")
-            .selectedRows((_, selection) -> collect(selection, ConstraintViews::checks)),
+            .selectedRows((session, selection) ->
+                collect(selection, (table, rows) -> checks(table, rows, session.privileges()))),
         view("REFERENTIAL_CONSTRAINTS", NameKind.FOREIGN_KEY)
             .text("UNIQUE_CONSTRAINT_CATALOG", "UNIQUE_CONSTRAINT_SCHEMA", "UNIQUE_CONSTRAINT_NAME")
             .text("MATCH_OPTION", "UPDATE_RULE", "DELETE_RULE")
@@ -119,8 +122,10 @@ record ConstraintViews(Catalog catalog) {
     }
   }
 
-  private static void checks(TableDef table, Rows rows) {
-    table.checks().forEach(check -> rows.add(check.name(), check.condition()));
+  private static void checks(TableDef table, Rows rows, Privileges privileges) {
+    if (privileges.sees(Resource.table(table))) {
+      table.checks().forEach(check -> rows.add(check.name(), check.condition()));
+    }
   }
 
   private void foreignKeys(TableDef table, Rows rows) {

@@ -22,7 +22,8 @@ public final class InformationSchema {
    * {@code processes} gives the rows of PROCESSLIST: ID, USER, HOST, DB, COMMAND, TIME, STATE,
    * INFO.
    */
-  public InformationSchema(Engine engine, Supplier<List<Object[]>> processes) {
+  public InformationSchema(
+      Engine engine, Supplier<List<Object[]>> processes, Supplier<Map<String, Long>> sqlStatus) {
     catalog = engine.catalog();
     views = new StoredViews(engine.catalog(), new CatalogTables(engine.catalog(), this));
     add(views.table());
@@ -33,6 +34,7 @@ public final class InformationSchema {
       add(table);
     }
     new GrantViews(engine.catalog()).tables().forEach(this::add);
+    VariableViews.tables(sqlStatus).forEach(this::add);
     LockViews.tables().forEach(this::add);
   }
 

@@ -6,6 +6,7 @@ import io.polarj.sql.account.Privileges;
 import io.polarj.sql.account.Resource;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -49,6 +50,7 @@ final class RowVisibility {
     }
     return switch (table.name()) {
       case "PROCESSLIST" -> privileges.seesSessionsOf(text(row, "USER"));
+      case "CHECK_CONSTRAINTS" -> true; // has no table name, so its producer filters
       case "SCHEMATA" -> privileges.seesDatabaseName(text(row, "SCHEMA_NAME"));
       case "TRIGGERS" ->
           privileges.allows(
@@ -76,7 +78,9 @@ final class RowVisibility {
     Resource object =
         Resource.table(schema, Objects.toString(text(row, "VIEW_NAME", "TABLE_NAME"), ""));
     return privileges.sees(
-        table.name().equals("COLUMNS") ? object.withColumn(text(row, "COLUMN_NAME")) : object);
+        Set.of("COLUMNS", "KEY_COLUMN_USAGE").contains(table.name())
+            ? object.withColumn(text(row, "COLUMN_NAME"))
+            : object);
   }
 
   private boolean isDefiner(Object[] row) {

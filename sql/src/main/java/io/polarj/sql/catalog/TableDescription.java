@@ -6,11 +6,16 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.account.Privilege;
+import io.polarj.sql.account.Privileges;
+import io.polarj.sql.account.Resource;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** A table described as MySQL describes it: SHOW COLUMNS and SHOW INDEX. */
 public final class TableDescription {
@@ -20,7 +25,7 @@ public final class TableDescription {
    * Rows of SHOW [FULL] COLUMNS: Field, Type, [Collation,] Null, Key, Default, Extra [, Privileges,
    * Comment].
    */
-  public static List<Object[]> columns(TableDef table, boolean full) {
+  public static List<Object[]> columns(TableDef table, boolean full, Privileges privileges) {
     List<Object[]> rows = new ArrayList<>();
     for (int i = 0; i < table.columns().size() && !table.columns().get(i).hidden(); i++) {
       ColumnDef column = table.columns().get(i);
@@ -35,12 +40,27 @@ public final class TableDescription {
       row.add(defaultValue(column));
       row.add(extra(column));
       if (full) {
-        row.add("select,insert,update,references");
+        row.add(privileges(table, column, privileges));
         row.add(column.comment());
       }
       rows.add(row.toArray());
     }
     return rows;
+  }
+
+  /** The account's privileges on a column. */
+  static String privileges(TableDef table, ColumnDef column, Privileges held) {
+    if (table.schema().equals(SystemSchemas.INFORMATION_SCHEMA)) {
+      return "select";
+    }
+    if (held.unrestricted()) {
+      return "select,insert,update,references";
+    }
+    Resource resource = Resource.table(table).withColumn(column.name());
+    return Privilege.all(Resource.Level.COLUMN).stream()
+        .filter(privilege -> held.allows(privilege, resource))
+        .map(privilege -> privilege.sqlName().toLowerCase(Locale.ROOT))
+        .collect(Collectors.joining(","));
   }
 
   /** The collation of a character column, else null. */

@@ -232,6 +232,25 @@ public enum SqlError {
       "42000",
       "Access denied; you need (at least one of) the %s privilege(s) for this operation"),
   PROCACCESS_DENIED(1370, "42000", "%s command denied to user %s for routine '%s'"),
+  REVOKE_GRANTS(
+      1269, "HY000", "Can't revoke all privileges for one or more of the requested users"),
+  NONEXISTING_PROC_GRANT(
+      1403, "42000", "There is no such grant defined for user '%s' on host '%s' on routine '%s'"),
+  SECURE_TRANSPORT_REQUIRED(
+      3159,
+      "HY000",
+      "Connections using insecure transport are prohibited while --require_secure_transport=ON."),
+  NO_SECURE_TRANSPORTS_CONFIGURED(
+      3160,
+      "HY000",
+      "No secure transports are configured, unable to set --require_secure_transport=ON"),
+  USER_DOES_NOT_EXIST(3162, "HY000", "Authorization ID %s does not exist."),
+  ILLEGAL_PRIVILEGE_LEVEL(3619, "HY000", "Illegal privilege level specified for %s"),
+  USER_REFERENCED_AS_DEFINER(4005, "HY000", "User %s is referenced as a definer account in a %s."),
+  CANNOT_USER_REFERENCED_AS_DEFINER(
+      4006,
+      "HY000",
+      "Operation %s failed for %s as it is referenced as a definer account in a %s."),
   CANNOT_USER(1396, "HY000", "Operation %s failed for %s"),
   CANT_CREATE_USER_WITH_GRANT(1410, "42000", "You are not allowed to create a user with GRANT"),
   NO_SUCH_DEFINER(1449, "HY000", "The user specified as a definer (%s) does not exist"),

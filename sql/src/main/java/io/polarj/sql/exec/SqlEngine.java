@@ -43,6 +43,7 @@ import io.polarj.sql.variable.Variables;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.sql.SqlNode;
@@ -78,7 +79,8 @@ public final class SqlEngine {
     this.memory = memory;
     this.spillSpace = spillSpace;
     this.server = server;
-    InformationSchema informationSchema = new InformationSchema(engine, () -> processes(server));
+    InformationSchema informationSchema =
+        new InformationSchema(engine, () -> processes(server), this::status);
     this.catalogTables = new CatalogTables(engine.catalog(), informationSchema);
     this.views = informationSchema.views();
     this.binder = new Binder(catalogTables);
@@ -532,6 +534,12 @@ public final class SqlEngine {
 
   public long planCacheMisses() {
     return cache.misses();
+  }
+
+  /** The status variables of the plan cache. */
+  public Map<String, Long> status() {
+    return Map.of(
+        "Polarj_plan_cache_hits", planCacheHits(), "Polarj_plan_cache_misses", planCacheMisses());
   }
 
   public StoredViews views() {

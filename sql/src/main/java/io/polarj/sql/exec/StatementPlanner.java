@@ -282,7 +282,7 @@ final class StatementPlanner {
     return access == null
         ? RowChecks.NONE
         : RowChecks.ofView(
-            access.view(),
+            access.view().fullName(),
             access.checks().stream().map(check -> expression(check, context)).toList());
   }
 

@@ -30,6 +30,7 @@ import io.polarj.sql.account.Grant;
 import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.account.Resource;
+import io.polarj.sql.admin.Definers;
 import io.polarj.sql.ast.AccountCommand;
 import io.polarj.sql.ast.AccountReference;
 import io.polarj.sql.ast.Assignment;
@@ -100,6 +101,10 @@ final class Authorizer {
         : Resource.TEMPORARY_TABLE;
   }
 
+  private boolean isPermanent(TableName name) {
+    return !tableOrTemporary(name).equals(Resource.TEMPORARY_TABLE);
+  }
+
   /** Null means the current database. */
   private Resource database(String schema) {
     return Resource.database(table(new TableName(schema, "")).schema());
@@ -135,8 +140,7 @@ final class Authorizer {
       case Statement.DropIndex drop -> privileges.require(INDEX, tableOrTemporary(drop.table()));
       case Statement.RenameTable rename ->
           rename.renames().forEach(step -> rename(step.from(), step.to()));
-      case Statement.AlterTable alter
-          when tableOrTemporary(alter.table()).equals(Resource.TEMPORARY_TABLE) ->
+      case Statement.AlterTable alter when !isPermanent(alter.table()) ->
           alter.actions().forEach(this::alterTemporary);
       case Statement.AlterTable alter -> alterTable(alter);
     }
@@ -198,7 +202,7 @@ final class Authorizer {
     switch (ddl) {
       case ProgramDdl.CreateRoutine create -> {
         privileges.require(Privilege.CREATE_ROUTINE, database(create.name().schema()));
-        privileges.requireDefiner(create.definer().resolve(privileges.account()));
+        new Definers(session).requireAssignable(create.definer().resolve(privileges.account()));
       }
       case ProgramDdl.AlterRoutine alter ->
           privileges.require(Privilege.ALTER_ROUTINE, routine(alter.kind(), alter.name()));
@@ -207,7 +211,7 @@ final class Authorizer {
       case ProgramDdl.CreateTrigger create -> {
         privileges.require(
             Privilege.TRIGGER, table(create.table().qualified(table(create.name()).schema())));
-        privileges.requireDefiner(create.definer().resolve(privileges.account()));
+        new Definers(session).requireAssignable(create.definer().resolve(privileges.account()));
       }
       case ProgramDdl.DropTrigger _ -> {} // checked once the trigger's table is known
     }
@@ -237,9 +241,11 @@ final class Authorizer {
       }
       case SessionCommand.Maintain maintain
           when maintain.operation() == SessionCommand.Maintenance.CHECK ->
-          maintain.tables().forEach(name -> privileges.requireVisible(table(name)));
+          maintain.tables().forEach(name -> privileges.requireVisible(tableOrTemporary(name)));
       case SessionCommand.Maintain maintain ->
-          maintain.tables().forEach(name -> require(name, SELECT, INSERT));
+          maintain.tables().stream()
+              .filter(this::isPermanent)
+              .forEach(name -> require(name, SELECT, INSERT));
       case SessionCommand.Standby _ -> {
         privileges.requireGlobal(REPLICATION_SLAVE);
         privileges.requireGlobal(SUPER);
@@ -255,20 +261,18 @@ final class Authorizer {
   }
 
   private void lock(TableName table) {
-    privileges.require(LOCK_TABLES, database(table.schema()));
-    require(table, SELECT);
+    if (isPermanent(table)) {
+      privileges.require(LOCK_TABLES, database(table.schema()));
+      require(table, SELECT);
+    }
   }
 
   private void show(Show show) {
     Runnable rule =
         switch (show.kind()) {
-          case TABLES,
-              TABLE_STATUS,
-              CREATE_DATABASE,
-              CREATE_DATABASE_IF_NOT_EXISTS,
-              TRIGGERS,
-              EVENTS ->
+          case TABLES, TABLE_STATUS, CREATE_DATABASE, CREATE_DATABASE_IF_NOT_EXISTS, TRIGGERS ->
               () -> privileges.requireVisible(database(show.schema()));
+          case EVENTS -> () -> privileges.require(Privilege.EVENT, database(show.schema()));
           case COLUMNS, INDEXES -> () -> privileges.requireVisible(tableOrTemporary(show.object()));
           case CREATE_TABLE -> () -> requireAnyOnWholeTable(tableOrTemporary(show.object()));
           case CREATE_VIEW -> () -> require(show.object(), SELECT, Privilege.SHOW_VIEW);
@@ -329,14 +333,14 @@ final class Authorizer {
           AccountCommand.SetDefaultRole _ ->
           privileges.requireGlobal(CREATE_USER);
       case AccountCommand.ChangePrivileges change -> {
+        change.grants(session.currentSchema()).forEach(privileges::requireGrantable);
         privileges.requireGrantable(
             new Grant(GRANT_OPTION, change.resource(session.currentSchema())));
-        change.grants(session.currentSchema()).forEach(privileges::requireGrantable);
       }
       case AccountCommand.ChangeRoles change -> administer(change.roles());
       case AccountCommand.SetRole _ -> {} // selects among the roles that the account has
-      case AccountCommand.ShowGrants show -> inspect(show.user());
-      case AccountCommand.ShowCreateUser show -> inspect(show.user());
+      case AccountCommand.ShowGrants show -> inspect(show.user(), Resource.table("mysql", "user"));
+      case AccountCommand.ShowCreateUser show -> inspect(show.user(), Resource.database("mysql"));
     }
   }
 
@@ -350,9 +354,9 @@ final class Authorizer {
     }
   }
 
-  private void inspect(AccountReference user) {
-    if (!isSelf(user)) {
-      privileges.require(SELECT, Resource.table("mysql", "user"));
+  private void inspect(AccountReference user, Resource reported) {
+    if (!isSelf(user) && !privileges.allows(SELECT, Resource.table("mysql", "user"))) {
+      throw privileges.denied(SELECT, reported);
     }
   }
 }

@@ -34,14 +34,16 @@ final class GrantParser {
       if (revoke && tokens.acceptSymbol(",")) {
         tokens.expect("GRANT");
         tokens.expect("OPTION");
-        return new RevokeAll(grantees());
+        return new RevokeAll(grantees(), ignoreUnknownUser());
       }
     } else if (!hasOnClause()) {
       return new ChangeRoles(
           revoke,
           AccountParser.names(tokens),
           grantees(),
-          !revoke && tokens.acceptAll("WITH", "ADMIN", "OPTION"));
+          !revoke && tokens.acceptAll("WITH", "ADMIN", "OPTION"),
+          ifExists,
+          ignoreUnknownUser());
     }
     List<PrivilegeSpec> privileges = new ArrayList<>();
     if (!all) {
@@ -49,6 +51,9 @@ final class GrantParser {
     }
     tokens.expect("ON");
     Resource on = resource();
+    if (revoke && all && on.equals(Resource.GLOBAL)) {
+      return new RevokeAll(grantees(), ignoreUnknownUser());
+    }
     if (all) {
       Privilege.all(on.level())
           .forEach(privilege -> privileges.add(new PrivilegeSpec(privilege, null)));
@@ -58,7 +63,11 @@ final class GrantParser {
       privileges.add(new PrivilegeSpec(Privilege.GRANT_OPTION, null));
     }
     privileges.forEach(spec -> checkLevel(spec, on.level()));
-    return new ChangePrivileges(revoke, on, privileges, all, users, ifExists);
+    return new ChangePrivileges(revoke, on, privileges, all, users, ifExists, ignoreUnknownUser());
+  }
+
+  private boolean ignoreUnknownUser() {
+    return revoke && tokens.acceptAll("IGNORE", "UNKNOWN", "USER");
   }
 
   private boolean hasOnClause() {
@@ -123,6 +132,9 @@ final class GrantParser {
   }
 
   private static void checkLevel(PrivilegeSpec spec, Level level) {
+    if (spec.privilege().dynamic() && level != Level.GLOBAL) {
+      throw SqlError.ILLEGAL_PRIVILEGE_LEVEL.with(spec.privilege().sqlName());
+    }
     if (level == Level.DATABASE && !spec.privilege().appliesTo(level)) {
       throw SqlError.WRONG_USAGE.with("DB GRANT", "GLOBAL PRIVILEGES");
     }

@@ -43,6 +43,7 @@ public final class WarmUp {
             new SessionServices(
                 scratch, new GlobalVariables(), new SessionRegistry(), SystemClock.INSTANCE, 0),
             false);
+    session.security().logInAsSystem();
     try {
       StatementExecutor runner =
           new StatementExecutor(new SqlEngine(scratch, ServerInfo.NONE), session);

@@ -13,7 +13,6 @@ import io.polarj.engine.temporary.TemporaryMemory;
 import io.polarj.engine.temporary.TemporaryTables;
 import io.polarj.sql.account.Account;
 import io.polarj.sql.account.AccountName;
-import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.account.Resource;
 import io.polarj.sql.error.SqlError;
@@ -25,6 +24,7 @@ import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.SystemVariable;
 import io.polarj.sql.variable.TableVariables;
 import io.polarj.sql.variable.VariableReference;
+import io.polarj.sql.variable.VariableScope;
 import io.polarj.sql.variable.VariableValues;
 import io.polarj.sql.variable.Variables;
 import java.time.Instant;
@@ -361,6 +361,16 @@ public final class Session implements SessionContext, Client {
   }
 
   @Override
+  public Map<String, String> shownVariables(VariableScope scope) {
+    return ReportedVariables.show(this, scope);
+  }
+
+  @Override
+  public Map<String, Object> status(boolean global) {
+    return ReportedStatus.show(this, global);
+  }
+
+  @Override
   public Object userVariable(String name) {
     return variables.user(name).value();
   }
@@ -603,20 +613,9 @@ public final class Session implements SessionContext, Client {
     statement.checkInterrupted();
   }
 
-  /** Runs KILL. Without an administrative privilege, only the same user's sessions can be ended. */
+  /** Runs KILL. */
   public void killSession(long id, boolean connection) {
-    Privileges privileges = privileges();
-    if (!privileges.allowsGlobal(Privilege.CONNECTION_ADMIN, Privilege.SUPER)) {
-      ProcessInfo target =
-          services.sessions().processes().stream()
-              .filter(process -> process.id() == id)
-              .findAny()
-              .orElseThrow(() -> SqlError.NO_SUCH_THREAD.with(id));
-      if (!target.user().equals(privileges.account().user())) {
-        throw SqlError.KILL_DENIED.with(id);
-      }
-    }
-    services.sessions().kill(id, connection);
+    services.sessions().kill(id, connection, privileges());
   }
 
   /** KILL. Thread-safe. */

@@ -9,6 +9,7 @@ import io.polarj.engine.temporary.TemporaryTables;
 import io.polarj.sql.account.Account;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privileges;
+import io.polarj.sql.variable.VariableScope;
 import io.polarj.sql.variable.Variables;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,12 @@ public interface SessionContext extends EvalSettings, StatementEffects, DdlSessi
    * #variable}.
    */
   Object systemVariable(String name);
+
+  /** The rows of SHOW VARIABLES. */
+  Map<String, String> shownVariables(VariableScope scope);
+
+  /** The status variables of the engine and the sessions, in a new map that is sorted by name. */
+  Map<String, Object> status(boolean global);
 
   /** Runs the work as if every session variable had its built-in default. */
   <T> T withDefaultVariables(Supplier<T> work);

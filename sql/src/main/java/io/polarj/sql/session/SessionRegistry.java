@@ -2,6 +2,8 @@ package io.polarj.sql.session;
 
 import io.polarj.engine.api.LockMonitor;
 import io.polarj.engine.api.TransactionStatus;
+import io.polarj.sql.account.Privilege;
+import io.polarj.sql.account.Privileges;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.monitor.NodeStatistics;
 import java.util.List;
@@ -76,12 +78,21 @@ public final class SessionRegistry {
   }
 
   /** KILL [QUERY] id. */
-  public void kill(long id, boolean connection) {
+  void kill(long id, boolean connection, Privileges killer) {
     Entry entry = id < 0 ? null : sessions.getOrDefault(id, sessions.get(-id));
     if (entry == null) {
       throw SqlError.NO_SUCH_THREAD.with(id);
     }
+    if (!mayKill(killer, entry.session())) {
+      throw SqlError.KILL_DENIED.with(id);
+    }
     kill(entry, connection);
+  }
+
+  private static boolean mayKill(Privileges killer, Session target) {
+    return (killer.allowsGlobal(Privilege.CONNECTION_ADMIN, Privilege.SUPER)
+            || target.process().user().equals(killer.account().user()))
+        && (killer.allowsGlobal(Privilege.SYSTEM_USER) || !target.security().isSystemSession());
   }
 
   /** Ends the registered session that has the ID and the placement of the given one, if any. */

@@ -17,14 +17,19 @@ import java.util.stream.Stream;
 
 /**
  * The identity under which a session's statements run. Privileges are reloaded whenever the catalog
- * version changes, so GRANT and REVOKE apply to the next statement. A session that the server
- * creates for itself has no login and is unrestricted. Used by the connection's thread only.
+ * version changes, so GRANT and REVOKE apply to the next statement. A session has no privileges
+ * until it logs in. Used by the connection's thread only, unless a method says otherwise.
  */
 public final class SessionSecurity {
   private final Engine engine;
   private final SessionVariables variables;
   private Set<String> configuredUsers = Set.of();
-  private Privileges privileges = Privileges.SYSTEM;
+  private Privileges privileges = Privileges.none(new AccountName("", ""));
+
+  /** The privileges of the account that logged in, also while a definer's are in effect. */
+  private volatile Privileges own = privileges;
+
+  private boolean asDefiner;
   private long loadedVersion;
   private ClientTls tls = ClientTls.NONE;
 
@@ -39,6 +44,26 @@ public final class SessionSecurity {
   public void logIn(AccountName account, Set<String> configured) {
     configuredUsers = configured;
     assume(account);
+    own = privileges;
+  }
+
+  /** For the server's own sessions. */
+  public void logInAsSystem() {
+    logIn(Privileges.SYSTEM.account(), Set.of(Privileges.SYSTEM.account().user()));
+  }
+
+  /** Whether the account that logged in has SYSTEM_USER with its active roles. Thread-safe. */
+  boolean isSystemSession() {
+    Privileges last = own;
+    if (last.unrestricted()) {
+      return true;
+    }
+    AccountCatalog accounts = accounts();
+    Account account = accounts.find(last.account());
+    return account != null
+        && accounts
+            .privileges(account, Set.copyOf(last.activeRoles()))
+            .allowsGlobal(Privilege.SYSTEM_USER);
   }
 
   public ClientTls tls() {
@@ -60,6 +85,7 @@ public final class SessionSecurity {
         isConfigured(account)
             ? Privileges.all(account)
             : new Privileges(account, false, roles, Set.of(), Set.of());
+    own = privileges;
     loadedVersion = -1;
   }
 
@@ -92,6 +118,9 @@ public final class SessionSecurity {
             ? Privileges.none(privileges.account())
             : accounts.privileges(account, roles);
     loadedVersion = version;
+    if (!asDefiner) {
+      own = privileges;
+    }
   }
 
   /** The privileges that an account has after login and as a definer. */
@@ -115,10 +144,13 @@ public final class SessionSecurity {
   public void runAs(AccountName definer, Runnable body) {
     Privileges invoker = privileges;
     long invokerVersion = loadedVersion;
+    boolean nested = asDefiner;
     assume(definer);
+    asDefiner = true;
     try {
       body.run();
     } finally {
+      asDefiner = nested;
       privileges = invoker;
       loadedVersion = invokerVersion;
     }

@@ -4,7 +4,6 @@ import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.Collation;
 import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Privileges;
-import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.LateralAlias;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
@@ -109,15 +108,23 @@ public final class MySqlValidator extends SqlValidatorImpl {
 
   /**
    * A validated SELECT without aggregates, stars and aliases, as it feeds UPDATE and DELETE. {@code
-   * order} and {@code limit} may be null.
+   * order} and {@code limit} may be null. Each table of {@code from} needs one of {@code
+   * privileges}.
    */
   public SqlSelect feed(
-      List<SqlNode> expressions, SqlNode from, SqlNode where, SqlNodeList order, SqlNode limit) {
+      List<Privilege> privileges,
+      List<SqlNode> expressions,
+      SqlNode from,
+      SqlNode where,
+      SqlNodeList order,
+      SqlNode limit) {
+    views().changes(from, privileges);
     return feed(expressions, from, where, order, limit, false);
   }
 
   /** The expressions validated over FROM, whose first table's columns need no qualifier. */
   public List<SqlNode> expressions(List<SqlNode> expressions, SqlNode from) {
+    views().changes(from, List.of(Privilege.INSERT));
     SqlSelect select = feed(expressions, from, null, null, null, from != null);
     return select.getSelectList().stream()
         .map(item -> ((SqlCall) item).<SqlNode>operand(0))
@@ -311,6 +318,16 @@ public final class MySqlValidator extends SqlValidatorImpl {
     return fullName(column);
   }
 
+  /** Like {@link #identifier}, for a column of {@code *}. */
+  SqlIdentifier starColumn(Column column) {
+    Privileges privileges = catalog.privileges();
+    if (!privileges.unrestricted() && column.item().resource() != null) {
+      privileges.requireUnnamed(
+          Privilege.SELECT, column.item().resource().withColumn(column.name()));
+    }
+    return fullName(column);
+  }
+
   /** The column's full name, with its type recorded. */
   SqlIdentifier fullName(Column column) {
     SqlIdentifier id = column.identifier(SqlParserPos.ZERO);
@@ -356,7 +373,6 @@ public final class MySqlValidator extends SqlValidatorImpl {
     if (item.getKind() == SqlKind.AS && ((SqlCall) item).operand(1) instanceof LateralAlias) {
       current.lateral(validation);
     } else if (alias != null) {
-      requireUsable(alias.view().resource());
       SelectValidation enclosing = current;
       current = null; // A view cannot see the columns of the query that uses it.
       views().inside(alias, validation);
@@ -426,8 +442,6 @@ public final class MySqlValidator extends SqlValidatorImpl {
     RelDataType rowType = declared == null ? namespace.getRowType() : declared;
     if (table == null) {
       requireDistinctNames(rowType);
-    } else {
-      requireUsable(Resource.table(table.def()));
     }
     ViewDefinition view = named.operand(1) instanceof ViewAlias expanded ? expanded.view() : null;
     String schema = table != null ? table.def().schema() : view != null ? view.schema() : "";
@@ -439,16 +453,6 @@ public final class MySqlValidator extends SqlValidatorImpl {
             table,
             table == null && declared == null ? definition(named.operand(0)) : null,
             view));
-  }
-
-  /** A query needs SELECT on some column even if it reads none. DML is checked after binding. */
-  private void requireUsable(Resource table) {
-    Privileges privileges = catalog.privileges();
-    if (!(current.isFeed()
-        ? privileges.sees(table)
-        : privileges.allowsOnPart(Privilege.SELECT, table))) {
-      throw privileges.denied(Privilege.SELECT, table);
-    }
   }
 
   /**

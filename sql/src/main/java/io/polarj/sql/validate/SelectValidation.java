@@ -69,10 +69,6 @@ final class SelectValidation {
     return type.build();
   }
 
-  boolean isFeed() {
-    return validator.isFeed(select);
-  }
-
   boolean grouped() {
     return scope.grouped();
   }
@@ -131,7 +127,7 @@ final class SelectValidation {
       throw SqlError.NO_TABLES_USED.with();
     } else {
       for (Column column : name.table() == null ? scope.from.star() : scope.from.starOf(name)) {
-        items.add(column.name(), validator.identifier(column));
+        items.add(column.name(), validator.starColumn(column));
       }
     }
   }

@@ -17,11 +17,16 @@ import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.view.ViewDefinition;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -50,6 +55,7 @@ public final class ViewExpansion {
   private final SessionContext session;
   private final List<ViewAlias> open = new ArrayList<>(0);
   private final List<ViewDefinition> used = new ArrayList<>(0);
+  private final Map<TableReference, List<Privilege>> changed = new IdentityHashMap<>(2);
 
   ViewExpansion(TableLookup lookup, SessionContext session) {
     this.lookup = lookup;
@@ -97,16 +103,45 @@ public final class ViewExpansion {
     return open.isEmpty() ? lookup.privileges(session) : open.getLast().owner();
   }
 
+  /** Declares that the tables of a DML statement's FROM need one of these instead of SELECT. */
+  void changes(SqlNode from, List<Privilege> alternatives) {
+    switch (from) {
+      case TableReference table -> changed.put(table, alternatives);
+      case SqlJoin join -> {
+        changes(join.getLeft(), alternatives);
+        changes(join.getRight(), alternatives);
+      }
+      case SqlCall call when call.getKind() == SqlKind.AS -> changes(call.operand(0), alternatives);
+      case null, default -> {} // a derived table is only read
+    }
+  }
+
+  /**
+   * Requires one of the privileges on some part of a table or view. As in MySQL, this precedes the
+   * errors about columns and missing tables.
+   */
+  public void require(SqlIdentifier name, List<Privilege> alternatives) {
+    if (!privileges().unrestricted()) {
+      privileges().requireOnPart(alternatives, resource(name));
+    }
+  }
+
+  private Resource resource(SqlIdentifier written) {
+    TableName name = TableNames.of(written).qualified(session.currentSchema());
+    TableDef table = table(name.schema(), name.name());
+    return table == null ? Resource.table(name.schema(), name.name()) : Resource.table(table);
+  }
+
   /** The derived table for a view, or a copy of the name of a table. */
   SqlNode expand(TableReference name, SqlShuttle rewriter) {
     ViewDefinition view = find(name);
+    require(name, changed.getOrDefault(name, List.of(Privilege.SELECT)));
     if (name.lock() != null && name.lock().lock() == LockMode.EXCLUSIVE) {
-      requireLockable(TableNames.of(name).qualified(session.currentSchema()));
+      requireLockable(resource(name));
     }
     if (view == null) {
       return name.clone(name.getParserPosition());
     }
-    privileges().requireVisible(view.resource());
     if (open.stream().anyMatch(alias -> alias.view().equals(view))) {
       throw SqlError.VIEW_RECURSIVE.with(view.schema(), view.name());
     }
@@ -127,7 +162,7 @@ public final class ViewExpansion {
             privileges(),
             view.security() == ViewDefinition.Security.INVOKER
                 ? privileges()
-                : lookup.privilegesOf(view.definer(), session));
+                : definerPrivileges(view));
     SqlNode query = parse(view);
     if (name.lock() != null) {
       new LockClause(name.lock(), List.of()).applyTo(query);
@@ -139,15 +174,30 @@ public final class ViewExpansion {
     return SqlStdOperatorTable.AS.createCall(SqlParserPos.ZERO, operands);
   }
 
+  /** Only an account that could repair the view learns the name of its missing definer. */
+  private Privileges definerPrivileges(ViewDefinition view) {
+    try {
+      return lookup.privilegesOf(view.definer(), session);
+    } catch (SqlException e) {
+      Privileges caller = session.privileges();
+      if (e.error() != SqlError.NO_SUCH_DEFINER
+          || caller.allowsGlobal(Privilege.SUPER, Privilege.SET_ANY_DEFINER)) {
+        throw e;
+      }
+      throw new SqlException(
+          SqlError.ACCESS_DENIED,
+          "Access denied for user "
+              + caller.account().quoted()
+              + ": the definer of a view does not exist");
+    }
+  }
+
   /** FOR UPDATE needs a privilege that could block other writers anyway. */
-  private void requireLockable(TableName name) {
-    TableDef table = table(name.schema(), name.name());
-    Resource resource =
-        table == null ? Resource.table(name.schema(), name.name()) : Resource.table(table);
+  private void requireLockable(Resource resource) {
     if (Stream.of(Privilege.UPDATE, Privilege.DELETE, Privilege.LOCK_TABLES)
         .noneMatch(privilege -> privileges().allowsOnPart(privilege, resource))) {
       throw SqlError.TABLEACCESS_DENIED.with(
-          "SELECT with locking clause", privileges().account().quoted(), name.name());
+          "SELECT with locking clause", privileges().account().quoted(), resource.name());
     }
   }
 

@@ -170,7 +170,8 @@ class AccountsTest {
 
   @Test
   void showAndInformationSchemaHideOtherObjects() throws Exception {
-    assertThat(app.run("SHOW DATABASES").values()).containsExactly("information_schema", "test");
+    assertThat(app.run("SHOW DATABASES").values())
+        .containsExactly("information_schema", "performance_schema", "test");
     assertThat(app.run("SHOW TABLES").values()).containsExactly("staff");
     assertThat(app.run("DESCRIBE staff").values()).containsExactly("id");
     assertThat(app.query("SELECT * FROM absent").error()).isEqualTo(1142);

@@ -28,6 +28,7 @@ class NestedStatementsTest {
   void start(@TempDir Path directory) throws IOException {
     server = ServerFixture.start(directory);
     session = new Session(1, server.services, false);
+    session.security().logInAsSystem();
     executor = new StatementExecutor(new SqlEngine(server.engine, ServerInfo.NONE), session);
     run("CREATE TABLE test.t (n INT)");
   }

@@ -4,6 +4,7 @@ import io.netty.handler.ssl.SslContext;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.pfs.local.LocalFileSystem;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.spill.SpillSpace;
 import io.polarj.sql.exec.ServerInfo;
@@ -35,7 +36,14 @@ public final class ServerFixture implements AutoCloseable {
 
   private ServerFixture(Path directory, AuthPlugin plugin, SslContext tls, int port)
       throws IOException {
-    this(directory, plugin, tls, port, MemoryPool.HEAP, SpillSpace.inSystemDirectory());
+    this(
+        directory,
+        plugin,
+        tls,
+        port,
+        MemoryPool.HEAP,
+        SpillSpace.inSystemDirectory(),
+        FormatLevel.NEWEST);
   }
 
   private ServerFixture(
@@ -44,12 +52,14 @@ public final class ServerFixture implements AutoCloseable {
       SslContext tls,
       int port,
       MemoryPool pool,
-      SpillSpace space)
+      SpillSpace space,
+      FormatLevel level)
       throws IOException {
     engine =
         PrimaryEngine.create(
             new LocalFileSystem(directory, false),
-            new EngineConfig(32L << 20, 8L << 20, 16 << 20, 64L << 20, 75, 5));
+            new EngineConfig(32L << 20, 8L << 20, 16 << 20, 64L << 20, 75, 5),
+            level);
     SessionRegistry sessions = new SessionRegistry();
     services =
         new SessionServices(
@@ -77,7 +87,19 @@ public final class ServerFixture implements AutoCloseable {
 
   public static ServerFixture start(Path directory, MemoryPool pool, SpillSpace space)
       throws IOException {
-    return new ServerFixture(directory, AuthPlugin.NATIVE, null, 0, pool, space);
+    return new ServerFixture(
+        directory, AuthPlugin.NATIVE, null, 0, pool, space, FormatLevel.NEWEST);
+  }
+
+  static ServerFixture start(Path directory, FormatLevel level) throws IOException {
+    return new ServerFixture(
+        directory,
+        AuthPlugin.NATIVE,
+        null,
+        0,
+        MemoryPool.HEAP,
+        SpillSpace.inSystemDirectory(),
+        level);
   }
 
   static ServerFixture start(Path directory, AuthPlugin plugin, SslContext tls) throws IOException {

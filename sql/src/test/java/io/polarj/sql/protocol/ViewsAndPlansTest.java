@@ -70,12 +70,12 @@ class ViewsAndPlansTest {
       assertThat(clerk.query("UPDATE owned SET secret = 0").error()).isEqualTo(1143);
       assertThat(clerk.query("SELECT t.n FROM owned, t").error()).isEqualTo(1142);
       assertThat(clerk.query("INSERT INTO owned (id) VALUES (0)").error()).isEqualTo(1142);
-      assertThat(clerk.query("DELETE FROM owned").message()).contains("owner");
+      assertThat(clerk.query("DELETE FROM owned").error()).isEqualTo(1356);
       assertThat(clerk.query("EXPLAIN " + read).error()).isEqualTo(1345);
       asRoot("REVOKE SELECT ON t FROM owner");
       assertThat(clerk.query(read).error()).isEqualTo(1356);
       asRoot("DROP USER owner", "SHOW CREATE VIEW owned", "DESCRIBE owned");
-      assertThat(clerk.query(read).error()).isEqualTo(1449);
+      assertThat(clerk.query(read).error()).isEqualTo(1045);
     }
   }
 
@@ -91,7 +91,7 @@ class ViewsAndPlansTest {
       assertThat(guest.query("SELECT COUNT(*) FROM plain").error()).isEqualTo(1356);
       asRoot("GRANT SELECT (n) ON t TO guest");
       assertThat(guest.run("SELECT COUNT(*) FROM plain").values()).containsExactly("500");
-      assertThat(guest.query("DELETE FROM plain").error()).isEqualTo(1142);
+      assertThat(guest.query("DELETE FROM plain").error()).isEqualTo(1356);
       assertThat(guest.query("DELETE FROM lent").error()).isEqualTo(1142);
       assertThat(guest.query("SELECT n FROM lent FOR UPDATE").error()).isEqualTo(1142);
       assertThat(guest.query("ALTER SQL SECURITY DEFINER VIEW plain AS SELECT n FROM t").error())

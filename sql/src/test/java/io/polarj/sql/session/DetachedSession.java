@@ -15,6 +15,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.variable.SystemVariable;
 import io.polarj.sql.variable.VariableReference;
+import io.polarj.sql.variable.VariableScope;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -168,6 +169,16 @@ public abstract class DetachedSession implements SessionContext {
   @Override
   public Savepoint beforeWrites() {
     return transaction().savepoint();
+  }
+
+  @Override
+  public Map<String, String> shownVariables(VariableScope scope) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Map<String, Object> status(boolean global) {
+    throw new UnsupportedOperationException();
   }
 
   private <T> Object sqlValue(SystemVariable<T> variable) {

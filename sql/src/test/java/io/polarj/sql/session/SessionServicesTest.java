@@ -18,6 +18,7 @@ final class SessionServicesTest {
         new SessionServices(
             engine, new GlobalVariables(), new SessionRegistry(), SystemClock.INSTANCE, 0);
     Session session = new Session(1, services, true);
+    session.security().logInAsSystem();
     engine.becomeSilent();
     SqlException refused =
         catchThrowableOfType(SqlException.class, () -> session.currentSchema("test"));

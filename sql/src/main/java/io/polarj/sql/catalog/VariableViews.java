@@ -1,0 +1,40 @@
+package io.polarj.sql.catalog;
+
+import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.variable.VariableScope;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** SHOW VARIABLES and SHOW STATUS as tables of performance_schema. */
+final class VariableViews {
+  private VariableViews() {}
+
+  /** {@code sqlStatus} supplies the status variables that no session knows. */
+  static List<VirtualTable> tables(Supplier<Map<String, Long>> sqlStatus) {
+    return List.of(
+        table("global_variables", session -> session.shownVariables(VariableScope.GLOBAL)),
+        table("session_variables", session -> session.shownVariables(VariableScope.SESSION)),
+        table("global_status", session -> merged(session.status(true), sqlStatus.get())),
+        table("session_status", session -> merged(session.status(false), sqlStatus.get())));
+  }
+
+  private static Map<String, Object> merged(Map<String, Object> values, Map<String, Long> more) {
+    values.putAll(more);
+    return values;
+  }
+
+  private static VirtualTable table(String name, Function<SessionContext, Map<String, ?>> values) {
+    return VirtualTable.named(name)
+        .in("performance_schema")
+        .text("VARIABLE_NAME")
+        .longText("VARIABLE_VALUE")
+        .rows(session ->
+            values.apply(session).entrySet().stream()
+                .map(entry ->
+                    new Object[] {entry.getKey(), Objects.toString(entry.getValue(), null)})
+                .toList());
+  }
+}

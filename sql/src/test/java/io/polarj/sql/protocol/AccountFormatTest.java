@@ -1,0 +1,88 @@
+package io.polarj.sql.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.engine.api.ObjectKey;
+import io.polarj.platform.FormatLevel;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The privileges that release 0.2 lacks, before and after the format level is raised. */
+class AccountFormatTest {
+  private ServerFixture server;
+  private RawClient root;
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws IOException {
+    server = ServerFixture.start(directory, FormatLevel.V0_2);
+    root = RawClient.connect(server.port);
+    root.run("CREATE USER admin, other");
+    root.run("GRANT ALL ON *.* TO admin");
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    root.close();
+    server.close();
+  }
+
+  private List<String> newPrivileges(String user) throws IOException {
+    return root.run(
+            "SELECT privilege_type FROM information_schema.user_privileges WHERE grantee LIKE '_"
+                + user
+                + "_@%' AND privilege_type IN ('SYSTEM_USER', 'ALLOW_NONEXISTENT_DEFINER')")
+        .values();
+  }
+
+  private void assertFormerFormat() {
+    assertThat(server.engine.catalog().objects().definitions().values())
+        .isNotEmpty()
+        .allSatisfy(
+            json -> assertThat(json).doesNotContain("SYSTEM_USER", "ALLOW_NONEXISTENT", "version"));
+  }
+
+  @Test
+  void accountOfTheFormerFormatGetsTheNewPrivileges() throws IOException {
+    server.engine.changeObjects(
+        objects ->
+            objects.with(
+                new ObjectKey(ObjectKey.Kind.ACCOUNT, "", "`old`@`%`"),
+                """
+                {"name":{"user":"old","host":"%"},"login":{"credentials":{"sha1":"","sha256":""},
+                "requireSsl":false,"locked":false},"grants":[{"privilege":"SET_ANY_DEFINER",
+                "on":{"level":"GLOBAL","schema":"","name":"","column":""}}],
+                "roles":[],"defaultRoles":[]}\
+                """),
+        1);
+    assertFormerFormat();
+    assertThat(newPrivileges("old")).containsExactly("ALLOW_NONEXISTENT_DEFINER");
+    assertThat(newPrivileges("admin")).contains("SYSTEM_USER");
+  }
+
+  @Test
+  void formerLevelStoresOnlyTheFormerFormat() throws IOException {
+    assertThat(root.query("GRANT SYSTEM_USER ON *.* TO other").message())
+        .contains("SYSTEM_USER", "polarj upgrade finalize");
+    assertThat(root.query("REVOKE SYSTEM_USER ON *.* FROM admin").error()).isEqualTo(1235);
+    root.run("GRANT SET_ANY_DEFINER ON *.* TO other");
+    root.run("REVOKE FILE ON *.* FROM admin");
+    root.run("RENAME USER other TO renamed");
+    assertFormerFormat();
+    assertThat(newPrivileges("admin")).doesNotContain("SYSTEM_USER");
+  }
+
+  @Test
+  void raisedLevelKeepsThePrivilegesAndSeparatesThem() throws IOException {
+    server.engine.raiseFormatLevel(FormatLevel.V0_3);
+    root.run("REVOKE FILE, ALLOW_NONEXISTENT_DEFINER ON *.* FROM admin");
+    root.run("GRANT ALL ON *.* TO other");
+    root.run("REVOKE SYSTEM_USER ON *.* FROM other");
+    assertThat(newPrivileges("admin")).containsExactly("SYSTEM_USER");
+    assertThat(newPrivileges("other")).containsExactly("ALLOW_NONEXISTENT_DEFINER");
+  }
+}
