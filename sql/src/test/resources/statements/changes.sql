@@ -283,7 +283,7 @@ SELECT id FROM booked ORDER BY id;
 = 2
 = 3
 = 4
-= 5
+= 6
 CREATE TABLE dup (id INT PRIMARY KEY, g INT, n INT);
 = rows 0
 INSERT INTO dup VALUES (1, 1, 0), (2, 1, 0), (3, 2, 0), (4, 3, 0), (5, 3, 0);

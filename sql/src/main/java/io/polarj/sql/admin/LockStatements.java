@@ -50,8 +50,9 @@ final class LockStatements {
     session.locks().lockTables(wanted);
   }
 
-  /** Tables and accounts are always current, so flushing them only takes locks. */
+  /** Tables and accounts are always current, so flushing them only commits and takes locks. */
   static void flush(SessionCommand.Flush flush, Session session, StoredViews views) {
+    session.implicitCommit();
     if (flush.status()) {
       session.statistics().reset();
       session.services().sessions().statistics().resetMaxUsedConnections();

@@ -29,8 +29,6 @@ record InsertPlan(
     boolean collect,
     boolean readsNewRow)
     implements StatementPlan {
-  private static final Object[] NO_ROW = Execution.NO_ROW;
-
   @Override
   public boolean writes() {
     return true;
@@ -55,30 +53,16 @@ record InsertPlan(
   public void run(Execution execution, ResultSink sink) {
     int warnings = execution.session().warningCount();
     InsertRun run = new InsertRun(target, execution, rows == null ? 0 : rows.size());
-    SpillList<Object[]> collected = SpillList.ofRows(execution.memory());
-    Consumer<Object[]> computed =
-        values -> {
-          if (collect) {
-            collected.add(values);
-          } else {
-            run.insert(targetColumns, values);
-          }
-        };
-    if (readsNewRow) {
-      for (int i = 0; i < rows.size(); i++) {
-        computed.accept(run.evaluateInOrder(targetColumns, rows.get(i), i + 1));
+    try (run) {
+      if (source == null) {
+        rows.forEach(row -> run.insertValues(targetColumns, row, readsNewRow));
+      } else if (collect) {
+        insertCollected(execution, run);
+      } else {
+        readSource(execution, values -> run.insert(targetColumns, values));
       }
-    } else if (rows != null) {
-      computeRows(execution, computed);
-    } else {
-      readSource(execution, computed);
+      run.finish();
     }
-    for (int i = 0; i < collected.size(); i++) {
-      execution.tick();
-      run.insert(targetColumns, collected.get(i));
-    }
-    collected.close();
-    run.finish();
     boolean told = source != null || rows.size() > 1;
     String info =
         told
@@ -92,14 +76,13 @@ record InsertPlan(
     sink.ok(run.affected(), run.insertId(), info);
   }
 
-  private void computeRows(Execution execution, Consumer<Object[]> computed) {
-    for (Expr[] expressions : rows) {
-      Object[] values = new Object[targetColumns.length];
-      for (int i = 0; i < values.length; i++) {
-        values[i] =
-            expressions[i] == null ? InsertRun.DEFAULT : expressions[i].eval(NO_ROW, execution);
+  private void insertCollected(Execution execution, InsertRun run) {
+    try (SpillList<Object[]> collected = SpillList.ofRows(execution.memory())) {
+      readSource(execution, collected::add);
+      for (int i = 0; i < collected.size(); i++) {
+        execution.tick();
+        run.insert(targetColumns, collected.get(i));
       }
-      computed.accept(values);
     }
   }
 

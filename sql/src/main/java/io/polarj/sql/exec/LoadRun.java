@@ -68,7 +68,7 @@ final class LoadRun {
     return new Destination(column.name(), column, ordinal);
   }
 
-  void run(ResultSink sink) throws IOException {
+  private void loadRows() throws IOException {
     List<RowChange.Assignment> assignments =
         target.onDuplicate() == null ? List.of() : target.onDuplicate().assignments();
     int[] columns = IntStream.range(0, target.table().columns().size()).toArray();
@@ -90,7 +90,13 @@ final class LoadRun {
         report(SqlError.TOO_MANY_FIELDS, rowNumber);
       }
     }
-    rows.finish();
+  }
+
+  void run(ResultSink sink) throws IOException {
+    try (rows) {
+      loadRows();
+      rows.finish();
+    }
     boolean replaces = target.mode() == InsertMode.REPLACE;
     sink.ok(
         rows.affected(),
@@ -111,8 +117,8 @@ final class LoadRun {
             || column.autoIncrement()
             || column.type().kind() == TypeKind.ENUM
             || column.defaultSql() != null
-        ? InsertRun.DEFAULT
-        : InsertRun.ZERO;
+        ? NewRow.DEFAULT
+        : NewRow.ZERO;
   }
 
   private void insert(int[] columns, Object[] values, List<RowChange.Assignment> assignments) {
@@ -145,15 +151,15 @@ final class LoadRun {
       return session.statementTime();
     }
     report(SqlError.NULL_TO_NOT_NULL, column.name(), rowNumber);
-    return InsertRun.ZERO;
+    return NewRow.ZERO;
   }
 
   private Object missingValue(ColumnDef column) {
     report(SqlError.TOO_FEW_FIELDS, rowNumber);
     if (column.nullable()) {
-      return column.defaultSql() == null ? null : InsertRun.ZERO;
+      return column.defaultSql() == null ? null : NewRow.ZERO;
     }
-    return column.type().kind() == TypeKind.TIMESTAMP ? session.statementTime() : InsertRun.ZERO;
+    return column.type().kind() == TypeKind.TIMESTAMP ? session.statementTime() : NewRow.ZERO;
   }
 
   private Object decode(byte[] bytes, Destination destination) {

@@ -61,7 +61,7 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
       values[i] =
           StoreConversion.toColumn(
               assignment.value().eval(row, execution),
-              hasTriggers()
+              hasBeforeTrigger()
                   ? table.columns().get(assignment.column()).withNullable(true)
                   : table.columns().get(assignment.column()),
               session,
@@ -83,11 +83,19 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
         return true;
       }
     }
-    return hasTriggers();
+    return actsOnUnchangedRows();
+  }
+
+  private boolean actsOnUnchangedRows() {
+    return hasTriggers() || table.columns().stream().anyMatch(ColumnDef::generated);
   }
 
   private boolean hasTriggers() {
     return !TableTriggers.of(table).all().isEmpty();
+  }
+
+  private boolean hasBeforeTrigger() {
+    return !TableTriggers.of(table).at(Trigger.Point.BEFORE_UPDATE).isEmpty();
   }
 
   /**
@@ -96,28 +104,38 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
    */
   boolean write(
       TableWriter writer, Row current, Object[] row, SessionContext session, boolean ignore) {
-    boolean changedBySet = !writer.triggers().any() || !Arrays.deepEquals(current.toArray(), row);
+    return writeAdjusting(writer, current, row, session, ignore || !session.strictMode());
+  }
+
+  /** Unless {@code adjusts} is set, NULL for a NOT NULL column is an error in any sql_mode. */
+  boolean writeAdjusting(
+      TableWriter writer, Row current, Object[] row, SessionContext session, boolean adjusts) {
+    boolean mayBeUnchanged = writer.triggers().any() || writer.hasGeneratedColumns();
+    boolean changedBySet = !mayBeUnchanged || differs(current, row);
     if (changedBySet) {
       stamp(current, row, session);
     }
-    if (writer.triggers().any()) {
+    if (writer.triggers().any(Trigger.Point.BEFORE_UPDATE)) {
       writer.fireBefore(Trigger.Point.BEFORE_UPDATE, current, row);
       for (int i = 0; i < row.length; i++) {
-        if (row[i] == null) {
-          row[i] =
-              StoreConversion.toColumn(
-                  null, table.columns().get(i), session, 1, ignore || !session.strictMode());
+        if (row[i] == null && !table.columns().get(i).generated()) {
+          row[i] = StoreConversion.toColumn(null, table.columns().get(i), session, 1, adjusts);
         }
       }
-      if (Arrays.deepEquals(current.toArray(), row)) {
-        writer.triggers().fire(Trigger.Point.AFTER_UPDATE, current, row);
-        return false;
-      }
-      if (!changedBySet) {
+      if (!changedBySet && differs(current, row)) {
         stamp(current, row, session);
       }
     }
+    writer.updateGeneratedColumns(current, row, this::assigned, adjusts);
+    if (mayBeUnchanged && !differs(current, row)) {
+      writer.triggers().fire(Trigger.Point.AFTER_UPDATE, current, row);
+      return false;
+    }
     return writer.update(current, row);
+  }
+
+  private static boolean differs(Row current, Object[] row) {
+    return !Arrays.deepEquals(current.toArray(), row);
   }
 
   private void stamp(Row current, Object[] stored, SessionContext session) {

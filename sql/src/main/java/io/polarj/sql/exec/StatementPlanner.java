@@ -333,6 +333,9 @@ final class StatementPlanner {
     if (required.generated()) {
       return (_, _) -> null;
     }
+    if (required.autoIncrement()) {
+      return (_, _) -> 0L;
+    }
     return (_, execution) -> {
       execution.lost(SqlError.NO_DEFAULT_FOR_FIELD, required.name());
       return required.nullable() ? null : ImplicitDefault.of(required.type());

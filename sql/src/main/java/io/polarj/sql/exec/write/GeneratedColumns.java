@@ -12,6 +12,7 @@ import io.polarj.sql.session.SessionContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntPredicate;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rex.RexNode;
 
@@ -36,6 +37,10 @@ public final class GeneratedColumns {
     }
   }
 
+  boolean isEmpty() {
+    return columns.isEmpty();
+  }
+
   /**
    * Fills in the row's generated columns. With {@code ignore}, invalid values are adjusted with a
    * warning.
@@ -54,11 +59,19 @@ public final class GeneratedColumns {
 
   /**
    * Like {@link #compute}, for the new version of {@code current}. A column whose inputs are
-   * unchanged keeps its value, so an adjusted value does not fail updates of other columns.
+   * unchanged and not {@code assigned} keeps its value, so an adjusted value does not fail updates
+   * of other columns.
    */
-  void update(Row current, Object[] row, EvalContext context, int rowNumber, boolean ignore) {
+  void update(
+      Row current,
+      Object[] row,
+      IntPredicate assigned,
+      EvalContext context,
+      int rowNumber,
+      boolean ignore) {
     for (Column column : columns) {
-      if (column.inputs().stream().allMatch(i -> Objects.deepEquals(current.get(i), row[i]))) {
+      if (column.inputs().stream()
+          .allMatch(i -> !assigned.test(i) && Objects.deepEquals(current.get(i), row[i]))) {
         row[column.ordinal()] = current.get(column.ordinal());
       } else {
         store(column, row, context, rowNumber, ignore);

@@ -29,6 +29,7 @@ public final class GeneratedIds {
   private final Counter counter;
   private final SessionContext session;
   private final AutoIncrementSequence sequence;
+  private final boolean knowsRowCount;
   private int batchSize;
   private int rowsLeftInBatch;
   private long next;
@@ -41,6 +42,7 @@ public final class GeneratedIds {
     this.counter = counter;
     this.session = session;
     column = table.autoIncrementColumn();
+    knowsRowCount = expectedRows > 0;
     batchSize = Math.max(1, expectedRows);
     sequence =
         AutoIncrementSequence.of(table)
@@ -72,6 +74,14 @@ public final class GeneratedIds {
       next = sequence.skip(next, 1);
     } else if (column >= 0) {
       continueAfter(row[column]);
+    }
+  }
+
+  /** InnoDB moves the counter past a duplicate row's id, unless the row is one of VALUES. */
+  void rejectedAsDuplicate(Object[] row) {
+    if (column >= 0 && !rowIsGenerated && !knowsRowCount) {
+      long following = sequence.after(row[column]);
+      counter.advance(_ -> following);
     }
   }
 

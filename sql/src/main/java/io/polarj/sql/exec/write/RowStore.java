@@ -258,7 +258,8 @@ final class RowStore {
           } else if (!columns.copyChanges(parentColumns, before, after, values)) {
             throw violation();
           }
-          generated(child.def()).compute(values, execution, 1, false);
+          // Only virtual columns can change, and MySQL does not validate them in a cascade.
+          generated(child.def()).update(row, values, _ -> false, execution, 1, true);
           store.update(row, values);
         }
       } catch (DuplicateKey e) {

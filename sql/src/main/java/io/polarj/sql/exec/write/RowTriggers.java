@@ -30,6 +30,10 @@ public final class RowTriggers {
     return !triggers.all().isEmpty();
   }
 
+  public boolean any(Trigger.Point point) {
+    return !triggers.at(point).isEmpty();
+  }
+
   boolean readsGeneratedColumn(Trigger.Point point) {
     return table.columns().stream().anyMatch(ColumnDef::generated)
         && triggers.at(point).stream()

@@ -13,6 +13,7 @@ import io.polarj.sql.operator.Execution;
 import io.polarj.sql.program.Trigger;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 
 /**
  * Changes the rows of one table for one statement. Values must already have their columns' types,
@@ -78,19 +79,19 @@ public final class TableWriter {
   }
 
   /**
-   * Inserts a row and fills in its AUTO_INCREMENT value. If {@code onConflict} is null, a duplicate
-   * key is a violation.
+   * Inserts a row whose generated columns are computed, and fills in its AUTO_INCREMENT value. If
+   * {@code onConflict} is null, a duplicate key is a violation.
    */
   public boolean insert(Object[] row, ConflictHandler onConflict) {
     boolean inserted =
         write(() -> {
-          target.generated().compute(row, execution, ++rowNumber, target.ignore());
+          rowNumber++;
           target.checks().require(row, execution);
           ids.assign(row);
           if (onConflict != null) {
             return insertOrResolve(row, onConflict);
           }
-          store.insert(row, LockMode.SHARED);
+          insertRow(row, LockMode.SHARED);
           return true;
         });
     if (inserted) {
@@ -100,9 +101,19 @@ public final class TableWriter {
     return inserted;
   }
 
+  public boolean hasGeneratedColumns() {
+    return !target.generated().isEmpty();
+  }
+
+  /** Recomputes the generated columns whose inputs are {@code assigned} or have changed. */
+  public void updateGeneratedColumns(
+      Row current, Object[] row, IntPredicate assigned, boolean adjusts) {
+    target.generated().update(current, row, assigned, execution, ++rowNumber, adjusts);
+  }
+
+  /** Writes the new version of a row, whose generated columns are computed. */
   public boolean update(Row current, Object[] row) {
     return write(() -> {
-      target.generated().update(current, row, execution, ++rowNumber, target.ignore());
       target.checks().require(row, execution);
       store.update(current, row);
       ids.updated(current, row);
@@ -159,11 +170,20 @@ public final class TableWriter {
     return Arrays.stream(table.def().rowKeyColumns()).mapToObj(row::get).toArray();
   }
 
+  private void insertRow(Object[] row, LockMode onDuplicate) {
+    try {
+      store.insert(row, onDuplicate);
+    } catch (DuplicateKey e) {
+      ids.rejectedAsDuplicate(row);
+      throw e;
+    }
+  }
+
   private boolean insertOrResolve(Object[] row, ConflictHandler onConflict) {
     while (true) {
       Savepoint before = transaction.savepoint();
       try {
-        store.insert(row, LockMode.EXCLUSIVE);
+        insertRow(row, LockMode.EXCLUSIVE);
         return true;
       } catch (DuplicateKey duplicate) {
         transaction.rollbackTo(before);
