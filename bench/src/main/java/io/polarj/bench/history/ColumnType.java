@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** A family of column types, with literals that all of its types accept. */
+@SuppressWarnings("ImmutableEnumChecker") // The lists are unmodifiable.
 enum ColumnType {
   INTEGER(
       List.of("INT", "BIGINT", "TINYINT", "SMALLINT UNSIGNED", "INT UNSIGNED"),

@@ -3,6 +3,7 @@ package io.polarj.bench.history;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -13,6 +14,9 @@ import java.util.stream.Collectors;
 final class DmlHistory {
   private static final int STATEMENTS = 12;
   private static final List<String> COLUMNS = List.of("id", "r", "u", "n", "s");
+
+  /** Success, and the errors that occur only before a row is started or after it is complete. */
+  private static final Set<Integer> HARMLESS_ERRORS = Set.of(0, 1062, 1305, 1451, 1452, 3819);
 
   private final Dice dice;
   private final Recording history;
@@ -42,13 +46,25 @@ final class DmlHistory {
       history.run("SAVEPOINT s1");
     }
     for (int i = 1; i <= STATEMENTS; i++) {
-      history.run(transactional && dice.percent(25) ? transactionControl() : statement());
+      run(transactional && dice.percent(25) ? transactionControl() : statement());
       if (i % (STATEMENTS / 2) == 0) {
         readTables();
       }
     }
     history.run("COMMIT");
     history.run("SHOW CREATE TABLE " + dice.pick(DmlSchema.TABLES));
+  }
+
+  /**
+   * A BEFORE trigger lets a NOT NULL column hold NULL for a moment. If the row then fails, or the
+   * column was omitted, MySQL leaves that NULL in its table cache, and later statements fail.
+   */
+  private void run(String sql) throws SQLException {
+    boolean omitsColumns = sql.contains(") VALUES (") && !sql.contains(String.join(", ", COLUMNS));
+    int error = history.run(sql).error();
+    if (schema.hasBeforeTrigger() && (omitsColumns || !HARMLESS_ERRORS.contains(error))) {
+      history.run("FLUSH TABLES p, c");
+    }
   }
 
   private void readTables() throws SQLException {

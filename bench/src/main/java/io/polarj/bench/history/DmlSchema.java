@@ -16,6 +16,7 @@ final class DmlSchema {
   private final Recording history;
   private final List<String> functions = new ArrayList<>();
   private boolean hasLog;
+  private boolean hasBeforeTrigger;
 
   DmlSchema(Dice dice, Recording history) {
     this.dice = dice;
@@ -23,8 +24,16 @@ final class DmlSchema {
   }
 
   void createTables() throws SQLException {
-    history.run(table("p", dice.percent(20) ? "p" : null));
-    history.run(table("c", dice.percent(80) ? "p" : null));
+    createTable("p", dice.percent(20) ? "p" : null);
+    createTable("c", dice.percent(80) ? "p" : null);
+  }
+
+  private void createTable(String name, String parent) throws SQLException {
+    if (history.run(table(name, parent)).failed()) {
+      // MySQL restricts foreign keys on the inputs of generated columns more than PolarJ does.
+      history.retract();
+      history.run(table(name, null));
+    }
   }
 
   void createPrograms() throws SQLException {
@@ -44,6 +53,11 @@ final class DmlSchema {
 
   boolean hasLog() {
     return hasLog;
+  }
+
+  /** Whether a trigger runs before an insert or an update. */
+  boolean hasBeforeTrigger() {
+    return hasBeforeTrigger;
   }
 
   static String other(String table) {
@@ -68,17 +82,7 @@ final class DmlSchema {
             + dice.maybe(50, " DEFAULT 'd'")
             + dice.maybe(15, " UNIQUE"));
     if (dice.percent(45)) {
-      parts.add(
-          "g "
-              + dice.pick(
-                  "INT AS (n + u)",
-                  "TINYINT AS (n * 2)",
-                  "VARCHAR(4) AS (CONCAT(s, u))",
-                  "INT AS (NULLIF(u, 2))",
-                  "INT AS (r + 1)")
-              + dice.pick(" VIRTUAL", " STORED")
-              + dice.maybe(10, " NOT NULL")
-              + dice.maybe(25, " UNIQUE"));
+      parts.add("g " + generatedColumn() + dice.maybe(25, " UNIQUE"));
     }
     if (dice.percent(20)) {
       parts.add("changed TIMESTAMP NULL ON UPDATE CURRENT_TIMESTAMP");
@@ -95,6 +99,22 @@ final class DmlSchema {
               .formatted(parent, dice.pick("id", "id", "u"), action("DELETE"), action("UPDATE")));
     }
     return "CREATE TABLE " + name + " (" + String.join(", ", parts) + ")";
+  }
+
+  /** A virtual column cannot get an invalid value: MySQL would report it again on every read. */
+  private String generatedColumn() {
+    String valid =
+        dice.pick(
+            "INT AS (n + u)",
+            "CHAR(20) AS (CONCAT(s, u))",
+            "INT AS (NULLIF(u, 2))",
+            "INT AS (r + 1)");
+    if (dice.percent(45)) {
+      return valid + " VIRTUAL";
+    }
+    return (dice.percent(70) ? valid : dice.pick("TINYINT AS (n * 2)", "CHAR(3) AS (CONCAT(s, u))"))
+        + " STORED"
+        + dice.maybe(15, " NOT NULL");
   }
 
   private String action(String event) {
@@ -119,6 +139,7 @@ final class DmlSchema {
     String event = dice.pick("INSERT", "INSERT", "UPDATE", "UPDATE", "DELETE");
     String row =
         event.equals("DELETE") || (event.equals("UPDATE") && dice.percent(30)) ? "OLD" : "NEW";
+    hasBeforeTrigger |= time.equals("BEFORE") && !event.equals("DELETE");
     boolean assigns = time.equals("BEFORE") && !event.equals("DELETE") && dice.percent(50);
     String body = assigns ? assignment(table) : triggerAction(name, table, row);
     return "CREATE TRIGGER %s %s %s ON %s FOR EACH ROW %s"
@@ -126,14 +147,15 @@ final class DmlSchema {
   }
 
   private String assignment(String table) {
+    // MySQL mishandles a trigger that assigns NULL to a NOT NULL column.
     return "SET NEW."
         + dice.pick(
-            "n = NEW.n + 1",
+            "n = IFNULL(NEW.n, 0) + 1",
             "n = IFNULL(NEW.n, 9)",
-            "n = NULLIF(NEW.n, 2)",
-            "s = CONCAT(NEW.s, 'x')",
+            "u = NULLIF(NEW.u, 2)",
+            "s = CONCAT_WS('', NEW.s, 'x')",
             "r = NEW.u",
-            "id = NEW.id + 1",
+            "id = IFNULL(NEW.id, 0) + 1",
             "u = (SELECT IFNULL(MAX(u), 0) + 1 FROM " + table + ")");
   }
 
@@ -143,8 +165,9 @@ final class DmlSchema {
       case 0 -> "IF %s.n = 2 THEN SIGNAL SQLSTATE '45000'; END IF".formatted(row);
       case 1 -> "UPDATE %s SET n = n + 1 WHERE id = %s.u".formatted(other, row);
       case 2 -> "DELETE FROM %s WHERE id = %s.u".formatted(other, row);
+      // In a trigger, MySQL's IGNORE skips duplicates but does not adjust invalid values.
       case 3 ->
-          "INSERT %sINTO %s (id, n, s) VALUES (%s.id, 1, 't')"
+          "INSERT %sINTO %s (id, r, u, n, s) VALUES (IFNULL(%s.id, 9), 2, 9, 9, 't')"
               .formatted(dice.maybe(50, "IGNORE "), other, row);
       case 4 -> log(name, "(SELECT COUNT(*) FROM " + dice.pick(TABLES) + ")");
       default -> log(name, row + "." + dice.pick("id", "id", "n", "u"));

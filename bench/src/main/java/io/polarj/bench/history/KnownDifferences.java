@@ -1,10 +1,29 @@
 package io.polarj.bench.history;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The deliberate differences from MySQL that a history cannot avoid. See COMPATIBILITY.md. */
 final class KnownDifferences {
+  /** A duplicate key, a referenced row, a missing parent, and a duplicate key in a cascade. */
+  private static final Set<Integer> KEY_ERRORS = Set.of(1062, 1451, 1452, 1761);
+
+  private static final Pattern HEXADECIMAL_DEFAULT =
+      Pattern.compile("DEFAULT 0x((?:\\p{XDigit}{2})+)");
+
   private KnownDifferences() {}
+
+  /** Whether both servers refuse an update, for different keys that it violates. */
+  static boolean explain(Step step, Outcome expected, Outcome actual) {
+    return step.sql().contains("UPDATE ")
+        && KEY_ERRORS.contains(expected.error())
+        && KEY_ERRORS.contains(actual.error());
+  }
 
   /**
    * The lines of SHOW CREATE TABLE, without what only MySQL prints: tablespaces, introducers of
@@ -17,7 +36,17 @@ final class KnownDifferences {
         .lines()
         .map(line -> line.strip().replaceFirst(",$", ""))
         .map(KnownDifferences::comparableCheck)
+        .map(KnownDifferences::withTextDefault)
         .toList();
+  }
+
+  /** PolarJ prints the default of a binary column in hexadecimal. */
+  private static String withTextDefault(String line) {
+    return HEXADECIMAL_DEFAULT
+        .matcher(line)
+        .replaceFirst(match ->
+            Matcher.quoteReplacement(
+                "DEFAULT '" + new String(HexFormat.of().parseHex(match.group(1)), UTF_8) + "'"));
   }
 
   private static String comparableCheck(String line) {

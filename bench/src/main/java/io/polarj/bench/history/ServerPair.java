@@ -49,7 +49,7 @@ final class ServerPair implements AutoCloseable {
     for (int i = 0; i < steps.size(); i++) {
       Outcome expected = history.outcomes().get(i);
       Outcome actual = runOnSubject(steps.get(i));
-      if (!actual.matches(expected)) {
+      if (!actual.matches(expected) && !KnownDifferences.explain(steps.get(i), expected, actual)) {
         return Optional.of(Difference.inAnswer(steps.subList(0, i + 1), expected, actual));
       }
     }
