@@ -346,7 +346,7 @@ SqlNode TableRef3(ExprContext exprContext, boolean lateral) :
             table = SqlStdOperatorTable.AS.createCall(getPos(), operands); }
     ]
     ( LOOKAHEAD(2) [ <COMMA> ] AddIndexHint(reference) )*
-    { return table; }
+    { variables().tableParsed(table); return table; }
 }
 
 /** A table's alias and the names of its columns. */

@@ -19,7 +19,7 @@ import org.apache.calcite.sql.SqlWith;
  */
 public record LockClause(ReadMode mode, List<SqlIdentifier> tables) {
   /** An item of FROM. {@code table} is null for a derived table. */
-  private record Item(String alias, TableReference table) {
+  record Item(String alias, TableReference table) {
     boolean isNamed(SqlIdentifier name) {
       return alias.equals(name.names.getLast())
           && (name.isSimple()
@@ -60,7 +60,7 @@ public record LockClause(ReadMode mode, List<SqlIdentifier> tables) {
     item.table.lock(mode);
   }
 
-  private static Stream<Item> items(SqlNode from) {
+  static Stream<Item> items(SqlNode from) {
     return switch (from) {
       case SqlJoin join -> Stream.concat(items(join.getLeft()), items(join.getRight()));
       case TableReference table -> Stream.of(new Item(table.names.getLast(), table));

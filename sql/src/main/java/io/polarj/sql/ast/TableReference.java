@@ -6,6 +6,7 @@ import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import io.polarj.engine.api.LockMode;
 
 /**
  * A table name in FROM, with its index hints and the locking clause that applies to it. The
@@ -14,6 +15,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 public final class TableReference extends SqlIdentifier {
   private final List<IndexHint> indexHints = new ArrayList<>(0);
   private ReadMode lock;
+  private LockMode programLock = LockMode.NONE;
 
   public TableReference(SqlIdentifier name) {
     super(name.names, name.getParserPosition());
@@ -32,11 +34,21 @@ public final class TableReference extends SqlIdentifier {
     lock = mode;
   }
 
+  /** The lock that the enclosing stored program needs on this table: see {@link ProgramTables}. */
+  public LockMode programLock() {
+    return programLock;
+  }
+
+  void programLock(LockMode mode) {
+    programLock = mode;
+  }
+
   @Override
   public SqlNode clone(SqlParserPos position) {
     TableReference copy = new TableReference(new SqlIdentifier(names, position));
     copy.indexHints.addAll(indexHints);
     copy.lock = lock;
+    copy.programLock = programLock;
     return copy;
   }
 }

@@ -13,6 +13,9 @@ public interface VariableResolver {
   /** Returns the variable with this simple or qualified name, or null. */
   ProgramVariable variable(List<String> name);
 
+  /** Receives each item of a FROM clause. Only a stored program has a use for them. */
+  default void tableParsed(SqlNode item) {}
+
   /** Replaces a name by the variable that it refers to, if any. */
   default SqlNode resolve(SqlNode expression) {
     ProgramVariable variable =

@@ -351,7 +351,7 @@ public final class SqlEngine {
     }
     StoredPrograms programs = execution.session().programs();
     if (programs != null) {
-      programs.enterPlan(plan.basis().tables(), plan::changes);
+      programs.enterPlan(plan.basis().tables(), plan::changes, plan.basis().locksReads());
     }
     try (StatementMemory kept =
         StatementMemory.ofStatement(memory, spillSpace, execution.session())) {

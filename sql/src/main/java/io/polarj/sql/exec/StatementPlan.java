@@ -16,6 +16,7 @@ interface StatementPlan {
       StatisticsUsed statistics,
       List<TableDef> tables,
       Set<Long> tablesForUpdate,
+      boolean locksReads,
       boolean cacheable) {
     /** Whether the definitions and statistics are still those that the plan was made for. */
     boolean current() {

@@ -109,6 +109,7 @@ final class StatementPlanner {
         context.statisticsUsed(),
         context.tables(),
         bound.tablesForUpdate(),
+        context.locking().locksReads(),
         bound.cacheable() && context.reusable());
   }
 

@@ -92,7 +92,8 @@ public final class ProgramRuntime implements StoredPrograms {
   }
 
   @Override
-  public void enterPlan(List<TableDef> tables, Predicate<TableDef> changed) {
+  public void enterPlan(List<TableDef> tables, Predicate<TableDef> changed, boolean locksReads) {
+    session.transactions().planStarted(locksReads);
     if (substatementKind != null) {
       for (TableDef table : tables) {
         if (changed.test(table)
@@ -279,7 +280,7 @@ public final class ProgramRuntime implements StoredPrograms {
   /** Returns the value as {@link StoreConversion} takes it. */
   Object evaluate(Expression expression, Object... parameters) {
     RowCollector result = new RowCollector();
-    engine.execute(session, expression.sql(), expression.query(), parameters, result);
+    session.transactions().withLockingReads(() -> engine.execute(session, expression.sql(), expression.query(), parameters, result));
     return result.rows().getFirst()[0];
   }
 }

@@ -70,6 +70,7 @@ final class BodyParser {
       String programKind, List<Program.Parameter> parameters, ProgramVariable result) {
     kind = programKind;
     Instruction body = instruction();
+    scope.tables().assignLocks();
     return new Program(parameters, result, scope.rowFields(), scope.slots(), body);
   }
 
@@ -336,8 +337,9 @@ final class BodyParser {
       tokens.next();
     }
     String text = tokens.textFrom(start);
-    return new Instruction.Sql(
-        text, ProgramScope.uniquePlanKey(), MySqlParser.parse(text, tokens.options()).statement());
+    Statement statement = MySqlParser.parse(text, tokens.options()).statement();
+    scope.tables().addTargets(statement);
+    return new Instruction.Sql(text, ProgramScope.uniquePlanKey(), statement);
   }
 
   private Instruction checked(Instruction.Sql sql) {

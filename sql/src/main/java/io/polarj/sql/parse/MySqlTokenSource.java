@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.calcite.sql.SqlNode;
 
 /**
  * Gives the generated parser the tokens of MySQL's lexer, in the place of JavaCC's own. A word is a
@@ -163,6 +164,11 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
   }
 
   /** The expressions in a table definition refer to its columns, even inside a stored program. */
+  @Override
+  public void tableParsed(SqlNode item) {
+    variables.tableParsed(item);
+  }
+
   @Override
   public ProgramVariable variable(List<String> name) {
     return definition ? null : variables.variable(name);

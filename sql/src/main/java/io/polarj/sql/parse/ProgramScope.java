@@ -19,6 +19,8 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import io.polarj.sql.ast.ProgramTables;
+import org.apache.calcite.sql.SqlNode;
 
 /** The names that are visible at the parser's position in a stored program. Used for one parse. */
 final class ProgramScope implements VariableResolver {
@@ -32,6 +34,7 @@ final class ProgramScope implements VariableResolver {
 
   private final Deque<Level> levels = new ArrayDeque<>();
   private final Map<String, Program.RowField> rowFields = byName();
+  private final ProgramTables tables = new ProgramTables();
   private final Trigger.Point point;
   private final List<ColumnDef> columns;
   private int slots;
@@ -64,6 +67,15 @@ final class ProgramScope implements VariableResolver {
 
   void leave() {
     levels.pop();
+  }
+
+  ProgramTables tables() {
+    return tables;
+  }
+
+  @Override
+  public void tableParsed(SqlNode item) {
+    tables.addReference(item);
   }
 
   int slots() {

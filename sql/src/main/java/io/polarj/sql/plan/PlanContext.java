@@ -112,7 +112,7 @@ public final class PlanContext {
     keysFirst = wanted;
   }
 
-  ScanLocking locking() {
+  public ScanLocking locking() {
     return locking;
   }
 

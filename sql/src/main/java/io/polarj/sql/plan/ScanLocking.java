@@ -15,6 +15,8 @@ import java.util.Set;
 import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.TableScan;
+import io.polarj.engine.api.LockMode;
+import io.polarj.engine.api.LockWait;
 
 /**
  * Decides, as MySQL does, how each table scan of a statement locks. The tables that the statement
@@ -23,14 +25,16 @@ import org.apache.calcite.rel.core.TableScan;
  */
 public final class ScanLocking {
   private final Set<RelNode> targets = new HashSet<>();
-  private final ReadMode withoutClause;
+  private final ReadLocking locking;
+  private final boolean locksReads;
   private final boolean updates;
 
   public ScanLocking(BoundStatement statement, ReadLocking locking) {
-    boolean strict = locking != ReadLocking.SOME_DML;
+    this.locking = locking;
+    boolean strict = locking.statements() != ReadLocking.Statements.SOME_DML;
     boolean shared =
         switch (statement) {
-          case BoundQuery _ -> locking == ReadLocking.ALL;
+          case BoundQuery _ -> locking.statements() == ReadLocking.Statements.ALL;
           case BoundInsert insert -> strict || insert.source() == null;
           case BoundUpdate update -> {
             addTarget(update.source(), 0);
@@ -45,7 +49,7 @@ public final class ScanLocking {
             yield true;
           }
         };
-    withoutClause = shared && locking != ReadLocking.NONE ? ReadMode.FOR_SHARE : ReadMode.SNAPSHOT;
+    locksReads = shared && locking.statements() != ReadLocking.Statements.NONE;
     updates = statement instanceof BoundUpdate;
   }
 
@@ -64,10 +68,21 @@ public final class ScanLocking {
   }
 
   ReadMode resolve(TableScan scan) {
-    ReadMode clause = scan.getTable().unwrap(PolarTable.class).lockingClause();
-    return targets.contains(scan)
-        ? ReadMode.FOR_UPDATE
-        : Objects.requireNonNullElse(clause, withoutClause);
+    if (targets.contains(scan)) {
+      return ReadMode.FOR_UPDATE;
+    }
+    PolarTable table = scan.getTable().unwrap(PolarTable.class);
+    LockMode lock = locking.lock(table.programLock());
+    ReadMode clause = table.lockingClause();
+    if (clause != null) {
+      return lock == LockMode.EXCLUSIVE ? new ReadMode(lock, clause.onConflict()) : clause;
+    }
+    return locksReads ? new ReadMode(lock, LockWait.WAIT) : ReadMode.SNAPSHOT;
+  }
+
+  /** Whether the statement's reads lock without a locking clause. */
+  public boolean locksReads() {
+    return locksReads;
   }
 
   /** Whether the scan finds the rows of a single-table UPDATE. */

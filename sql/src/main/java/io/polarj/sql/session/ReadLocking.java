@@ -1,13 +1,50 @@
 package io.polarj.sql.session;
+import io.polarj.engine.api.LockMode;
 
-/** Which reads without a locking clause take shared locks. Plans depend on it. */
-public enum ReadLocking {
-  /** None: a replica has no row locks, so DML on its temporary tables reads from a snapshot. */
-  NONE,
-  /** Below REPEATABLE READ: the reads of DML, except INSERT ... SELECT and single-table UPDATE. */
-  SOME_DML,
-  /** The reads of all DML statements. */
-  ALL_DML,
-  /** All reads: in a SERIALIZABLE multi-statement transaction, and in SET and DO. */
-  ALL
+
+/**
+ * Decides which reads without a locking clause take locks. Plans depend on it.
+ *
+ * @param caller how the statement that has called the running function or trigger reads
+ * @param writable whether the transaction may lock rows exclusively
+ */
+public record ReadLocking(Statements statements, Caller caller, boolean writable) {
+  public static final ReadLocking NEVER = new ReadLocking(Statements.NONE, Caller.NONE, false);
+
+  /** The statements whose reads lock. */
+  public enum Statements {
+    /** A replica has no row locks, so even DML on its temporary tables reads from a snapshot. */
+    NONE,
+    /** Below REPEATABLE READ: DML, except INSERT ... SELECT and single-table UPDATE. */
+    SOME_DML,
+    ALL_DML,
+    /** Under SERIALIZABLE, and for SET, DO and the expressions of stored programs. */
+    ALL
+  }
+
+  public enum Caller {
+    /** No function or trigger is running. */
+    NONE,
+    SNAPSHOT,
+    LOCKING
+  }
+
+  /**
+   * The lock of a read that locks by the rule of its own statement. In a function or trigger it is
+   * the lock that the program needs on the table, or else the lock of the caller's reads.
+   */
+  public LockMode lock(LockMode programLock) {
+    if (caller == Caller.NONE) {
+      return LockMode.SHARED;
+    }
+    return switch (programLock) {
+      case EXCLUSIVE -> writable ? LockMode.EXCLUSIVE : lock(LockMode.NONE);
+      case SHARED -> LockMode.SHARED;
+      case NONE -> caller == Caller.LOCKING ? LockMode.SHARED : LockMode.NONE;
+    };
+  }
+
+  String planKey() {
+    return statements + "/" + caller + "/" + writable;
+  }
 }

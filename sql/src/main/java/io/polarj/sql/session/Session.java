@@ -272,8 +272,8 @@ public final class Session implements SessionContext, Client {
   @Override
   public ReadLocking readLocking() {
     return refusesWrites() && !temporaryTables.isEmpty()
-        ? ReadLocking.NONE
-        : transaction.readLocking();
+        ? ReadLocking.NEVER
+        : transaction.readLocking(refusesWrites());
   }
 
   @Override
@@ -519,7 +519,7 @@ public final class Session implements SessionContext, Client {
     Privileges privileges = privileges();
     if (planKey == null
         || !privileges.equals(planKeyPrivileges)
-        || planKeyLocking != locking
+        || !locking.equals(planKeyLocking)
         || planKeyPlacement != placement.planKey()
         || planKeyTemporaryVersion != temporaryTables.version()
         || planKeyValues != variables.values()) {
@@ -533,7 +533,7 @@ public final class Session implements SessionContext, Client {
               + currentSchema
               + "\0"
               + planKeyTemporaryVersion
-              + locking
+              + locking.planKey()
               + planKeyPlacement
               + planKeyValues.planKey();
     }

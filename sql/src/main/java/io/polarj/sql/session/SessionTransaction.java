@@ -32,6 +32,7 @@ public final class SessionTransaction {
   private volatile Transaction current;
   private volatile boolean used;
   private boolean locksAllReads;
+  private ReadLocking.Caller caller = ReadLocking.Caller.SNAPSHOT;
   private boolean explicit;
   private int substatements;
   private boolean statementOpenedTables;
@@ -186,17 +187,31 @@ public final class SessionTransaction {
   }
 
   /** A replica has no row locks: its SERIALIZABLE transactions read from one snapshot. */
-  ReadLocking readLocking() {
+  ReadLocking readLocking(boolean refusesWrites) {
+    if (engine.readOnly()) {
+      return ReadLocking.NEVER;
+    }
     IsolationLevel level = characteristics().get(Variables.TRANSACTION_ISOLATION).level();
     boolean all =
-        locksAllReads || (level == IsolationLevel.SERIALIZABLE && (explicit || !autocommit()));
-    if (all && !engine.readOnly()) {
-      return ReadLocking.ALL;
-    }
-    return level.locksGaps() ? ReadLocking.ALL_DML : ReadLocking.SOME_DML;
+        locksAllReads
+            || (level == IsolationLevel.SERIALIZABLE
+                && (explicit || !autocommit() || inSubstatement()));
+    ReadLocking.Statements dml =
+        level.locksGaps() ? ReadLocking.Statements.ALL_DML : ReadLocking.Statements.SOME_DML;
+    ReadLocking.Statements statements = all ? ReadLocking.Statements.ALL : dml;
+    return inSubstatement()
+        ? new ReadLocking(statements, caller, !refusesWrites && !readOnly())
+        : new ReadLocking(statements, ReadLocking.Caller.NONE, false);
   }
 
-  /** Runs the expressions of SET or DO, whose subqueries take shared locks at every level. */
+  /** Records how a plan reads. The outermost one decides for its functions and triggers. */
+  public void planStarted(boolean locksReads) {
+    if (!inSubstatement()) {
+      caller = locksReads ? ReadLocking.Caller.LOCKING : ReadLocking.Caller.SNAPSHOT;
+    }
+  }
+
+  /** Runs an expression of SET, DO or a stored program, whose subqueries lock at every level. */
   public void withLockingReads(Runnable work) {
     boolean before = locksAllReads;
     locksAllReads = true;

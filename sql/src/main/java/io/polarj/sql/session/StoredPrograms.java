@@ -27,8 +27,8 @@ public interface StoredPrograms {
 
   TriggerAction prepare(Trigger trigger, TableDef table);
 
-  /** Records the tables of a plan that starts. Functions and triggers must not change them. */
-  void enterPlan(List<TableDef> tables, Predicate<TableDef> changed);
+  /** Records the tables of a plan that starts. Functions and triggers must not change them, and their own reads lock if the plan's do. */
+  void enterPlan(List<TableDef> tables, Predicate<TableDef> changed, boolean locksReads);
 
   void leavePlan();
 }

@@ -19,6 +19,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.validate.SqlModality;
 import org.apache.calcite.sql.validate.SqlMonotonicity;
 import org.apache.calcite.sql2rel.InitializerContext;
+import io.polarj.engine.api.LockMode;
 
 /** A table in a validated and a bound tree: {@code scan.getTable().unwrap(PolarTable.class)}. */
 public final class PolarTable extends RelOptAbstractTable implements Prepare.PreparingTable {
@@ -67,6 +68,11 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
   /** The mode of the locking clause, or null if there is none. */
   public ReadMode lockingClause() {
     return reference == null ? null : reference.lock();
+  }
+
+  /** The lock that the enclosing stored program needs on this table. */
+  public LockMode programLock() {
+    return reference == null ? LockMode.NONE : reference.programLock();
   }
 
   public List<IndexHint> indexHints() {

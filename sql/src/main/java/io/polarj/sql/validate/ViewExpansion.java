@@ -31,6 +31,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlShuttle;
+import io.polarj.sql.ast.ProgramTables;
 
 /**
  * Replaces the names of views with their queries, and tracks the view that is being rewritten or
@@ -164,6 +165,7 @@ public final class ViewExpansion {
                 ? privileges()
                 : definerPrivileges(view));
     SqlNode query = parse(view);
+    ProgramTables.inherit(name, query);
     if (name.lock() != null) {
       new LockClause(name.lock(), List.of()).applyTo(query);
     }

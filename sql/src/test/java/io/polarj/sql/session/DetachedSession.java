@@ -105,7 +105,7 @@ public abstract class DetachedSession implements SessionContext {
 
   @Override
   public ReadLocking readLocking() {
-    return ReadLocking.ALL_DML;
+    return new ReadLocking(ReadLocking.Statements.ALL_DML, ReadLocking.Caller.NONE, false);
   }
 
   @Override
