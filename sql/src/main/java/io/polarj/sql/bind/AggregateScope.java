@@ -79,6 +79,10 @@ final class AggregateScope implements ExpressionBinder.Hook {
     return group < 0 ? null : groupRef(group);
   }
 
+  List<RexNode> keys() {
+    return groups;
+  }
+
   private RexNode groupRef(int group) {
     RelDataType type = groups.get(group).getType();
     return bind.rex.makeInputRef(

@@ -37,6 +37,7 @@ import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlWithItem;
+import io.polarj.sql.rel.Materialized;
 
 /** Binds FROM. */
 final class FromBinder {
@@ -125,7 +126,7 @@ final class FromBinder {
       return computed(bind.workingTables.get(common), alias);
     }
     if (common.query instanceof RecursiveQuery query) {
-      return computed(recursion(query, bind.validator.declaredType(item)), alias);
+      return computed(Materialized.ifItCallsFunctions(recursion(query, bind.validator.declaredType(item))), alias);
     }
     return derived(common.query, alias, common.columnList == null ? List.of() : common.columnList);
   }
@@ -141,6 +142,9 @@ final class FromBinder {
             item.operand(0),
             alias.getSimple(),
             item.getOperandList().subList(2, item.operandCount()));
+    if (view.algorithm() == ViewDefinition.Algorithm.TEMPTABLE) {
+      derived = new FromResult(Materialized.ifItCallsFunctions(derived.rel()), derived.sources());
+    }
     List<Field> fields =
         derived.sources().getFirst().fields().stream()
             .map(field ->
@@ -264,6 +268,7 @@ final class FromBinder {
         || (query instanceof SqlSelect inner
             && (inner.getFrom() == null || inner.getFetch() != null))) {
       result = queries.rounded(result);
+      result = new QueryResult(Materialized.ifItCallsFunctions(result.rel()), result.fields());
     }
     List<String> names = TableNames.simple(columns);
     List<Field> fields = new ArrayList<>();

@@ -91,14 +91,17 @@ final class SelectBinder {
         order.add(QueryBinder.collation(field, item.descending()));
       }
     }
-    rel = grouping == null ? rel : grouping.rel(rel);
+    EarlyCalls early = new EarlyCalls(bind.rex, select, from, projected, order);
+    if (grouping != null) {
+      rel = early.afterGrouping(grouping.rel(rel), grouping.keys(), output.correlations());
+    }
     rel = having == null ? rel : filter(rel, having, output);
     rel = windows.rel(rel, output.correlations(), projected);
     if (assignsAfterSorting(orderBy)) {
       return new QueryResult(sortThenProject(rel, order, ordering), fields);
     }
-    rel = project(rel);
-    if (select.isDistinct()) {
+    rel = early.beforeSorting(project(rel));
+    if (select.isDistinct() && (grouping != null || firstUnselectedKey > 0 || !early.distinctIsRedundant())) {
       rel = distinct(rel);
     }
     return new QueryResult(queries.sort(rel, order, ordering.limit(), ordering.offset()), fields);

@@ -28,11 +28,11 @@ record JoinChangePlan(
     implements StatementPlan {
   /**
    * A table to change: {@code key} are the places of its row key in the joined row, {@code change}
-   * is null when its rows are deleted. {@code viewChecks} apply to the updated joined row.
+   * is null when its rows are deleted. {@code viewChecks} apply to the updated joined row. With {@code rowByRow}, the new values of a row are computed just before it is written.
    */
-  record Target(WriteTarget rows, int[] key, RowChange change, RowChecks viewChecks) {}
+  record Target(WriteTarget rows, int[] key, RowChange change, RowChecks viewChecks, boolean rowByRow) {}
 
-  /** The row keys of a target, and for each a value per assignment, or null if IGNORE skips it. */
+  /** The row keys of a target, and for each a value per assignment, or null if IGNORE skips it. A row-by-row target keeps the joined row instead. */
   private record Found(KeyTable keys, SpillList<Object[]> values) {}
 
   @Override
@@ -69,8 +69,10 @@ record JoinChangePlan(
         for (int row = 0; row < keys.size(); row++) {
           execution.tick();
           Object[] key = ((HashKey) keys.key(row)).content();
-          changed +=
-              changed(writer, targets.get(i).change(), key, values.get(row), execution) ? 1 : 0;
+          Target target = targets.get(i);
+          Object[] kept = values.get(row);
+          Object[] assigned = target.rowByRow() ? values(target, kept, execution, row + 1) : kept;
+          changed += changed(writer, target.change(), key, assigned, execution) ? 1 : 0;
         }
       }
     }
@@ -101,7 +103,8 @@ record JoinChangePlan(
         for (int i = 0; i < targets.size(); i++) {
           Target target = targets.get(i);
           if (row[target.key()[0]] != null && found.get(i).keys().add(key(target, row))) {
-            found.get(i).values().add(values(target, row, execution, ++matched));
+            matched++;
+found.get(i).values().add(target.rowByRow() ? row : values(target, row, execution, matched));
           }
         }
       }

@@ -10,6 +10,7 @@ import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.variable.Variables;
 import java.util.List;
+import io.polarj.sql.operator.ProjectNode;
 
 /**
  * A query. {@code limited}: it has a LIMIT, and so none from sql_select_limit. {@code counted} (may
@@ -24,8 +25,11 @@ record QueryPlan(
     boolean limited,
     CountedLimits counted)
     implements StatementPlan {
-  /** Limits that are applied while all rows are counted. */
-  record CountedLimits(Limits limits) {}
+  /**
+   * Limits that are applied while all rows are counted. {@code selectList} is null, or it calls
+   * stored functions and is evaluated only for the rows that are sent.
+   */
+  record CountedLimits(Limits limits, ProjectNode selectList) {}
 
   @Override
   public void run(Execution execution, ResultSink client) {
@@ -56,7 +60,7 @@ record QueryPlan(
 
   private static long all(Object[] first, RowSource rows, long most, ResultSink sink) {
     long count = 0;
-    for (Object[] row = first; row != null && count < most; row = rows.next()) {
+    for (Object[] row = first; row != null && count < most; row = count < most ? rows.next() : null) {
       sink.row(row);
       count++;
     }
@@ -71,7 +75,7 @@ record QueryPlan(
     long sent = 0;
     for (Object[] row = first; row != null; row = rows.next()) {
       if (count++ >= skipped && sent < limit) {
-        sink.row(row);
+        sink.row(counted.selectList() == null ? row : counted.selectList().project(row, execution));
         sent++;
       }
     }

@@ -52,6 +52,9 @@ import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
+import io.polarj.sql.rel.StoredCalls;
+import java.util.stream.IntStream;
+import org.apache.calcite.rel.core.SetOp;
 
 /** Makes plans of bound statements. Any thread. */
 final class StatementPlanner {
@@ -125,38 +128,36 @@ final class StatementPlanner {
 
   private StatementPlan query(BoundQuery query, PlanContext context, long catalogVersion) {
     RelNode rel = query.rel();
-    QueryPlan.CountedLimits counted = null;
+    Limits counted = null;
     boolean limited = rel instanceof Sort top && top.fetch != null || !query.targets().isEmpty();
     if (query.calcFoundRows()) {
-      Limits limits = new Limits(null, null);
+      counted = new Limits(null, null);
       if (rel instanceof Sort sort && (sort.fetch != null || sort.offset != null)) {
-        limits = new Limits(expression(sort.fetch, context), expression(sort.offset, context));
+        counted = new Limits(expression(sort.fetch, context), expression(sort.offset, context));
         rel =
             sort.getCollation().equals(RelCollations.EMPTY)
                 ? sort.getInput()
                 : LogicalSort.create(sort.getInput(), sort.getCollation(), null, null);
       }
-      counted = new QueryPlan.CountedLimits(limits);
     }
     PlanNode node = QueryPlanner.query(context, rel, true);
-    // FOUND_ROWS() includes the rows that OFFSET skips, so the plan's root skips them.
-    if (counted == null && rel instanceof Sort root && root.offset != null) {
-      if (node instanceof LimitNode limit) {
-        counted = new QueryPlan.CountedLimits(limit.limits());
-        node =
-            new LimitNode(limit.input(), limit.limits().includingSkipped(), limit.estimatedRows());
-      } else if (node instanceof SortNode sort) {
-        counted = new QueryPlan.CountedLimits(sort.limits());
-        node = new SortNode(sort.input(), sort.order(), sort.limits().includingSkipped());
-      }
-    }
     int width = query.columns().size();
-    if (rel.getRowType().getFieldCount() > width) {
-      int[] from = new int[width];
-      for (int i = 0; i < width; i++) {
-        from[i] = i;
-      }
-      node = new ProjectNode(node, from, new Expr[width]);
+    // FOUND_ROWS() includes the rows that OFFSET skips, so the plan's root skips them.
+    boolean skips = counted == null && rel instanceof Sort root && root.offset != null;
+    ProjectNode selectList = null;
+    if ((skips || counted != null) && node instanceof ProjectNode list && StoredCalls.in(rel)) {
+      selectList = list.firstFields(width);
+      node = list.input();
+    }
+    if (skips && node instanceof LimitNode limit) {
+      counted = limit.limits();
+      node = new LimitNode(limit.input(), counted.includingSkipped(), limit.estimatedRows());
+    } else if (skips && node instanceof SortNode sort) {
+      counted = sort.limits();
+      node = new SortNode(sort.input(), sort.order(), counted.includingSkipped());
+    }
+    if (selectList == null && rel.getRowType().getFieldCount() > width) {
+      node = new ProjectNode(node, IntStream.range(0, width).toArray(), new Expr[width]);
     }
     QueryPlan plan =
         new QueryPlan(
@@ -165,7 +166,7 @@ final class StatementPlanner {
             query.columns(),
             query.hasLockingClause(),
             limited,
-            counted);
+            counted == null ? null : new QueryPlan.CountedLimits(counted, selectList));
     return query.targets().isEmpty() ? plan : new IntoVariablesPlan(plan, query.targets());
   }
 
@@ -231,8 +232,18 @@ final class StatementPlanner {
         rows,
         source,
         types,
-        TableScans.of(insert.table(), insert.source(), values) > 0,
+        source != null && isBuffered(insert),
         values.stream().anyMatch(value -> value != null && RexUtil.containsInputRef(value)));
+  }
+
+  /** MySQL computes all rows first if they come from the target table or from a set operation. */
+  private static boolean isBuffered(BoundInsert insert) {
+    RelNode query = insert.source();
+    while (query instanceof Sort || (query instanceof Project list && !StoredCalls.inAny(list.getProjects()))) {
+      query = query.getInput(0);
+    }
+    return (query instanceof SetOp && StoredCalls.in(query))
+        || TableScans.of(insert.table(), insert.source(), List.of()) > 0;
   }
 
   private static void requireNoGeneratedValues(BoundInsert insert) {
@@ -353,13 +364,14 @@ final class StatementPlanner {
     PlanNode source = QueryPlanner.changes(context, update.source());
     List<RexNode> values = update.assignments().stream().map(BoundAssignment::value).toList();
     boolean readsItself = TableScans.of(update.table(), update.source(), values) > 1;
-    int movedAhead = def.temporary() ? Integer.MAX_VALUE : MOVED_ROWS_READ_AHEAD;
+    int movedAhead = def.temporary() || StoredCalls.in(update.source()) ? Integer.MAX_VALUE : MOVED_ROWS_READ_AHEAD;
     return new UpdatePlan(
         basis(update, context, catalogVersion),
         target,
         source,
         change,
         readsItself ? Integer.MAX_VALUE : moves(source, change, def) ? movedAhead : 0,
+        TableScans.of(update.table(), null, values) > 0,
         unkeyed(source, target.ordinal()));
   }
 
@@ -389,6 +401,14 @@ final class StatementPlanner {
         unkeyed(source, target.ordinal()));
   }
 
+  /** MySQL updates the first table of a join as it reads it, which stored functions can see. */
+  private static boolean assignsRowByRow(BoundJoinChange change, BoundJoinChange.Target target) {
+    List<RexNode> values = target.assignments().stream().map(BoundAssignment::value).toList();
+    return target.offset() == 0
+        && StoredCalls.inAny(values)
+        && TableScans.of(target.table(), change.source(), values) == 1;
+  }
+
   private StatementPlan joinChange(
       BoundJoinChange change, PlanContext context, long catalogVersion) {
     List<JoinChangePlan.Target> targets = new ArrayList<>();
@@ -411,7 +431,8 @@ final class StatementPlanner {
               target(def, RowChecks.NONE, change.ignore(), context),
               key,
               row,
-              viewChecks(target.table(), context)));
+              viewChecks(target.table(), context),
+              row != null && assignsRowByRow(change, target)));
     }
     context.keysFirst(context.peek().session().safeUpdates());
     PlanNode source = QueryPlanner.query(context, change.source(), false);

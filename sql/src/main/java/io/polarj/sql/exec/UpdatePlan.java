@@ -15,7 +15,7 @@ import java.util.List;
 
 /**
  * UPDATE of one table. {@code source} gives the rows under exclusive locks, with the stored row in
- * the last place. The first {@code readAhead} changes are computed before any is stored.
+ * the last place. The first {@code readAhead} rows are read before any is stored. The new values of a row are computed just before it is stored, so that functions see the earlier changes. If a subquery in SET reads the table itself, {@code computesAhead} computes them while the rows are read.
  */
 record UpdatePlan(
     Basis basis,
@@ -23,6 +23,7 @@ record UpdatePlan(
     PlanNode source,
     RowChange change,
     int readAhead,
+    boolean computesAhead,
     boolean unkeyed)
     implements StatementPlan {
   @Override
@@ -53,20 +54,19 @@ record UpdatePlan(
     int warnings = execution.session().warningCount();
     try (RowSource rows = source.open(execution);
         SpillList<Object[]> pending = SpillList.ofRows(execution.memory())) {
-      for (Object[] row = rows.next(); row != null; row = rows.next()) {
-        Object[] values = Arrays.copyOf(row, table().columns().size());
-        if (!change.apply(row, values, execution, ++matched, target.ignore())) {
-          continue;
-        }
-        Row current = (Row) row[row.length - 1];
-        if (matched <= readAhead) {
-          pending.add(new Object[] {current, values});
-        } else {
-          changed += storeAll(pending, writer, execution);
-          changed += store(current, values, writer, execution);
-        }
+      Object[] row = rows.next();
+      for (; row != null && matched < readAhead; row = rows.next()) {
+        matched++;
+        pending.add(computesAhead ? computed(row, matched, execution) : row);
       }
-      changed += storeAll(pending, writer, execution);
+      for (int i = 0; i < pending.size(); i++) {
+        execution.tick();
+        Object[] kept = pending.get(i);
+        changed += store(computesAhead ? kept : computed(kept, i + 1, execution), writer, execution);
+      }
+      for (; row != null; row = rows.next()) {
+        changed += store(computed(row, ++matched, execution), writer, execution);
+      }
     }
     writer.finish();
     sink.ok(
@@ -80,20 +80,21 @@ record UpdatePlan(
             + (execution.session().warningCount() - warnings));
   }
 
-  /** Stores pairs of a row and its new values, empties the list and counts the changed rows. */
-  private int storeAll(SpillList<Object[]> pending, TableWriter writer, Execution execution) {
-    int changed = 0;
-    for (int i = 0; i < pending.size(); i++) {
-      execution.tick();
-      Object[] pair = pending.get(i);
-      changed += store((Row) pair[0], (Object[]) pair[1], writer, execution);
-    }
-    pending.close();
-    return changed;
+  /** Returns the stored row and its new values, or no element if there is nothing to write. */
+  private Object[] computed(Object[] row, int number, Execution execution) {
+    Object[] values = Arrays.copyOf(row, table().columns().size());
+    return change.apply(row, values, execution, number, target.ignore())
+        ? new Object[] {row[row.length - 1], values}
+        : Execution.NO_ROW;
   }
 
-  private int store(Row current, Object[] values, TableWriter writer, Execution execution) {
-    return change.write(writer, current, values, execution.session(), target.ignore()) ? 1 : 0;
+  /** Returns the number of changed rows. */
+  private int store(Object[] computed, TableWriter writer, Execution execution) {
+    return computed.length > 0
+            && change.write(
+                writer, (Row) computed[0], (Object[]) computed[1], execution.session(), target.ignore())
+        ? 1
+        : 0;
   }
 
   TableDef table() {

@@ -14,11 +14,15 @@ final class ProgramCalls {
       case ProgramOperator.Read read ->
           (_, context) -> context.session().programs().read(read.slot());
       case ProgramOperator.FunctionCall call ->
-          (row, context) -> {
+          call.isCached() ? new StatementConstant(call(call, arguments)) : call(call, arguments);
+    };
+  }
+
+  private static Expr call(ProgramOperator.FunctionCall call, List<Expr> arguments) {
+return (row, context) -> {
             Object[] values = new Object[arguments.size()];
             Arrays.setAll(values, i -> arguments.get(i).eval(row, context));
             return context.session().programs().call(call, values);
           };
-    };
   }
 }

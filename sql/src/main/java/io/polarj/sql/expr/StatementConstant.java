@@ -17,7 +17,7 @@ final class StatementConstant implements Expr {
 
   private final Expr expr;
 
-  private StatementConstant(Expr expr) {
+  StatementConstant(Expr expr) {
     this.expr = expr;
   }
 

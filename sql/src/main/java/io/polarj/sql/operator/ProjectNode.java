@@ -2,6 +2,7 @@ package io.polarj.sql.operator;
 
 import io.polarj.sql.expr.Expr;
 import java.util.List;
+import java.util.Arrays;
 
 /**
  * Computes a row of each row. A field that is only handed on has its number in {@code from}, an
@@ -22,6 +23,10 @@ public record ProjectNode(PlanNode input, int[] from, Expr[] expressions) implem
         rows.close();
       }
     };
+  }
+
+  public ProjectNode firstFields(int count) {
+    return new ProjectNode(input, Arrays.copyOf(from, count), Arrays.copyOf(expressions, count));
   }
 
   public Object[] project(Object[] row, Execution execution) {

@@ -16,7 +16,7 @@ public record SharedRowsNode(PlanNode input, int slot) implements PlanNode {
 
   @Override
   public String label() {
-    return "Materialize CTE if needed";
+    return "Materialize if needed";
   }
 
   @Override

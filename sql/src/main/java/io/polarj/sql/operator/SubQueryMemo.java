@@ -61,6 +61,12 @@ final class SubQueryMemo {
     return result;
   }
 
+  void clear() {
+    while (!entries.isEmpty()) {
+      evictOldest();
+    }
+  }
+
   private void evictOldest() {
     Entry oldest = entries.pollFirstEntry().getValue();
     reservation.shrink(oldest.reservedBytes());

@@ -11,9 +11,9 @@ import java.util.function.Function;
  * Runs a subquery for a row. What is made of its rows is kept for the run of the statement: once
  * for a subquery without outer fields, else for each combination of their values (see {@link
  * SubQueryMemo}). {@code own} are the correlation variables that this row sets, {@code read} the
- * pairs of variable and field that the subquery looks at, those of rows further out among them.
+ * pairs of variable and field that the subquery looks at, those of rows further out among them. With {@code reruns}, no result is used twice, because stored functions must run.
  */
-public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read) {
+public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read, boolean reruns) {
   private static final ValueOrder[] NO_GROUPS = {};
   private static final HashKey UNCORRELATED = new HashKey(Execution.NO_ROW);
 
@@ -27,6 +27,9 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read) {
     if (memo == null) {
       memo = new SubQueryMemo(execution.memory());
       execution.slot(slot, memo);
+    }
+    if (reruns) {
+      memo.clear();
     }
     return memo.get(
         outerValues(execution),

@@ -37,24 +37,7 @@ final class Compilation {
   /** Whether its value is known while the statement is planned. */
   boolean peekable(RexNode node) {
     References references = References.of(node, outer);
-    return references.fields().isEmpty()
-        && !references.hasSubQuery()
-        && !references.callsStoredFunction()
-        && references.movable()
-        && noOuterField(node);
-  }
-
-  private static boolean noOuterField(RexNode node) {
-    boolean[] found = new boolean[1];
-    node.accept(
-        new org.apache.calcite.rex.RexVisitorImpl<Void>(true) {
-          @Override
-          public Void visitFieldAccess(org.apache.calcite.rex.RexFieldAccess access) {
-            found[0] = true;
-            return null;
-          }
-        });
-    return !found[0];
+    return references.constant() && !references.callsStoredFunction();
   }
 
   /** Fields that the expression reads, from within subqueries too. */

@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
+import io.polarj.sql.rel.Materialized;
 
 /** Plans the tables whose rows are computed from other rows: LATERAL, JSON_TABLE and recursion. */
 final class DependentTables {
@@ -102,6 +103,15 @@ final class DependentTables {
             : input.node(),
         input.cost(),
         request);
+  }
+
+  Planned materialized(Materialized rows, Request request) {
+    Planned input = allFields(rows.getInput());
+    PlanNode node =
+        References.freeVariables(rows).isEmpty()
+            ? new SharedRowsNode(input.node(), planner.context().newSlot())
+            : input.node();
+    return unordered(node, input.cost(), request);
   }
 
   Planned workingTable(RecursiveUnion.WorkingTable table, Request request) {

@@ -36,6 +36,7 @@ import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.tools.RelBuilderFactory;
+import io.polarj.sql.rel.StoredCalls;
 
 /**
  * Rewrites a bound tree with Calcite's rules before it is planned: conditions go below projections,
@@ -61,6 +62,7 @@ final class LogicalRewrites {
                   new BelowProject(),
                   new BelowAggregate(),
                   new BelowSort(),
+                  new FilterBelowMaterialized(),
                   new BelowSetOperation(),
                   new IntoJoin(),
                   new OutOfJoin(),
@@ -73,7 +75,7 @@ final class LogicalRewrites {
 
   /** The same rows, in the same order and with the same fields. */
   static RelNode rewrite(RelNode rel) {
-    RelNode prepared = prepared(rel);
+    RelNode prepared = prepared(FunctionTiming.arrange(rel));
     if (!promising(prepared)) {
       return prepared;
     }
@@ -96,6 +98,9 @@ final class LogicalRewrites {
   }
 
   private static RelNode split(Filter filter) {
+    if (tables(filter.getInput()) && StoredCalls.in(filter.getCondition())) {
+      return filter; // the written order decides for which rows a function runs
+    }
     List<RexNode> free = new ArrayList<>();
     List<RexNode> bound = new ArrayList<>();
     for (RexNode condition : RelOptUtil.conjunctions(filter.getCondition())) {
@@ -207,7 +212,8 @@ final class LogicalRewrites {
     @Override
     public boolean matches(RelOptRuleCall call) {
       Aggregate aggregate = call.rel(1);
-      return moves(call.rel(0)) && aggregate.getGroupCount() > 0;
+      Filter filter = call.rel(0);
+      return moves(filter) && aggregate.getGroupCount() > 0 && !StoredCalls.in(filter.getCondition());
     }
   }
 

@@ -70,7 +70,7 @@ final class ProjectAboveJoin extends RelOptRule {
         : rel instanceof TableScan || rel instanceof Join;
   }
 
-  private static RelNode merged(Join join, int side) {
+  static Project merged(Join join, int side) {
     Project project = (Project) join.getInput(side).stripped();
     RelNode left = side == 0 ? project.getInput() : join.getLeft();
     RelNode right = side == 0 ? join.getRight() : project.getInput();

@@ -49,6 +49,11 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
+import io.polarj.sql.rel.Materialized;
+import io.polarj.sql.rel.StoredCalls;
+import java.util.Comparator;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.sql.SqlKind;
 
 /** Plans one query level. One thread, one use. */
 public final class QueryPlanner {
@@ -131,6 +136,7 @@ public final class QueryPlanner {
       case WindowRel window -> WindowPlanner.plan(this, window, request);
       case LateralJoin join -> new DependentTables(this).lateral(join, request);
       case SharedRows rows -> new DependentTables(this).shared(rows, request);
+      case Materialized rows -> new DependentTables(this).materialized(rows, request);
       case JsonTableRel table -> new DependentTables(this).jsonTable(table, request);
       case RecursiveUnion union -> new DependentTables(this).recursion(union, request);
       case RecursiveUnion.WorkingTable table ->
@@ -167,14 +173,12 @@ public final class QueryPlanner {
     if (conditions.isEmpty()) {
       return null;
     }
-    List<RexNode> cheapFirst = new ArrayList<>();
-    conditions.stream()
-        .filter(c -> !compilation.references(c).hasSubQuery())
-        .forEach(cheapFirst::add);
-    conditions.stream()
-        .filter(c -> compilation.references(c).hasSubQuery())
-        .forEach(cheapFirst::add);
-    Expr[] parts = cheapFirst.stream().map(compilation::compile).toArray(Expr[]::new);
+    // With stored functions the order is visible. MySQL keeps it, except for simple equalities.
+    Comparator<RexNode> order =
+        StoredCalls.inAny(conditions)
+            ? Comparator.comparing(c -> !isSimpleEquality(c))
+            : Comparator.comparing(c -> compilation.references(c).hasSubQuery());
+    Expr[] parts = conditions.stream().sorted(order).map(compilation::compile).toArray(Expr[]::new);
     if (parts.length == 1) {
       return parts[0];
     }
@@ -186,6 +190,13 @@ public final class QueryPlanner {
       }
       return 1L;
     };
+  }
+
+  private boolean isSimpleEquality(RexNode condition) {
+    return condition.isA(SqlKind.EQUALS)
+        && ((RexCall) condition)
+            .getOperands().stream()
+                .allMatch(side -> side instanceof RexInputRef || compilation.references(side).constant());
   }
 
   ImmutableBitSet fields(List<RexNode> nodes) {

@@ -18,6 +18,9 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexVisitorImpl;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.apache.calcite.rel.core.Values;
+import io.polarj.sql.rel.StoredCalls;
+import org.apache.calcite.rel.core.Project;
 
 /** What an expression looks at: fields of its row, directly or from within subqueries. */
 final class References {
@@ -39,7 +42,9 @@ final class References {
   private boolean subQuery;
   private boolean storedFunction;
   private boolean correlated;
-  private boolean repeatable = true;
+  private boolean outerField;
+  private boolean volatileBuiltIn;
+  private boolean volatileFunction;
 
   private References() {}
 
@@ -84,7 +89,27 @@ final class References {
 
   /** Whether it may be evaluated elsewhere, more or less often. */
   boolean movable() {
-    return repeatable && !correlated;
+    return !volatileBuiltIn && !volatileFunction && !correlated;
+  }
+
+  boolean readsOuterRow() {
+    return outerField;
+  }
+
+  boolean callsVolatileBuiltIn() {
+    return volatileBuiltIn;
+  }
+
+  /** Whether it has one value throughout a statement, without running a subquery. */
+  boolean constant() {
+    return fields.isEmpty() && !outerField && !subQuery && movable();
+  }
+
+  /** Whether MySQL would replace the subquery by its expressions, which call a stored function. */
+  static boolean callsWithoutTables(RelNode subQuery) {
+    return subQuery instanceof Project project
+        && project.getInput() instanceof Values
+        && StoredCalls.inAny(project.getProjects());
   }
 
   private final class Visitor extends RexVisitorImpl<Void> {
@@ -103,16 +128,25 @@ final class References {
 
     @Override
     public Void visitCall(RexCall call) {
-      repeatable &=
-          !VOLATILE.contains(call.getOperator().getName())
-              && !ProgramOperator.isVolatile(call.getOperator());
+      volatileBuiltIn |= VOLATILE.contains(call.getOperator().getName());
+      volatileFunction |= ProgramOperator.isVolatile(call.getOperator());
       storedFunction |= call.getOperator() instanceof ProgramOperator.FunctionCall;
       return super.visitCall(call);
     }
 
     @Override
+    public Void visitFieldAccess(RexFieldAccess access) {
+      outerField = true;
+      return null;
+    }
+
+    @Override
     public Void visitSubQuery(RexSubQuery node) {
       subQuery = true;
+      if (callsWithoutTables(node.rel)) {
+        volatileFunction |=
+            ((Project) node.rel).getProjects().stream().anyMatch(item -> of(item, outer).volatileFunction);
+      }
       freeVariables(node.rel)
           .forEach((id, accessed) -> {
             if (!outer.contains(id)) {

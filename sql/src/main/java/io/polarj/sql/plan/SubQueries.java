@@ -24,6 +24,7 @@ import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.util.ImmutableBitSet;
+import io.polarj.sql.rel.StoredCalls;
 
 /** Plans the subqueries that stand in expressions of one query level. */
 final class SubQueries implements SubQueryCompiler {
@@ -104,7 +105,8 @@ final class SubQueries implements SubQueryCompiler {
     List<int[]> read = new ArrayList<>();
     free.forEach((id, fields) -> fields.forEach(f -> read.add(new int[] {id, f})));
     int[] own = free.keySet().stream().filter(id -> !outer.contains(id)).mapToInt(i -> i).toArray();
-    return new SubQueryRows(node, context.newSlot(), own, read.toArray(int[][]::new));
+    boolean reruns = References.callsWithoutTables(rel) || (!free.isEmpty() && StoredCalls.in(rel));
+    return new SubQueryRows(node, context.newSlot(), own, read.toArray(int[][]::new), reruns);
   }
 
   /** How each operand is compared with its column of the subquery. */
@@ -128,7 +130,7 @@ final class SubQueries implements SubQueryCompiler {
             new RexCompiler(null)
                 .comparand(RexInputRef.of(i, rel.getRowType()), types.get(i).right()));
     return new SubQueryRows(
-        new ProjectNode(rows.node(), computed, columns), rows.slot(), rows.own(), rows.read());
+        new ProjectNode(rows.node(), computed, columns), rows.slot(), rows.own(), rows.read(), rows.reruns());
   }
 
   private static ValueOrder[] orders(List<ComparisonType> types) {
@@ -155,7 +157,7 @@ final class SubQueries implements SubQueryCompiler {
   /** EXISTS or IN whose outer fields stand in equalities only, if reading it once is better. */
   private Expr grouped(RexSubQuery subQuery, List<Expr> operands) {
     Decorrelated decorrelated = Decorrelated.of(subQuery, outer);
-    if (decorrelated == null) {
+    if (decorrelated == null || StoredCalls.in(subQuery.rel)) {
       return null;
     }
     if (singleRun(subQuery).cost() <= CHEAP_RUN) {

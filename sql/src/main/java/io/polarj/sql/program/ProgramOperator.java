@@ -52,19 +52,21 @@ public abstract sealed class ProgramOperator extends SqlOperator {
     private final Routine function;
     private final int parameterCount;
     private final AccountName viewDefiner;
+    private final boolean cached;
 
     public FunctionCall(Routine function, int parameterCount, ColumnType returns) {
-      this(function, parameterCount, returns, null);
+      this(function, parameterCount, returns, null, false);
     }
 
     private FunctionCall(
-        Routine function, int parameterCount, ColumnType returns, AccountName viewDefiner) {
+        Routine function, int parameterCount, ColumnType returns, AccountName viewDefiner, boolean cached) {
       super(
           function.qualifiedName()
-              + "()"
+              + (cached ? "() once" : "()")
               + (viewDefiner == null ? "" : " as " + viewDefiner.toSql()),
           returns);
       this.viewDefiner = viewDefiner;
+      this.cached = cached;
       this.function = function;
       this.parameterCount = parameterCount;
     }
@@ -72,8 +74,17 @@ public abstract sealed class ProgramOperator extends SqlOperator {
     /** This call inside a view that runs as {@code definer}, which may be null. */
     public FunctionCall inViewOf(AccountName definer) {
       return function.characteristics().invoker()
-          ? new FunctionCall(function, parameterCount, type(), definer)
+          ? new FunctionCall(function, parameterCount, type(), definer, cached)
           : this;
+    }
+
+    /** This call, made only once per statement. Its arguments must be constant. */
+    public FunctionCall cached() {
+      return new FunctionCall(function, parameterCount, type(), viewDefiner, true);
+    }
+
+    public boolean isCached() {
+      return cached;
     }
 
     /** The account that invokes an INVOKER function in place of the caller, or null. */
