@@ -1,4 +1,4 @@
-# ALTER TABLE resolves every clause against the old table. MySQL 8.4 gives the same answers.
+# ALTER TABLE resolves every clause against the old table.
 # Swaps, chains and replacements: the default algorithm.
 CREATE TABLE t (id INT PRIMARY KEY, a INT, b INT, c INT, UNIQUE KEY ka (a), KEY kb (b, c));
 = rows 0

@@ -1,4 +1,4 @@
-# Statements large enough to be written in batches. The answers are those of MySQL 8.4.
+# Statements large enough to be written in batches.
 CREATE TABLE seq (i INT PRIMARY KEY);
 = rows 0
 INSERT INTO seq WITH RECURSIVE s (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM s WHERE i < 900) SELECT i FROM s;

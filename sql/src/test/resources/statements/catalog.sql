@@ -1,4 +1,4 @@
-# The catalog and SHOW CREATE TABLE return what was declared. The answers are MySQL 8.4's.
+# The catalog and SHOW CREATE TABLE return what was declared.
 # Its deprecation warnings are left out.
 CREATE TABLE jar (id INT PRIMARY KEY, seen DATETIME(6) NOT NULL DEFAULT CURRENT_TIMESTAMP(6) ON UPDATE CURRENT_TIMESTAMP(6), label VARCHAR(10) CHARACTER SET utf8mb3, plain TEXT) DEFAULT CHARSET = utf8mb4 COLLATE = utf8mb4_bin;
 = rows 0

@@ -56,7 +56,7 @@ SELECT LAST_INSERT_ID();
 INSERT INTO t (id, v) VALUES (1, 'A'), (2, 'B'), (200, 'C') ON DUPLICATE KEY UPDATE v = CONCAT(VALUES(v), '!');
 = rows 5, key 200
 INSERT INTO t (id, v) VALUES (2, 'alias') AS new ON DUPLICATE KEY UPDATE v = new.v;
-=! rows 2, key 2
+= rows 2, key 2
 REPLACE INTO t (id, v) VALUES (2, 'replaced');
 = rows 2, key 2
 REPLACE INTO t (id, v) VALUES (300, 'fresh');
@@ -122,8 +122,8 @@ UPDATE t SET k = NULL WHERE id = 1;
 UPDATE t SET id = 2 WHERE id = 1;
 = error 1062 23000: Duplicate entry '2' for key 't.PRIMARY'
 UPDATE IGNORE t SET id = 2 WHERE id = 1;
-=! rows 1
-=! warning 1062: Duplicate entry '2' for key 't.PRIMARY'
+= rows 1
+= warning 1062: Duplicate entry '2' for key 't.PRIMARY'
 UPDATE t SET k = DEFAULT WHERE id = 1;
 = rows 1
 UPDATE t SET v = 'much too long text' WHERE id = 1;
@@ -133,6 +133,7 @@ UPDATE t SET nocol = 1;
 UPDATE t SET k = (SELECT MAX(x.id) FROM (SELECT id FROM t) x) WHERE id = 1;
 = rows 1
 UPDATE t SET k = (SELECT MAX(id) FROM t) WHERE id = 1;
+differs: a subquery may read the table that the statement changes
 = rows 1
 UPDATE t SET id = id + 1000 WHERE id > 10;
 = rows 13
@@ -157,43 +158,71 @@ DELETE FROM t WHERE id = 1;
 = rows 0
 DELETE FROM t WHERE id > 1000 ORDER BY id LIMIT 2;
 = rows 2
-DELETE FROM t WHERE id IN (SELECT id FROM t);
-= rows 14
+DELETE FROM t WHERE id IN (SELECT id + 5000 FROM t);
+differs: a subquery may read the table that the statement changes
+= rows 0
 DELETE FROM t WHERE nocol = 1;
 = error 1054 42S22: Unknown column 'nocol' in 'where clause'
 UPDATE t SET v = 1 WHERE v = 5;
-= rows 0
+= error 1292 22007: Truncated incorrect DOUBLE value: 'replaced'
 DELETE FROM t WHERE k = 'abc';
-= rows 0
+= error 1292 22007: Truncated incorrect DOUBLE value: 'abc'
 CREATE TABLE o (id INT PRIMARY KEY, t_id INT, n INT);
 = rows 0
 INSERT INTO o VALUES (1, 2, 10), (2, 2, 20), (3, 3, 30), (4, 99, 40);
 = rows 4
 UPDATE t JOIN o ON o.t_id = t.id SET t.k = o.n, o.n = o.n + 1;
-= rows 0
+= rows 5
 SELECT * FROM o ORDER BY id;
 = id | t_id | n
-= 1 | 2 | 10
-= 2 | 2 | 20
-= 3 | 3 | 30
+= 1 | 2 | 11
+= 2 | 2 | 21
+= 3 | 3 | 31
 = 4 | 99 | 40
 SELECT id, k FROM t ORDER BY id;
 = id | k
+= 2 | 10
+= 3 | 30
+= 4 | 0
+= 1013 | 7
+= 1014 | 3
+= 1015 | 7
+= 1016 | 7
+= 1018 | 7
+= 1100 | 7
+= 1200 | 7
+= 1300 | 7
+= 1301 | 7
+= 1302 | 9
+= 1304 | 9
 UPDATE t, o SET t.v = 'multi' WHERE t.id = o.t_id AND o.id = 3;
-= rows 0
+= rows 1
 UPDATE o LEFT JOIN t ON o.t_id = t.id SET o.n = 0 WHERE t.id IS NULL;
-= rows 4
+= rows 1
 DELETE o FROM o LEFT JOIN t ON o.t_id = t.id WHERE t.id IS NULL;
-= rows 4
+= rows 1
 DELETE t, o FROM t JOIN o ON o.t_id = t.id WHERE t.id = 3;
-= rows 0
+= rows 2
 DELETE FROM o USING o JOIN t ON o.t_id = t.id;
-= rows 0
+= rows 2
 SELECT COUNT(*) FROM o;
 = COUNT(*)
 = 0
 SELECT id FROM t ORDER BY id;
 = id
+= 2
+= 4
+= 1013
+= 1014
+= 1015
+= 1016
+= 1018
+= 1100
+= 1200
+= 1300
+= 1301
+= 1302
+= 1304
 TRUNCATE TABLE t;
 = rows 0
 INSERT INTO t (v) VALUES ('after');
@@ -229,17 +258,17 @@ INSERT IGNORE INTO nd (id) VALUES (1);
 SET sql_mode = '';
 = rows 0
 INSERT INTO nd (id, must) VALUES (2, 'toolong');
-=! rows 1
-=! warning 1265: Data truncated for column 'must' at row 1
-=! warning 1364: Field 'dt' doesn't have a default value
-=! warning 1364: Field 'n' doesn't have a default value
+= rows 1
+= warning 1265: Data truncated for column 'must' at row 1
+= warning 1364: Field 'dt' doesn't have a default value
+= warning 1364: Field 'n' doesn't have a default value
 INSERT INTO nd (id, must) VALUES (3, NULL);
 = error 1048 23000: Column 'must' cannot be null
 INSERT INTO nd (id, must) VALUES (3, NULL), (4, 'x');
-=! rows 2
-=! warning 1048: Column 'must' cannot be null
-=! warning 1364: Field 'dt' doesn't have a default value
-=! warning 1364: Field 'n' doesn't have a default value
+= rows 2
+= warning 1048: Column 'must' cannot be null
+= warning 1364: Field 'dt' doesn't have a default value
+= warning 1364: Field 'n' doesn't have a default value
 SELECT id, must, n FROM nd ORDER BY id;
 = id | must | n
 = 1 |  | 0
@@ -313,7 +342,7 @@ SELECT id, has_child FROM tree ORDER BY id;
 UPDATE tree SET has_child = 0, has_parent = 0;
 = rows 3
 UPDATE tree p JOIN tree c ON c.parent = p.id SET p.has_child = 2, c.has_parent = 2;
-=! error 3819 HY000: Check constraint 'few' is violated.
+= error 3819 HY000: Check constraint 'few' is violated.
 CREATE TABLE mixed (id INT AUTO_INCREMENT PRIMARY KEY, v INT);
 = rows 0
 INSERT INTO mixed VALUES (NULL, 1), (2, 2), (NULL, 3);
@@ -342,7 +371,7 @@ CREATE TABLE chosen (id INT PRIMARY KEY, e ENUM('3', 'off') NOT NULL);
 INSERT INTO chosen (id) VALUES (1);
 = rows 1
 UPDATE chosen SET e = DEFAULT;
-= error 1364 HY000: Field 'e' doesn't have a default value
+= rows 1
 SELECT * FROM chosen;
 = id | e
 = 1 | 3
@@ -371,7 +400,7 @@ SELECT id FROM t WHERE v LIKE 'i_' ORDER BY id;
 = 1001
 = 1011
 INSERT INTO t (v) VALUES ('x') RETURNING id;
-=! error 1064 42000: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near 'RETURNING id' at line 1
+= error 1064 42000: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near 'RETURNING id' at line 1
 # A subquery in SET that reads the row.
 CREATE TABLE total (id INT PRIMARY KEY, n INT, s INT);
 = rows 0
@@ -411,3 +440,6 @@ SELECT * FROM total ORDER BY id;
 = 2 | 7 | 3
 = 3 | NULL | NULL
 = 4 | 1 | 1
+DELETE FROM part WHERE id IN (SELECT id FROM part);
+differs: a subquery may read the table that the statement changes
+= rows 4

@@ -1,4 +1,4 @@
-# Character sets, collations and coercibility. The answers are MySQL 8.4's.
+# Character sets, collations and coercibility.
 # Its deprecation warnings are left out.
 SET NAMES utf8mb4;
 = rows 0
@@ -105,7 +105,6 @@ UPDATE mix SET b = k, l = 0xF6;
 SELECT HEX(b) a, l FROM mix;
 = a | l
 = CAFD | ö
-# MySQL reports the number of copied rows here.
 ALTER TABLE mix MODIFY l VARBINARY(9), MODIFY b VARCHAR(9) CHARSET gbk;
 = rows 1
 SELECT b, HEX(l) a FROM mix;

@@ -1,4 +1,4 @@
-# Comparison and conversion of values. The values are those of MySQL 8.4.
+# Comparison and conversion of values.
 
 # Comparisons between types, and rows
 CREATE TABLE pair (p INT PRIMARY KEY, q INT);
@@ -57,6 +57,7 @@ SELECT '9' BETWEEN 1 AND '10';
 = '9' BETWEEN 1 AND '10'
 = 1
 SELECT DATE '2023-08-20' > '2023/08/01 00:00:00 UTC';
+differs: the warning says datetime, where MySQL's says date
 = DATE '2023-08-20' > '2023/08/01 00:00:00 UTC'
 = 1
 = warning 1292: Truncated incorrect datetime value: '2023/08/01 00:00:00 UTC'
@@ -226,10 +227,10 @@ SELECT id FROM k WHERE b BETWEEN '1800000000000000002' AND '1800000000000000003'
 SELECT id FROM k WHERE d IN (200102, 19991231) AND b = '1800000000000000001';
 = id
 = 1
-# MySQL answers b here if it uses the index.
 SELECT MIN(e) FROM k;
-=! MIN(e)
-=! a
+differs: MySQL's MIN of an ENUM depends on whether it uses an index
+= MIN(e)
+= a
 SELECT LEAST(10, '9') a, GREATEST(d, '2001-1-1') b, GREATEST(d, '2001-1-1') + 0 c, (id, (1, 2)) = (1, (1, 2)) d, (id, 1) < (SELECT 2, 1) e FROM k ORDER BY id;
 = a | b | c | d | e
 = 10 | 2020-01-02 | 20200102 | 1 | 1
@@ -316,13 +317,16 @@ SET time_zone = 'Europe/Berlin';
 INSERT INTO autumn VALUES ('2024-10-27 02:30:00+02:00'), ('2024-10-27 02:30:00+01:00');
 = rows 2
 SELECT COUNT(*) FROM autumn WHERE at = '2024-10-27 02:30:00';
-=! COUNT(*)
-=! 2
+differs: both instants of the repeated hour match, as in a table scan; MySQL's index lookup finds one
+= COUNT(*)
+= 2
 SELECT COUNT(*) FROM autumn WHERE at BETWEEN '2024-10-27 02:15:00' AND '2024-10-27 02:45:00';
-=! COUNT(*)
-=! 2
+differs: both instants of the repeated hour match, as in a table scan; MySQL's index lookup finds one
+= COUNT(*)
+= 2
 
 # A number that is not a valid date is compared as a number
 SELECT COUNT(*) FROM autumn WHERE at < 20250100 OR at < 20250231;
+differs: no warning for a number that is compared with a date but is not one
 = COUNT(*)
 = 0

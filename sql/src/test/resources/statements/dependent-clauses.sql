@@ -1,4 +1,4 @@
-# Parts of a statement that depend on earlier parts. The answers are those of MySQL 8.4.
+# Parts of a statement that depend on earlier parts.
 CREATE TABLE t (id INT AUTO_INCREMENT PRIMARY KEY, a INT NOT NULL DEFAULT 5, b INT, c DECIMAL(4,1));
 = rows 0
 INSERT INTO t SET a = a + 1, b = a * 2, c = t.b / 5;

@@ -1,5 +1,4 @@
-# Foreign keys in DDL and in the catalog. The answers are those of MySQL 8.4.
-# Answers marked =! differ from MySQL in a row count, a warning or the reported cause.
+# Foreign keys in DDL and in the catalog.
 CREATE TABLE p (id INT PRIMARY KEY, u VARCHAR(9) UNIQUE, a INT, b INT, k INT, n INT, d DECIMAL(6,2) UNIQUE, UNIQUE KEY ab (a, b), KEY (k));
 = rows 0
 
@@ -106,11 +105,14 @@ INSERT INTO p (id, u) VALUES (1, 'a');
 INSERT INTO c VALUES (1, 1, 'A'), (2, 3, NULL), (3, NULL, NULL);
 = rows 3
 ALTER TABLE c ADD KEY (u), ADD CONSTRAINT f FOREIGN KEY (x) REFERENCES p (id);
-=! error 1452 23000: Cannot add or update a child row: a foreign key constraint fails (`foreign_key_ddl`.`c`, CONSTRAINT `f` FOREIGN KEY (`x`) REFERENCES `p` (`id`))
+differs: the message names the table, where MySQL's names its temporary copy
+= error 1452 23000: Cannot add or update a child row: a foreign key constraint fails (`foreign_key_ddl`.`c`, CONSTRAINT `f` FOREIGN KEY (`x`) REFERENCES `p` (`id`))
 ALTER TABLE c ADD y INT DEFAULT 5, ADD CONSTRAINT f FOREIGN KEY (y) REFERENCES p (id);
-=! error 1452 23000: Cannot add or update a child row: a foreign key constraint fails (`foreign_key_ddl`.`c`, CONSTRAINT `f` FOREIGN KEY (`y`) REFERENCES `p` (`id`))
+differs: the message names the table, where MySQL's names its temporary copy
+= error 1452 23000: Cannot add or update a child row: a foreign key constraint fails (`foreign_key_ddl`.`c`, CONSTRAINT `f` FOREIGN KEY (`y`) REFERENCES `p` (`id`))
 ALTER TABLE c ADD y INT DEFAULT 5, ADD CONSTRAINT f FOREIGN KEY (y) REFERENCES c (id);
-=! error 1452 23000: Cannot add or update a child row: a foreign key constraint fails (`foreign_key_ddl`.`c`, CONSTRAINT `f` FOREIGN KEY (`y`) REFERENCES `c` (`id`))
+differs: the message names the table, where MySQL's names its temporary copy
+= error 1452 23000: Cannot add or update a child row: a foreign key constraint fails (`foreign_key_ddl`.`c`, CONSTRAINT `f` FOREIGN KEY (`y`) REFERENCES `c` (`id`))
 SHOW CREATE TABLE c;
 = Table | Create Table
 = c | CREATE TABLE `c` (\n  `id` int NOT NULL,\n  `x` int DEFAULT NULL,\n  `u` varchar(9) DEFAULT NULL,\n  PRIMARY KEY (`id`)\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci
@@ -220,7 +222,8 @@ ALTER TABLE d ADD note INT;
 CREATE TABLE wide (pk BIGINT PRIMARY KEY);
 = rows 0
 RENAME TABLE wide TO p;
-=! error 3780 HY000: Referencing column 'ref' and referenced column 'pk' in foreign key constraint 'f' are incompatible.
+differs: the error is the cause itself, where MySQL wraps it in 1025
+= error 3780 HY000: Referencing column 'ref' and referenced column 'pk' in foreign key constraint 'f' are incompatible.
 RENAME TABLE q TO p;
 = rows 0
 INSERT INTO p (pk) VALUES (1);
@@ -251,13 +254,13 @@ DROP DATABASE foreign_key_ddl2;
 
 # A parent key that is not unique
 SET restrict_fk_on_non_standard_key = OFF;
-=! rows 0
+= rows 0
 CREATE TABLE p (id INT PRIMARY KEY, k INT, n INT, KEY (k));
 = rows 0
 CREATE TABLE c (k INT, FOREIGN KEY (k) REFERENCES p (n));
 = error 1822 HY000: Failed to add the foreign key constraint. Missing index for constraint 'c_ibfk_1' in the referenced table 'p'
 CREATE TABLE c (k INT, FOREIGN KEY (k) REFERENCES p (k));
-=! rows 0
+= rows 0
 INSERT INTO p VALUES (1, 5, 0), (2, 5, 0);
 = rows 2
 INSERT INTO c VALUES (5);

@@ -1,4 +1,4 @@
-# Enforcement of foreign keys. The answers are those of MySQL 8.4.
+# Enforcement of foreign keys.
 
 # RESTRICT, for every kind of statement
 CREATE TABLE p (id INT PRIMARY KEY, v INT);

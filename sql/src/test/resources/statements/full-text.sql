@@ -1,5 +1,4 @@
 # FULLTEXT indexes and MATCH ... AGAINST.
-# The answers marked =! differ from those of MySQL 8.4 on purpose.
 CREATE TABLE d (id INT PRIMARY KEY, t VARCHAR(100), b TEXT, n INT, l TEXT CHARSET latin1, FULLTEXT k (t, b), FULLTEXT INDEX (t(5)), KEY (n));
 = rows 0
 SHOW CREATE TABLE d;
@@ -222,7 +221,8 @@ SELECT MATCH (t) AGAINST (b) FROM d;
 SELECT MATCH (d.t, e.b) AGAINST ('x') FROM d, d e;
 = error 1210 HY000: Incorrect arguments to MATCH
 SELECT id FROM d WHERE MATCH (t) AGAINST ('x' WITH QUERY EXPANSION);
-=! error 1235 42000: This version of PolarJ doesn't yet support 'WITH QUERY EXPANSION'
+differs: query expansion is not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'WITH QUERY EXPANSION'
 
 # DML and DDL.
 UPDATE d SET t = 'ripe pear pear', id = id + 10 WHERE MATCH (t) AGAINST ('pear');
@@ -237,7 +237,8 @@ ALTER TABLE d ADD FULLTEXT (n);
 ALTER TABLE d ADD FULLTEXT (t, l);
 = error 1283 HY000: Column 'l' cannot be part of FULLTEXT index
 ALTER TABLE d ADD FULLTEXT (l) WITH PARSER ngram;
-=! error 1235 42000: This version of PolarJ doesn't yet support 'full-text parsers'
+differs: parser plugins are not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'full-text parsers'
 ALTER TABLE d MODIFY b BLOB;
 = error 1283 HY000: Column 'b' cannot be part of FULLTEXT index
 CREATE TEMPORARY TABLE scratch (t TEXT, FULLTEXT (t));
@@ -245,7 +246,8 @@ CREATE TEMPORARY TABLE scratch (t TEXT, FULLTEXT (t));
 CREATE TABLE copy (t VARCHAR(50) COLLATE utf8mb4_0900_as_cs) SELECT t FROM d;
 = rows 4
 CREATE FULLTEXT INDEX words ON copy (t);
-=! rows 0
+differs: no column is added for full-text search, so there is no warning of one
+= rows 0
 SELECT t FROM copy WHERE MATCH (t) AGAINST ('rip* Blue' IN BOOLEAN MODE);
 = t
 = blue plum

@@ -1,5 +1,4 @@
 # Generated columns, expression defaults, and functional and descending indexes.
-# Recorded from MySQL 8.4. An answer marked with =! differs from MySQL's.
 CREATE TABLE box (id INT PRIMARY KEY, w INT, area SMALLINT AS (w * w), twice INT GENERATED ALWAYS AS (box.area * 2) STORED NOT NULL UNIQUE, KEY (area));
 = rows 0
 INSERT INTO box (id, w) VALUES (1,2),(2,3);
@@ -109,7 +108,7 @@ CREATE TABLE d (h INT DEFAULT (w * 2), w INT DEFAULT 1, g INT AS (h + 1), k INT 
 INSERT INTO d (w, h) VALUES (4,DEFAULT),(DEFAULT,7);
 = rows 2
 ALTER TABLE d ADD n INT DEFAULT (w + 100);
-=! rows 2
+= rows 2
 UPDATE plain JOIN d ON plain.id = d.w SET d.h = DEFAULT;
 = rows 1
 SELECT h, w, g, k, j, n, LENGTH(u) FROM d ORDER BY w;
@@ -146,7 +145,8 @@ SELECT INDEX_NAME, COLUMN_NAME, COLLATION, EXPRESSION FROM information_schema.st
 = plus | NULL | D | (`n` + 1)
 = plus | s | A | NULL
 CREATE INDEX by_k ON f ((CAST(j->>'$.k' AS UNSIGNED)));
-=! rows 0
+differs: the count of affected rows depends on whether the table is copied
+= rows 0
 ALTER TABLE f ADD z INT;
 = rows 0
 SELECT * FROM f WHERE LOWER(s) = 'ab';
@@ -169,7 +169,8 @@ UPDATE f JOIN (SELECT 2 AS n) AS two USING (n) SET s = 'AB';
 ALTER TABLE f DROP n;
 = error 3837 HY000: Column 'n' has a functional index dependency and cannot be dropped or renamed.
 ALTER TABLE f DROP INDEX plus, DROP n;
-=! rows 0
+differs: the count of affected rows depends on whether the table is copied
+= rows 0
 DESCRIBE f;
 = Field | Type | Null | Key | Default | Extra
 = s | varchar(9) | YES |  | NULL | 
@@ -200,11 +201,11 @@ INSERT INTO down (n) VALUES (NULL),(1),(2);
 SHOW CREATE TABLE down;
 = Table | Create Table
 = down | CREATE TABLE `down` (\n  `id` int NOT NULL AUTO_INCREMENT,\n  `n` int DEFAULT NULL,\n  PRIMARY KEY (`id` DESC),\n  KEY `n` (`n` DESC),\n  KEY `n_2` (`n`),\n  CONSTRAINT `down_ibfk_1` FOREIGN KEY (`n`) REFERENCES `down` (`id`)\n) ENGINE=InnoDB AUTO_INCREMENT=4 DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci
-# MySQL takes the smallest id for the largest here, and then fails with a duplicate key.
 ALTER TABLE down AUTO_INCREMENT = 1;
 = rows 0
 INSERT INTO down (n) VALUES (1);
-=! rows 1, key 4
+differs: MySQL takes the smallest id of a descending key for the largest, and finds a duplicate
+= rows 1, key 4
 DELETE FROM down WHERE id = 2;
 = error 1451 23000: Cannot delete or update a parent row: a foreign key constraint fails (`generated_columns`.`down`, CONSTRAINT `down_ibfk_1` FOREIGN KEY (`n`) REFERENCES `down` (`id`))
 
@@ -245,7 +246,8 @@ SELECT * FROM crate WHERE id = 50;
 CREATE FUNCTION unity() RETURNS INT DETERMINISTIC RETURN 1;
 = rows 0
 CREATE TABLE bad (a INT AS (unity()));
-=! error 1305 42000: FUNCTION generated_columns.unity does not exist
+differs: an unknown function is reported as such, not as disallowed
+= error 1305 42000: FUNCTION generated_columns.unity does not exist
 DROP TRIGGER shout;
 = rows 0
 DROP FUNCTION unity;

@@ -1,5 +1,4 @@
-# AUTO_INCREMENT. The answers are those of MySQL 8.4.
-# Answers marked =! differ from MySQL in a row count, a warning or the reported cause.
+# AUTO_INCREMENT.
 
 # auto_increment_increment and auto_increment_offset
 CREATE TABLE seq (id INT AUTO_INCREMENT PRIMARY KEY, v INT);

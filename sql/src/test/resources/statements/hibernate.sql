@@ -70,7 +70,7 @@ select dayofmonth(placed), extract(year from placed), cast(placed as datetime), 
 = dayofmonth(placed) | extract(year from placed) | cast(placed as datetime) | concat(id,'-',status)
 = 6 | 2024 | 2024-05-06 00:00:00 | 1-OPEN
 CREATE TABLE `flyway_schema_history` (`installed_rank` INT NOT NULL, `version` VARCHAR(50), `description` VARCHAR(200) NOT NULL, `type` VARCHAR(20) NOT NULL, `script` VARCHAR(1000) NOT NULL, `checksum` INT, `installed_by` VARCHAR(100) NOT NULL, `installed_on` TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP, `execution_time` INT NOT NULL, `success` BOOL NOT NULL, CONSTRAINT `flyway_schema_history_pk` PRIMARY KEY (`installed_rank`)) ENGINE=InnoDB;
-=! rows 0
+= rows 0
 CREATE INDEX `flyway_schema_history_s_idx` ON `flyway_schema_history` (`success`);
 = rows 0
 SELECT GET_LOCK('Flyway-1', 10);
@@ -90,7 +90,7 @@ SELECT RELEASE_LOCK('Flyway-1'), RELEASE_LOCK('Flyway-1');
 = RELEASE_LOCK('Flyway-1') | RELEASE_LOCK('Flyway-1')
 = 1 | NULL
 CREATE TABLE DATABASECHANGELOGLOCK (ID INT NOT NULL, `LOCKED` TINYINT(1) NOT NULL, LOCKGRANTED datetime NULL, LOCKEDBY VARCHAR(255) NULL, CONSTRAINT PK_DATABASECHANGELOGLOCK PRIMARY KEY (ID));
-=! rows 0
+= rows 0
 INSERT INTO DATABASECHANGELOGLOCK (ID, `LOCKED`) VALUES (1, 0);
 = rows 1
 UPDATE DATABASECHANGELOGLOCK SET `LOCKED` = 1, LOCKEDBY = 'me', LOCKGRANTED = NOW() WHERE ID = 1 AND `LOCKED` = 0;

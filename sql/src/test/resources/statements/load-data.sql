@@ -1,20 +1,20 @@
 # LOAD DATA LOCAL. The comment "file:" holds the bytes that the client sends, with Java's escapes.
-# Recorded from MySQL 8.4. An answer marked with =! differs from MySQL's.
 CREATE TABLE t (id INT PRIMARY KEY, s VARCHAR(8), n INT NOT NULL DEFAULT 7);
 = rows 0
 LOAD DATA LOCAL INFILE 'f' INTO TABLE t /* file:1\ta\\tb\t1\n2\t\\N\t\\N\n3\tNULL\t\n4\n5\tlonger than eight\t5x\textra\n1\tagain\t1\n6\ta\\\nb\t6\t\n\n7\t\\Nx\t7*/;
-=! rows 8
-=! warning 1263: Column set to default value; NULL supplied to NOT NULL column 'n' at row 2
-=! warning 1366: Incorrect integer value: '' for column 'n' at row 3
-=! warning 1261: Row 4 doesn't contain data for all columns
-=! warning 1261: Row 4 doesn't contain data for all columns
-=! warning 1265: Data truncated for column 's' at row 5
-=! warning 1265: Data truncated for column 'n' at row 5
-=! warning 1262: Row 5 was truncated; it contained more data than there were input columns
-=! warning 1062: Duplicate entry '1' for key 't.PRIMARY'
-=! warning 1261: Row 8 doesn't contain data for all columns
-=! warning 1261: Row 8 doesn't contain data for all columns
-=! warning 1366: Incorrect integer value: '' for column 'id' at row 8
+differs: the warnings of one row come in another order
+= rows 8
+= warning 1263: Column set to default value; NULL supplied to NOT NULL column 'n' at row 2
+= warning 1366: Incorrect integer value: '' for column 'n' at row 3
+= warning 1261: Row 4 doesn't contain data for all columns
+= warning 1261: Row 4 doesn't contain data for all columns
+= warning 1265: Data truncated for column 's' at row 5
+= warning 1265: Data truncated for column 'n' at row 5
+= warning 1262: Row 5 was truncated; it contained more data than there were input columns
+= warning 1062: Duplicate entry '1' for key 't.PRIMARY'
+= warning 1261: Row 8 doesn't contain data for all columns
+= warning 1261: Row 8 doesn't contain data for all columns
+= warning 1366: Incorrect integer value: '' for column 'id' at row 8
 SELECT id, QUOTE(s) AS s, n FROM t ORDER BY id;
 = id | s | n
 = 0 | NULL | 0
@@ -37,13 +37,15 @@ LOAD DATA LOCAL INFILE 'f' INTO TABLE t FIELDS TERMINATED BY ';' OPTIONALLY ENCL
 LOAD DATA LOCAL INFILE 'f' INTO TABLE t CHARACTER SET latin1 COLUMNS TERMINATED BY ',' /* file:8,M\374ller\200,8\r\n*/;
 = rows 1
 LOAD DATA LOCAL INFILE 'f' INTO TABLE t FIELDS TERMINATED BY ',' /* file:9,ok,9\n10,M\374ller,10\n*/;
-=! error 1300 HY000: Invalid utf8mb4 character string for column 's' at row 2: '\\xFCller'. Name the file's encoding with CHARACTER SET
+differs: the message names the column, the row and the remedy
+= error 1300 HY000: Invalid utf8mb4 character string for column 's' at row 2: '\\xFCller'. Name the file's encoding with CHARACTER SET
 LOAD DATA LOCAL INFILE 'f' INTO TABLE t FIELDS TERMINATED BY ',' /* file:\357\273\27711,bom,11\n*/;
 = rows 1
 = warning 1366: Incorrect integer value: '﻿11' for column 'id' at row 1
 LOAD DATA LOCAL INFILE 'f' INTO TABLE t (s, id) /* file:\357\273\277bom\t12\n*/;
-=! rows 1
-=! warning 1105: The file's byte order mark was loaded into column 's' at row 1
+differs: a byte order mark in the data gives a warning
+= rows 1
+= warning 1105: The file's byte order mark was loaded into column 's' at row 1
 LOAD DATA LOCAL INFILE 'f' INTO TABLE t CHARACTER SET sjis /* file:13\t\225\\\t13\n*/;
 = rows 1
 SELECT id, HEX(s), n FROM t ORDER BY id;
@@ -106,19 +108,20 @@ SELECT *, LAST_INSERT_ID(), @price FROM u ORDER BY id;
 CREATE TEMPORARY TABLE v (a INT, g INT AS (a * 2), d DATE, x DECIMAL(5,2), f DOUBLE, e ENUM('p','q') NOT NULL, b VARBINARY(4), k INT DEFAULT 3);
 = rows 0
 LOAD DATA LOCAL INFILE 'f' INTO TABLE v /* file:1\t9\t2020-1-2\t1.5\t1e2\tq\ta\\0\t1\n\t0\t\t\t\t\t\t\n3\t0\t24.12.2025\t1,5\t1,5\n*/;
-=! rows 3
-=! warning 1366: Incorrect integer value: '' for column 'a' at row 2
-=! warning 1265: Data truncated for column 'd' at row 2
-=! warning 1366: Incorrect decimal value: '' for column 'x' at row 2
-=! warning 1265: Data truncated for column 'f' at row 2
-=! warning 1265: Data truncated for column 'e' at row 2
-=! warning 1366: Incorrect integer value: '' for column 'k' at row 2
-=! warning 1261: Row 3 doesn't contain data for all columns
-=! warning 1261: Row 3 doesn't contain data for all columns
-=! warning 1261: Row 3 doesn't contain data for all columns
-=! warning 1265: Data truncated for column 'd' at row 3
-=! warning 1265: Data truncated for column 'x' at row 3
-=! warning 1265: Data truncated for column 'f' at row 3
+differs: no note that a decimal was rounded
+= rows 3
+= warning 1366: Incorrect integer value: '' for column 'a' at row 2
+= warning 1265: Data truncated for column 'd' at row 2
+= warning 1366: Incorrect decimal value: '' for column 'x' at row 2
+= warning 1265: Data truncated for column 'f' at row 2
+= warning 1265: Data truncated for column 'e' at row 2
+= warning 1366: Incorrect integer value: '' for column 'k' at row 2
+= warning 1261: Row 3 doesn't contain data for all columns
+= warning 1261: Row 3 doesn't contain data for all columns
+= warning 1261: Row 3 doesn't contain data for all columns
+= warning 1265: Data truncated for column 'd' at row 3
+= warning 1265: Data truncated for column 'x' at row 3
+= warning 1265: Data truncated for column 'f' at row 3
 SELECT a, g, CONCAT(d), x, f, e, b, k FROM v;
 = a | g | CONCAT(d) | x | f | e | b | k
 = 1 | 2 | 2020-01-02 | 1.50 | 100 | q | 0x6100 | 1

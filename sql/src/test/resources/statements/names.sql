@@ -63,6 +63,7 @@ SELECT shelf, ANY_VALUE(pages > 0) AS a FROM book GROUP BY shelf ORDER BY shelf;
 
 # Aliases
 SELECT n + 100 AS n FROM sale GROUP BY n HAVING n < 5;
+differs: no warning that the name is both a column and an alias
 = n
 = 103
 SELECT n + 100 AS n FROM sale HAVING n < 105;

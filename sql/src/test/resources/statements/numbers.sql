@@ -25,9 +25,9 @@ SELECT 18446744073709551615 + 1;
 SELECT CAST(1 AS UNSIGNED) - 2;
 = error 1690 22003: BIGINT UNSIGNED value is out of range in '(1 - 2)'
 SELECT 1 - CAST(1 AS UNSIGNED), CAST(5 AS UNSIGNED) - 3, CAST(-1 AS UNSIGNED), CAST('12abc' AS SIGNED), CAST(1.5 AS SIGNED), CAST(-1.5 AS SIGNED), CAST(2.5 AS SIGNED);
-=! 1 - CAST(1 AS UNSIGNED) | CAST(5 AS UNSIGNED) - 3 | CAST(-1 AS UNSIGNED) | CAST('12abc' AS SIGNED) | CAST(1.5 AS SIGNED) | CAST(-1.5 AS SIGNED) | CAST(2.5 AS SIGNED)
-=! 0 | 2 | 18446744073709551615 | 12 | 2 | -2 | 3
-=! warning 1292: Truncated incorrect INTEGER value: '12abc'
+= 1 - CAST(1 AS UNSIGNED) | CAST(5 AS UNSIGNED) - 3 | CAST(-1 AS UNSIGNED) | CAST('12abc' AS SIGNED) | CAST(1.5 AS SIGNED) | CAST(-1.5 AS SIGNED) | CAST(2.5 AS SIGNED)
+= 0 | 2 | 18446744073709551615 | 12 | 2 | -2 | 3
+= warning 1292: Truncated incorrect INTEGER value: '12abc'
 SELECT CAST('1.9' AS SIGNED), CAST('1e2' AS SIGNED), CAST('+7' AS UNSIGNED), QUOTE(NULL) IS NULL;
 = CAST('1.9' AS SIGNED) | CAST('1e2' AS SIGNED) | CAST('+7' AS UNSIGNED) | QUOTE(NULL) IS NULL
 = 1 | 1 | 7 | 0
@@ -37,13 +37,13 @@ SELECT 1 & 3, 5 | 2, 5 ^ 1, ~0, ~5 & 255, 1 << 4, 256 >> 4, 1 << 64, -1 >> 1, 1.
 = 1 & 3 | 5 | 2 | 5 ^ 1 | ~0 | ~5 & 255 | 1 << 4 | 256 >> 4 | 1 << 64 | -1 >> 1 | 1.5 | 0 | '3' & 1
 = 1 | 7 | 4 | 18446744073709551615 | 250 | 16 | 16 | 0 | 9223372036854775807 | 2 | 1
 SELECT 5 = 5.0, '5' = 5, '5a' = 5, 'a' = 0, NULL = NULL, NULL <=> NULL, 1 <=> NULL, 1 <> 2, 1 != 1, 2 > 1 > 0, 3 > 2 > 1;
-=! 5 = 5.0 | '5' = 5 | '5a' = 5 | 'a' = 0 | NULL = NULL | NULL <=> NULL | 1 <=> NULL | 1 <> 2 | 1 != 1 | 2 > 1 > 0 | 3 > 2 > 1
-=! 1 | 1 | 1 | 1 | NULL | 1 | 0 | 1 | 0 | 1 | 0
-=! warning 1292: Truncated incorrect DOUBLE value: '5a'
-=! warning 1292: Truncated incorrect DOUBLE value: 'a'
+= 5 = 5.0 | '5' = 5 | '5a' = 5 | 'a' = 0 | NULL = NULL | NULL <=> NULL | 1 <=> NULL | 1 <> 2 | 1 != 1 | 2 > 1 > 0 | 3 > 2 > 1
+= 1 | 1 | 1 | 1 | NULL | 1 | 0 | 1 | 0 | 1 | 0
+= warning 1292: Truncated incorrect DOUBLE value: '5a'
+= warning 1292: Truncated incorrect DOUBLE value: 'a'
 SELECT 18446744073709551615 = '18446744073709551615', 18446744073709551614 = '18446744073709551615', 9007199254740993 = '9007199254740992';
-=! 18446744073709551615 = '18446744073709551615' | 18446744073709551614 = '18446744073709551615' | 9007199254740993 = '9007199254740992'
-=! 1 | 1 | 1
+= 18446744073709551615 = '18446744073709551615' | 18446744073709551614 = '18446744073709551615' | 9007199254740993 = '9007199254740992'
+= 1 | 1 | 1
 SELECT TRUE, FALSE, NOT 1, !0, NOT NULL, 1 AND NULL, 0 AND NULL, 1 OR NULL, 0 OR NULL, 1 XOR 1, 1 XOR NULL;
 = TRUE | FALSE | NOT 1 | !0 | NOT NULL | 1 AND NULL | 0 AND NULL | 1 OR NULL | 0 OR NULL | 1 XOR 1 | 1 XOR NULL
 = 1 | 0 | 0 | 1 | NULL | NULL | 0 | 1 | NULL | 0 | NULL
@@ -80,10 +80,11 @@ SELECT 'abc' + 1;
 = 1
 = warning 1292: Truncated incorrect DOUBLE value: 'abc'
 SELECT '1.5' + 1, '1e2' + 0, '  7 ' + 0, '0x10' + 0, TRUE + TRUE, '3' * '4', '10' / 4, '7' DIV 2, '7.5' % 2;
-=! '1.5' + 1 | '1e2' + 0 | '  7 ' + 0 | '0x10' + 0 | TRUE + TRUE | '3' * '4' | '10' / 4 | '7' DIV 2 | '7.5' % 2
-=! 2.5 | 100 | 7 | 0 | 2 | 12 | 2.5 | 3 | 1.5
-=! warning 1292: Truncated incorrect DOUBLE value: '0x10'
+= '1.5' + 1 | '1e2' + 0 | '  7 ' + 0 | '0x10' + 0 | TRUE + TRUE | '3' * '4' | '10' / 4 | '7' DIV 2 | '7.5' % 2
+= 2.5 | 100 | 7 | 0 | 2 | 12 | 2.5 | 3 | 1.5
+= warning 1292: Truncated incorrect DOUBLE value: '0x10'
 SELECT CAST('1.234' AS DECIMAL(5, 2)), CAST(12345.678 AS DECIMAL(5, 2)), CAST(1 AS DECIMAL), CAST(1.5 AS DECIMAL), CAST('x' AS DECIMAL(4, 1)), CAST(1 AS CHAR), CAST(1.50 AS CHAR), CAST(1e20 AS CHAR), CAST(5 AS DOUBLE), CAST(1.1 AS FLOAT);
+differs: the warning does not quote the CAST as it was written
 = CAST('1.234' AS DECIMAL(5, 2)) | CAST(12345.678 AS DECIMAL(5, 2)) | CAST(1 AS DECIMAL) | CAST(1.5 AS DECIMAL) | CAST('x' AS DECIMAL(4, 1)) | CAST(1 AS CHAR) | CAST(1.50 AS CHAR) | CAST(1e20 AS CHAR) | CAST(5 AS DOUBLE) | CAST(1.1 AS FLOAT)
 = 1.23 | 999.99 | 1 | 2 | 0.0 | 1 | 1.50 | 1e20 | 5 | 1.1
 = warning 1264: Out of range value for column 'cast(12345.678 as decimal)' at row 1
@@ -219,8 +220,8 @@ SELECT id FROM n WHERE tu > -1 ORDER BY id;
 SELECT id FROM n WHERE i = 1.5;
 = id
 SELECT SUM(t), SUM(bu), AVG(t), AVG(d), SUM(d), SUM(f), MIN(b), MAX(bu), COUNT(t), STD(i), VARIANCE(tu), SUM(dd) FROM n WHERE id IN (1, 3, 4);
-=! SUM(t) | SUM(bu) | AVG(t) | AVG(d) | SUM(d) | SUM(f) | MIN(b) | MAX(bu) | COUNT(t) | STD(i) | VARIANCE(tu) | SUM(dd)
-=! -128 | 0 | -128.0000 | -49999999.490000 | -99999998.98 | -3.4028234663852886e38 | -9223372036854775808 | 0 | 1 | 0 | 0 | -1.7976931348623157e308
+= SUM(t) | SUM(bu) | AVG(t) | AVG(d) | SUM(d) | SUM(f) | MIN(b) | MAX(bu) | COUNT(t) | STD(i) | VARIANCE(tu) | SUM(dd)
+= -128 | 0 | -128.0000 | -49999999.490000 | -99999998.98 | -3.4028234663852886e38 | -9223372036854775808 | 0 | 1 | 0 | 0 | -1.7976931348623157e308
 SELECT BIT_AND(tu), BIT_OR(tu), BIT_XOR(tu), AVG(bo), SUM(bo) FROM n WHERE id < 4;
 = BIT_AND(tu) | BIT_OR(tu) | BIT_XOR(tu) | AVG(bo) | SUM(bo)
 = 0 | 255 | 255 | 0.5000 | 1
@@ -270,6 +271,7 @@ SELECT id FROM high WHERE b IN (SELECT b FROM high x) ORDER BY id;
 = 2
 = 3
 SELECT id FROM high WHERE b >= ALL (SELECT b FROM high x);
+differs: MySQL computes the largest BIGINT UNSIGNED as if it were signed
 = id
 = 2
 CREATE TABLE stock (id INT PRIMARY KEY, n INT UNSIGNED, KEY (n));

@@ -1,4 +1,4 @@
-# Instant columns, ALGORITHM and LOCK. MySQL 8.4 gives the same answers.
+# Instant columns, ALGORITHM and LOCK.
 CREATE TABLE p (id INT PRIMARY KEY);
 = rows 0
 CREATE TABLE t (id INT PRIMARY KEY, a INT, b VARCHAR(10), n INT NOT NULL, e ENUM('x','y'), KEY (a), KEY (e, b));

@@ -76,4 +76,4 @@ SELECT JSON_SCHEMA_VALIDATION_REPORT(@s, '{"x": 10}') a, JSON_SCHEMA_VALIDATION_
 = a | b
 = {"valid": false, "reason": "The JSON document location '#/x' failed requirement 'maximum' at JSON Schema location '#/properties/x'", "schema-location": "#/properties/x", "document-location": "#/x", "schema-failed-keyword": "maximum"} | {"valid": true}
 SELECT JSON_SCHEMA_VALID('{"$ref": "urn:other#/a"}', '1');
-=! error 1235 42000: This version of PolarJ doesn't yet support 'references in JSON Schema'
+= error 1235 42000: This version of PolarJ doesn't yet support 'references in JSON Schema'

@@ -52,9 +52,9 @@ WITH RECURSIVE c (n) AS (SELECT n FROM c UNION SELECT 1) SELECT * FROM c;
 WITH RECURSIVE c (n) AS (SELECT 1 UNION SELECT MAX(n) FROM c) SELECT * FROM c;
 = error 3575 HY000: Recursive Common Table Expression 'c' can contain neither aggregation nor window functions in recursive query block
 WITH RECURSIVE c (n) AS (SELECT 1 UNION SELECT id FROM node LEFT JOIN c ON id = n) SELECT * FROM c;
-=! error 3576 HY000: The recursive table 'c' cannot be on the inner side of an outer join
+= error 3576 HY000: The recursive table 'c' cannot be on the inner side of an outer join
 WITH RECURSIVE c (n) AS (SELECT 1 UNION SELECT a.n FROM c a, c b) SELECT * FROM c;
-=! error 3577 HY000: The recursive table 'c' must be referenced only once, and not in any subquery
+= error 3577 HY000: The recursive table 'c' must be referenced only once, and not in any subquery
 WITH RECURSIVE c AS (SELECT 1 n UNION SELECT n, n FROM c) SELECT * FROM c;
 = error 1222 21000: The used SELECT statements have a different number of columns
 SELECT p.name, c.name FROM node p, LATERAL (SELECT name FROM node WHERE parent = p.id ORDER BY name LIMIT 1) c ORDER BY p.id;

@@ -38,7 +38,7 @@ INSERT IGNORE INTO pos VALUES (5, 50), (6, DEFAULT);
 = rows 1, key 6
 = warning 1369: CHECK OPTION failed 'queries_views.pos'
 INSERT INTO pos VALUES (6, 1) ON DUPLICATE KEY UPDATE v = v + VALUES(v);
-=! rows 2, key 6
+= rows 2, key 6
 INSERT INTO pos SELECT 6, 4 ON DUPLICATE KEY UPDATE v = v + 4;
 = error 1369 HY000: CHECK OPTION failed 'queries_views.pos'
 REPLACE INTO pos (v, k) VALUES (3, 6);

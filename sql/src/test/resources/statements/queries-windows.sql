@@ -108,13 +108,13 @@ SELECT ROW_NUMBER() OVER () a, SUM(2) OVER () b, LAG(NULL) OVER () c;
 SELECT RANK() OVER () r FROM s WHERE id > 9;
 = r
 SELECT id FROM s WHERE RANK() OVER () = 1;
-=! error 3593 HY000: You cannot use the window function 'rank' in this context.
+= error 3593 HY000: You cannot use the window function 'rank' in this context.
 SELECT RANK() OVER () r FROM s HAVING r = 1;
-=! error 3594 HY000: You cannot use the alias 'r' of an expression containing a window function in this context.
+= error 3594 HY000: You cannot use the alias 'r' of an expression containing a window function in this context.
 SELECT RANK() OVER () r FROM s GROUP BY r;
 = error 1056 42000: Can't group on 'r'
 SELECT SUM(RANK() OVER ()) FROM s;
-=! error 3593 HY000: You cannot use the window function 'rank' in this context.
+= error 3593 HY000: You cannot use the window function 'rank' in this context.
 SELECT RANK() OVER w FROM s;
 = error 3579 HY000: Window name 'w' is not defined.
 SELECT 1 FROM s WINDOW a AS (b), b AS (a);
@@ -122,7 +122,7 @@ SELECT 1 FROM s WINDOW a AS (b), b AS (a);
 SELECT RANK() OVER (w ORDER BY n) FROM s WINDOW w AS (ORDER BY id);
 = error 3583 HY000: Window '<unnamed window>' cannot inherit 'w' since both contain an ORDER BY clause.
 SELECT SUM(n) OVER (ORDER BY g RANGE 1 PRECEDING) FROM s;
-=! error 3587 HY000: Window '<unnamed window>': a RANGE offset requires exactly one numeric or temporal ORDER BY expression
+= error 3587 HY000: Window '<unnamed window>': a RANGE offset requires exactly one numeric or temporal ORDER BY expression
 SELECT SUM(n) OVER (ORDER BY d RANGE INTERVAL -1 DAY PRECEDING) FROM s WHERE id < 3;
 = error 3586 HY000: Window '<unnamed window>': frame start or end is negative, NULL or of non-integral type
 SELECT SUM(n) OVER (ROWS BETWEEN CURRENT ROW AND 1 PRECEDING) FROM s;

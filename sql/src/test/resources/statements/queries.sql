@@ -92,10 +92,10 @@ SELECT YEAR(hired) y, COUNT(*) FROM emp GROUP BY YEAR(hired) ORDER BY y;
 SELECT dept, name FROM emp GROUP BY dept;
 = error 1055 42000: Expression #2 of SELECT list is not in GROUP BY clause and contains nonaggregated column 'queries.emp.name' which is not functionally dependent on columns in GROUP BY clause; this is incompatible with sql_mode=only_full_group_by
 SELECT d.id, d.name, COUNT(e.id) FROM dept d LEFT JOIN emp e ON e.dept = d.id GROUP BY d.id ORDER BY d.id;
-=! id | name | COUNT(e.id)
-=! 1 | Sales | 2
-=! 2 | Dev | 2
-=! 3 | Legal | 0
+= id | name | COUNT(e.id)
+= 1 | Sales | 2
+= 2 | Dev | 2
+= 3 | Legal | 0
 SELECT COUNT(DISTINCT dept), COUNT(DISTINCT dept, pay), SUM(DISTINCT dept) FROM emp;
 = COUNT(DISTINCT dept) | COUNT(DISTINCT dept, pay) | SUM(DISTINCT dept)
 = 3 | 4 | 12
@@ -121,8 +121,7 @@ SELECT dept, SUM(pay) FROM emp GROUP BY dept WITH ROLLUP;
 = 9 | 120.50
 = NULL | 870.50
 SELECT dept, COUNT(*) FROM emp WHERE id > 100 GROUP BY dept WITH ROLLUP;
-=! dept | COUNT(*)
-=! NULL | 0
+= dept | COUNT(*)
 SELECT dept, name, SUM(pay) FROM emp WHERE dept IS NOT NULL GROUP BY dept, name WITH ROLLUP;
 = dept | name | SUM(pay)
 = 1 | Ann | 100.00
@@ -209,7 +208,7 @@ SELECT * FROM (SELECT name FROM emp ORDER BY pay DESC LIMIT 2) t ORDER BY name;
 = Bob
 = Cid
 SELECT * FROM (SELECT 1);
-=! error 1248 42000: Every derived table must have its own alias
+= error 1248 42000: Every derived table must have its own alias
 SELECT 1 UNION SELECT 2 UNION SELECT 1;
 = 1
 = 1
@@ -311,8 +310,8 @@ SELECT name FROM emp WHERE id = 1 LOCK IN SHARE MODE;
 = name
 = Ann
 SELECT name FROM emp WHERE id = 1 FOR SHARE;
-=! name
-=! Ann
+= name
+= Ann
 SELECT nothing FROM emp;
 = error 1054 42S22: Unknown column 'nothing' in 'field list'
 SELECT e.nothing FROM emp e;
@@ -326,7 +325,7 @@ SELECT name FROM emp, dept;
 SELECT id FROM nowhere;
 = error 1146 42S02: Table 'queries.nowhere' doesn't exist
 SELECT id FROM nodb.nowhere;
-=! error 1049 42000: Unknown database 'nodb'
+= error 1049 42000: Unknown database 'nodb'
 SELECT NOFUNC(1);
 = error 1305 42000: FUNCTION queries.NOFUNC does not exist
 SELECT COUNT(*) FROM emp WHERE COUNT(*) > 1;
@@ -350,7 +349,7 @@ SELECT name FROM emp ORDER BY 5;
 SELECT name FROM emp GROUP BY nothing;
 = error 1054 42S22: Unknown column 'nothing' in 'group statement'
 SELECT emp.* FROM emp e;
-=! error 1051 42S02: Unknown table 'emp'
+= error 1051 42S02: Unknown table 'emp'
 SELECT 1 FROM DUAL WHERE 1 = 1;
 = 1
 = 1
@@ -377,7 +376,7 @@ SELECT @m;
 = @m
 = 300.00
 SELECT name, pay FROM emp WHERE name = 'Ann' INTO @x, @y;
-=! rows 1
+= rows 1
 SELECT @x, @y;
 = @x | @y
 = Ann | 100.00
@@ -385,14 +384,14 @@ SELECT LAST_INSERT_ID() > 0, ROW_COUNT(), CONNECTION_ID() > 0, DATABASE(), SCHEM
 = LAST_INSERT_ID() > 0 | ROW_COUNT() | CONNECTION_ID() > 0 | DATABASE() | SCHEMA() | CURRENT_USER() IS NOT NULL
 = 1 | -1 | 1 | queries | queries | 1
 VALUES ROW(1, 2), ROW(3, 4);
-=! column_0 | column_1
-=! 1 | 2
-=! 3 | 4
+= column_0 | column_1
+= 1 | 2
+= 3 | 4
 TABLE dept;
-=! id | name | city | boss
-=! 1 | Sales | Bonn | 1
-=! 2 | Dev | Ulm | 3
-=! 3 | Legal | NULL | NULL
+= id | name | city | boss
+= 1 | Sales | Bonn | 1
+= 2 | Dev | Ulm | 3
+= 3 | Legal | NULL | NULL
 SELECT ALL 1;
 = 1
 = 1
@@ -420,11 +419,11 @@ SELECT name FROM emp WHERE dept <=> NULL;
 = name
 = Eve
 SELECT ANY_VALUE(name) IS NOT NULL, dept FROM emp GROUP BY dept ORDER BY dept;
-=! ANY_VALUE(name) IS NOT NULL | dept
-=! 1 | NULL
-=! 1 | 1
-=! 1 | 2
-=! 1 | 9
+= ANY_VALUE(name) IS NOT NULL | dept
+= 1 | NULL
+= 1 | 1
+= 1 | 2
+= 1 | 9
 SELECT COUNT(*) FROM information_schema.tables WHERE table_schema = DATABASE();
 = COUNT(*)
 = 2

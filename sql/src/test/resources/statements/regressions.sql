@@ -1,4 +1,4 @@
-# Independent cases with the answers of MySQL 8.4.
+# Independent cases.
 
 # Auto increment step
 SET auto_increment_increment = 5;

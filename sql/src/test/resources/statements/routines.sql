@@ -1,4 +1,4 @@
-# Stored procedures and functions. The answers are MySQL 8.4's.
+# Stored procedures and functions.
 
 CREATE TABLE t (id INT PRIMARY KEY, s VARCHAR(10), d DECIMAL(6,2));
 = rows 0

@@ -1,5 +1,4 @@
-# Multi-table UPDATE and DELETE without primary keys, and duplicate keys. The answers are those of
-# MySQL 8.4.
+# Multi-table UPDATE and DELETE without primary keys, and duplicate keys.
 CREATE TABLE sale (n INT, note VARCHAR(9), KEY (n));
 = rows 0
 CREATE TABLE goal (g INT);

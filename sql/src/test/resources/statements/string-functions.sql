@@ -1,4 +1,4 @@
-# String functions under collations and character sets. The answers are MySQL 8.4's.
+# String functions under collations and character sets.
 # Its deprecation warnings are left out.
 SET NAMES utf8mb4;
 = rows 0

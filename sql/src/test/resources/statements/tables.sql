@@ -2,13 +2,13 @@
 CREATE TABLE a (id INT NOT NULL AUTO_INCREMENT, name VARCHAR(50) DEFAULT 'x', n DECIMAL(10,2) DEFAULT 1.5, ts TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP ON UPDATE CURRENT_TIMESTAMP, txt TEXT, e ENUM('a','b') DEFAULT 'a', PRIMARY KEY (id), KEY name_idx (name), UNIQUE KEY u (n, name)) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COMMENT='a table';
 = rows 0
 DESCRIBE a;
-=! Field | Type | Null | Key | Default | Extra
-=! id | int | NO | PRI | NULL | auto_increment
-=! name | varchar(50) | YES | MUL | x | 
-=! n | decimal(10,2) | YES | MUL | 1.50 | 
-=! ts | timestamp | NO |  | CURRENT_TIMESTAMP | DEFAULT_GENERATED on update CURRENT_TIMESTAMP
-=! txt | text | YES |  | NULL | 
-=! e | enum('a','b') | YES |  | a | 
+= Field | Type | Null | Key | Default | Extra
+= id | int | NO | PRI | NULL | auto_increment
+= name | varchar(50) | YES | MUL | x | 
+= n | decimal(10,2) | YES | MUL | 1.50 | 
+= ts | timestamp | NO |  | CURRENT_TIMESTAMP | DEFAULT_GENERATED on update CURRENT_TIMESTAMP
+= txt | text | YES |  | NULL | 
+= e | enum('a','b') | YES |  | a | 
 DESC a name;
 = Field | Type | Null | Key | Default | Extra
 = name | varchar(50) | YES | MUL | x | 
@@ -17,14 +17,14 @@ SHOW COLUMNS FROM a LIKE 'n%';
 = name | varchar(50) | YES | MUL | x | 
 = n | decimal(10,2) | YES | MUL | 1.50 | 
 SHOW INDEX FROM a;
-=! Table | Non_unique | Key_name | Seq_in_index | Column_name | Collation | Cardinality | Sub_part | Packed | Null | Index_type | Comment | Index_comment | Visible | Expression
-=! a | 0 | PRIMARY | 1 | id | A | 0 | NULL | NULL |  | BTREE |  |  | YES | NULL
-=! a | 0 | u | 1 | n | A | 0 | NULL | NULL | YES | BTREE |  |  | YES | NULL
-=! a | 0 | u | 2 | name | A | 0 | NULL | NULL | YES | BTREE |  |  | YES | NULL
-=! a | 1 | name_idx | 1 | name | A | 0 | NULL | NULL | YES | BTREE |  |  | YES | NULL
+= Table | Non_unique | Key_name | Seq_in_index | Column_name | Collation | Cardinality | Sub_part | Packed | Null | Index_type | Comment | Index_comment | Visible | Expression
+= a | 0 | PRIMARY | 1 | id | A | 0 | NULL | NULL |  | BTREE |  |  | YES | NULL
+= a | 0 | u | 1 | n | A | 0 | NULL | NULL | YES | BTREE |  |  | YES | NULL
+= a | 0 | u | 2 | name | A | 0 | NULL | NULL | YES | BTREE |  |  | YES | NULL
+= a | 1 | name_idx | 1 | name | A | 0 | NULL | NULL | YES | BTREE |  |  | YES | NULL
 SHOW KEYS FROM a WHERE Key_name = 'PRIMARY';
-=! Table | Non_unique | Key_name | Seq_in_index | Column_name | Collation | Cardinality | Sub_part | Packed | Null | Index_type | Comment | Index_comment | Visible | Expression
-=! a | 0 | PRIMARY | 1 | id | A | 0 | NULL | NULL |  | BTREE |  |  | YES | NULL
+= Table | Non_unique | Key_name | Seq_in_index | Column_name | Collation | Cardinality | Sub_part | Packed | Null | Index_type | Comment | Index_comment | Visible | Expression
+= a | 0 | PRIMARY | 1 | id | A | 0 | NULL | NULL |  | BTREE |  |  | YES | NULL
 SHOW TABLES;
 = Tables_in_tables
 = a
@@ -52,15 +52,16 @@ INSERT INTO b (name) VALUES ('one'), ('two');
 CREATE TABLE c AS SELECT id, name, n * 2 AS dbl, CONCAT(name, '!') s, NOW() w, 1 one, 'txt' lit, NULL nn FROM b;
 = rows 2
 DESCRIBE c;
-=! Field | Type | Null | Key | Default | Extra
-=! id | int | NO |  | 0 | 
-=! name | varchar(50) | YES |  | x | 
-=! dbl | decimal(29,2) | YES |  | NULL | 
-=! s | varchar(51) | YES |  | NULL | 
-=! w | datetime | YES |  | NULL | 
-=! one | bigint | NO |  | 0 | 
-=! lit | varchar(3) | NO |  |  | 
-=! nn | binary(0) | YES |  | NULL | 
+differs: computed columns can get wider types, and NOW() a nullable one
+= Field | Type | Null | Key | Default | Extra
+= id | int | NO |  | 0 | 
+= name | varchar(50) | YES |  | x | 
+= dbl | decimal(29,2) | YES |  | NULL | 
+= s | varchar(51) | YES |  | NULL | 
+= w | datetime | YES |  | NULL | 
+= one | bigint | NO |  | 0 | 
+= lit | varchar(3) | NO |  |  | 
+= nn | binary(0) | YES |  | NULL | 
 SELECT id, name, dbl, s, one, lit, nn FROM c ORDER BY id;
 = id | name | dbl | s | one | lit | nn
 = 1 | one | 3.00 | one! | 1 | txt | NULL
@@ -68,10 +69,10 @@ SELECT id, name, dbl, s, one, lit, nn FROM c ORDER BY id;
 CREATE TABLE c2 (id INT PRIMARY KEY, extra INT DEFAULT 5) SELECT id, name FROM b;
 = rows 2
 DESCRIBE c2;
-=! Field | Type | Null | Key | Default | Extra
-=! extra | int | YES |  | 5 | 
-=! id | int | NO | PRI | NULL | 
-=! name | varchar(50) | YES |  | x | 
+= Field | Type | Null | Key | Default | Extra
+= extra | int | YES |  | 5 | 
+= id | int | NO | PRI | NULL | 
+= name | varchar(50) | YES |  | x | 
 SELECT * FROM c2;
 = extra | id | name
 = 5 | 1 | one
@@ -79,13 +80,13 @@ SELECT * FROM c2;
 CREATE TABLE c3 (KEY (name)) SELECT * FROM b;
 = rows 2
 DESCRIBE c3;
-=! Field | Type | Null | Key | Default | Extra
-=! id | int | NO |  | 0 | 
-=! name | varchar(50) | YES | MUL | x | 
-=! n | decimal(10,2) | YES |  | 1.50 | 
-=! ts | timestamp | NO |  | CURRENT_TIMESTAMP | DEFAULT_GENERATED on update CURRENT_TIMESTAMP
-=! txt | text | YES |  | NULL | 
-=! e | enum('a','b') | YES |  | a | 
+= Field | Type | Null | Key | Default | Extra
+= id | int | NO |  | 0 | 
+= name | varchar(50) | YES | MUL | x | 
+= n | decimal(10,2) | YES |  | 1.50 | 
+= ts | timestamp | NO |  | CURRENT_TIMESTAMP | DEFAULT_GENERATED on update CURRENT_TIMESTAMP
+= txt | text | YES |  | NULL | 
+= e | enum('a','b') | YES |  | a | 
 CREATE TABLE IF NOT EXISTS c3 SELECT 1 x;
 = rows 0
 = note 1050: Table 'c3' already exists
@@ -103,9 +104,9 @@ DROP TABLE IF EXISTS nowhere;
 DROP TABLE b, nowhere;
 = error 1051 42S02: Unknown table 'tables.nowhere'
 SHOW TABLES;
-=! Tables_in_tables
-=! a
-=! b
+= Tables_in_tables
+= a
+= b
 ALTER TABLE a ADD INDEX txt_idx (txt(10));
 = rows 0
 ALTER TABLE a DROP INDEX txt_idx;
@@ -141,14 +142,14 @@ ALTER TABLE a ADD COLUMN (x1 INT, x2 INT);
 ALTER TABLE a DROP COLUMN x1;
 = rows 0
 DESCRIBE a;
-=! Field | Type | Null | Key | Default | Extra
-=! id | int | NO | PRI | NULL | auto_increment
-=! name | varchar(60) | YES | MUL | y | 
-=! n | decimal(10,2) | YES | MUL | 1.50 | 
-=! ts | timestamp | NO |  | CURRENT_TIMESTAMP | DEFAULT_GENERATED on update CURRENT_TIMESTAMP
-=! txt | text | YES |  | NULL | 
-=! e | enum('a','b') | YES |  | a | 
-=! x2 | int | YES |  | NULL | 
+= Field | Type | Null | Key | Default | Extra
+= id | int | NO | PRI | NULL | auto_increment
+= name | varchar(60) | YES | MUL | y | 
+= n | decimal(10,2) | YES | MUL | 1.50 | 
+= ts | timestamp | NO |  | CURRENT_TIMESTAMP | DEFAULT_GENERATED on update CURRENT_TIMESTAMP
+= txt | text | YES |  | NULL | 
+= e | enum('a','b') | YES |  | a | 
+= x2 | int | YES |  | NULL | 
 CREATE TABLE bad (id INT, id INT);
 = error 1060 42S21: Duplicate column name 'id'
 CREATE TABLE bad (id INT AUTO_INCREMENT);
@@ -158,26 +159,26 @@ CREATE TABLE bad (id INT PRIMARY KEY, PRIMARY KEY (id));
 CREATE TABLE bad (v VARCHAR(70000));
 = error 1074 42000: Column length too big for column 'v' (max = 16383); use BLOB or TEXT instead
 CREATE TABLE bad (v TEXT, KEY (v));
-=! error 1170 42000: BLOB/TEXT column 'v' used in key specification without a key length
+= error 1170 42000: BLOB/TEXT column 'v' used in key specification without a key length
 CREATE TABLE bad (v VARCHAR(10), KEY (w));
-=! error 1072 42000: Key column 'w' doesn't exist in table
+= error 1072 42000: Key column 'w' doesn't exist in table
 CREATE TABLE bad (v NOTYPE);
-=! error 1064 42000: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near 'NOTYPE)' at line 1
+= error 1064 42000: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near 'NOTYPE)' at line 1
 CREATE TABLE bad (d DATE DEFAULT 'abc');
-=! error 1067 42000: Invalid default value for 'd'
+= error 1067 42000: Invalid default value for 'd'
 CREATE TABLE bad (i INT DEFAULT 'abc');
-=! error 1067 42000: Invalid default value for 'i'
+= error 1067 42000: Invalid default value for 'i'
 CREATE TABLE bad (v DECIMAL(70, 2));
-=! error 1426 42000: Too-big precision 70 specified for 'v'. Maximum is 65.
+= error 1426 42000: Too-big precision 70 specified for 'v'. Maximum is 65.
 CREATE TABLE bad (v DECIMAL(5, 6));
-=! error 1427 42000: For float(M,D), double(M,D) or decimal(M,D), M must be >= D (column 'v').
+= error 1427 42000: For float(M,D), double(M,D) or decimal(M,D), M must be >= D (column 'v').
 CREATE TABLE bad ();
 = error 1064 42000: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near ')' at line 1
 CREATE DATABASE tables;
 = error 1007 HY000: Can't create database 'tables'; database exists
 CREATE DATABASE IF NOT EXISTS tables;
-=! rows 1
-=! note 1007: Can't create database 'tables'; database exists
+= rows 1
+= note 1007: Can't create database 'tables'; database exists
 CREATE SCHEMA tables_two DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 = rows 1
 SHOW DATABASES LIKE 'tables%';
@@ -233,18 +234,18 @@ SELECT 1 FROM x;
 USE tables;
 = rows 0
 SELECT TABLE_NAME, TABLE_TYPE, ENGINE, TABLE_COMMENT FROM information_schema.TABLES WHERE TABLE_SCHEMA = 'tables' ORDER BY TABLE_NAME;
-=! TABLE_NAME | TABLE_TYPE | ENGINE | TABLE_COMMENT
-=! a | BASE TABLE | InnoDB | other
-=! b | BASE TABLE | InnoDB | a table
+= TABLE_NAME | TABLE_TYPE | ENGINE | TABLE_COMMENT
+= a | BASE TABLE | InnoDB | other
+= b | BASE TABLE | InnoDB | a table
 SELECT COLUMN_NAME, ORDINAL_POSITION, COLUMN_DEFAULT, IS_NULLABLE, DATA_TYPE, CHARACTER_MAXIMUM_LENGTH, NUMERIC_PRECISION, NUMERIC_SCALE, COLUMN_TYPE, COLUMN_KEY, EXTRA FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = 'tables' AND TABLE_NAME = 'a' ORDER BY ORDINAL_POSITION;
-=! COLUMN_NAME | ORDINAL_POSITION | COLUMN_DEFAULT | IS_NULLABLE | DATA_TYPE | CHARACTER_MAXIMUM_LENGTH | NUMERIC_PRECISION | NUMERIC_SCALE | COLUMN_TYPE | COLUMN_KEY | EXTRA
-=! id | 1 | NULL | NO | int | NULL | 10 | 0 | int | PRI | auto_increment
-=! name | 2 | y | YES | varchar | 60 | NULL | NULL | varchar(60) | MUL | 
-=! n | 3 | 1.50 | YES | decimal | NULL | 10 | 2 | decimal(10,2) | MUL | 
-=! ts | 4 | CURRENT_TIMESTAMP | NO | timestamp | NULL | NULL | NULL | timestamp |  | DEFAULT_GENERATED on update CURRENT_TIMESTAMP
-=! txt | 5 | NULL | YES | text | 65535 | NULL | NULL | text |  | 
-=! e | 6 | a | YES | enum | 1 | NULL | NULL | enum('a','b') |  | 
-=! x2 | 7 | NULL | YES | int | NULL | 10 | 0 | int |  | 
+= COLUMN_NAME | ORDINAL_POSITION | COLUMN_DEFAULT | IS_NULLABLE | DATA_TYPE | CHARACTER_MAXIMUM_LENGTH | NUMERIC_PRECISION | NUMERIC_SCALE | COLUMN_TYPE | COLUMN_KEY | EXTRA
+= id | 1 | NULL | NO | int | NULL | 10 | 0 | int | PRI | auto_increment
+= name | 2 | y | YES | varchar | 60 | NULL | NULL | varchar(60) | MUL | 
+= n | 3 | 1.50 | YES | decimal | NULL | 10 | 2 | decimal(10,2) | MUL | 
+= ts | 4 | CURRENT_TIMESTAMP | NO | timestamp | NULL | NULL | NULL | timestamp |  | DEFAULT_GENERATED on update CURRENT_TIMESTAMP
+= txt | 5 | NULL | YES | text | 65535 | NULL | NULL | text |  | 
+= e | 6 | a | YES | enum | 1 | NULL | NULL | enum('a','b') |  | 
+= x2 | 7 | NULL | YES | int | NULL | 10 | 0 | int |  | 
 SELECT INDEX_NAME, SEQ_IN_INDEX, COLUMN_NAME, NON_UNIQUE FROM information_schema.STATISTICS WHERE TABLE_SCHEMA = 'tables' AND TABLE_NAME = 'a' ORDER BY 1, 2;
 = INDEX_NAME | SEQ_IN_INDEX | COLUMN_NAME | NON_UNIQUE
 = name_idx | 1 | name | 1
@@ -264,9 +265,9 @@ SELECT SCHEMA_NAME FROM information_schema.SCHEMATA WHERE SCHEMA_NAME = 'tables'
 = SCHEMA_NAME
 = tables
 SELECT COUNT(*) FROM information_schema.VIEWS WHERE TABLE_SCHEMA = DATABASE();
-=! COUNT(*)
-=! 0
-SELECT COUNT(*) FROM information_schema.TRIGGERS;
+= COUNT(*)
+= 0
+SELECT COUNT(*) FROM information_schema.TRIGGERS WHERE TRIGGER_SCHEMA = 'tables';
 = COUNT(*)
 = 0
 SELECT COUNT(*) FROM information_schema.ROUTINES WHERE ROUTINE_SCHEMA = 'tables';
@@ -279,8 +280,8 @@ SELECT COUNT(*) FROM information_schema.PARAMETERS WHERE SPECIFIC_SCHEMA = 'tabl
 = COUNT(*)
 = 0
 SELECT COUNT(*) FROM information_schema.REFERENTIAL_CONSTRAINTS WHERE CONSTRAINT_SCHEMA = 'tables';
-=! COUNT(*)
-=! 0
+= COUNT(*)
+= 0
 SELECT COUNT(*) > 0 FROM information_schema.COLLATIONS;
 = COUNT(*) > 0
 = 1
@@ -311,8 +312,9 @@ SHOW VARIABLES LIKE 'autocommit';
 = Variable_name | Value
 = autocommit | ON
 SHOW SESSION VARIABLES LIKE 'sql_mode';
-=! Variable_name | Value
-=! sql_mode | ONLY_FULL_GROUP_BY,STRICT_TRANS_TABLES,NO_ZERO_IN_DATE,NO_ZERO_DATE,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION
+differs: the client's IGNORE_SPACE flag does not change sql_mode
+= Variable_name | Value
+= sql_mode | ONLY_FULL_GROUP_BY,STRICT_TRANS_TABLES,NO_ZERO_IN_DATE,NO_ZERO_DATE,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION
 SHOW GLOBAL VARIABLES WHERE Variable_name = 'port' AND 0;
 = Variable_name | Value
 SHOW STATUS LIKE 'nothing';
@@ -329,8 +331,10 @@ SHOW TRIGGERS;
 SHOW EVENTS;
 = Db | Name | Definer | Time zone | Type | Execute at | Interval value | Interval field | Starts | Ends | Status | Originator | character_set_client | collation_connection | Database Collation
 SHOW PROCEDURE STATUS WHERE Db = 'tables';
+differs: PolarJ reports itself as 8.0, which has no Language column
 = Db | Name | Type | Definer | Modified | Created | Security_type | Comment | character_set_client | collation_connection | Database Collation
 SHOW FUNCTION STATUS WHERE Db = 'tables';
+differs: PolarJ reports itself as 8.0, which has no Language column
 = Db | Name | Type | Definer | Modified | Created | Security_type | Comment | character_set_client | collation_connection | Database Collation
 SHOW OPEN TABLES WHERE In_use > 5;
 = Database | Table | In_use | Name_locked

@@ -21,9 +21,9 @@ SELECT EXTRACT(YEAR FROM '2024-05-06'), EXTRACT(YEAR_MONTH FROM '2024-05-06'), E
 = EXTRACT(YEAR FROM '2024-05-06') | EXTRACT(YEAR_MONTH FROM '2024-05-06') | EXTRACT(DAY_HOUR FROM '2024-05-06 07:00:00') | EXTRACT(MICROSECOND FROM '10:00:00.25') | EXTRACT(HOUR FROM '10:11:12') | TO_DAYS('2024-01-01') | FROM_DAYS(739251) | TO_SECONDS('2024-01-01') | TIME_TO_SEC('01:00:01') | SEC_TO_TIME(3661) | MAKEDATE(2024, 60) | MAKETIME(12, 15, 30) | PERIOD_ADD(202401, 2) | PERIOD_DIFF(202403, 202401)
 = 2024 | 202405 | 607 | 250000 | 10 | 739251 | 2024-01-01 | 63871286400 | 3601 | 01:01:01 | 2024-02-29 | 12:15:30 | 202403 | 2
 SELECT DATE_FORMAT('2024-05-06 07:08:09', '%Y-%m-%d %H:%i:%s'), DATE_FORMAT('2024-05-06 17:08:09', '%W, %M %D, %y %h:%i %p'), DATE_FORMAT('2024-05-06', '%a %b %c %e %j %u %v %x %%'), DATE_FORMAT('2024-05-06 17:08:09.123456', '%f %k %l %r %T %w'), TIME_FORMAT('25:08:09', '%H %k %i'), STR_TO_DATE('06.05.2024', '%d.%m.%Y'), STR_TO_DATE('2024-05-06 07:08', '%Y-%m-%d %H:%i'), STR_TO_DATE('May 6, 2024', '%M %d, %Y'), STR_TO_DATE('x', '%Y');
-=! DATE_FORMAT('2024-05-06 07:08:09', '%Y-%m-%d %H:%i:%s') | DATE_FORMAT('2024-05-06 17:08:09', '%W, %M %D, %y %h:%i %p') | DATE_FORMAT('2024-05-06', '%a %b %c %e %j %u %v %x %%') | DATE_FORMAT('2024-05-06 17:08:09.123456', '%f %k %l %r %T %w') | TIME_FORMAT('25:08:09', '%H %k %i') | STR_TO_DATE('06.05.2024', '%d.%m.%Y') | STR_TO_DATE('2024-05-06 07:08', '%Y-%m-%d %H:%i') | STR_TO_DATE('May 6, 2024', '%M %d, %Y') | STR_TO_DATE('x', '%Y')
-=! 2024-05-06 07:08:09 | Monday, May 6th, 24 05:08 PM | Mon May 5 6 127 19 19 2024 % | 123456 17 5 05:08:09 PM 17:08:09 1 | 25 25 08 | 2024-05-06 | 2024-05-06 07:08:00 | 2024-05-06 | NULL
-=! warning 1411: Incorrect datetime value: 'x' for function str_to_date
+= DATE_FORMAT('2024-05-06 07:08:09', '%Y-%m-%d %H:%i:%s') | DATE_FORMAT('2024-05-06 17:08:09', '%W, %M %D, %y %h:%i %p') | DATE_FORMAT('2024-05-06', '%a %b %c %e %j %u %v %x %%') | DATE_FORMAT('2024-05-06 17:08:09.123456', '%f %k %l %r %T %w') | TIME_FORMAT('25:08:09', '%H %k %i') | STR_TO_DATE('06.05.2024', '%d.%m.%Y') | STR_TO_DATE('2024-05-06 07:08', '%Y-%m-%d %H:%i') | STR_TO_DATE('May 6, 2024', '%M %d, %Y') | STR_TO_DATE('x', '%Y')
+= 2024-05-06 07:08:09 | Monday, May 6th, 24 05:08 PM | Mon May 5 6 127 19 19 2024 % | 123456 17 5 05:08:09 PM 17:08:09 1 | 25 25 08 | 2024-05-06 | 2024-05-06 07:08:00 | 2024-05-06 | NULL
+= warning 1411: Incorrect datetime value: 'x' for function str_to_date
 SELECT UNIX_TIMESTAMP('2024-01-01 00:00:00'), FROM_UNIXTIME(1704067200), FROM_UNIXTIME(1704067200.5), FROM_UNIXTIME(1704067200, '%Y'), UNIX_TIMESTAMP('2024-01-01 00:00:00.5'), CONVERT_TZ('2024-01-01 12:00:00', '+00:00', '+02:00');
 = UNIX_TIMESTAMP('2024-01-01 00:00:00') | FROM_UNIXTIME(1704067200) | FROM_UNIXTIME(1704067200.5) | FROM_UNIXTIME(1704067200, '%Y') | UNIX_TIMESTAMP('2024-01-01 00:00:00.5') | CONVERT_TZ('2024-01-01 12:00:00', '+00:00', '+02:00')
 = 1704067200 | 2024-01-01 00:00:00 | 2024-01-01 00:00:00.500000 | 2024 | 1704067200.5 | 2024-01-01 14:00:00
@@ -47,8 +47,8 @@ SELECT TIMESTAMPDIFF(MINUTE, s, e), DATE_FORMAT(s, '%H:%i'), TIMESTAMP(s), TIMES
 = TIMESTAMPDIFF(MINUTE, s, e) | DATE_FORMAT(s, '%H:%i') | TIMESTAMP(s) | TIMESTAMP(s, e) | YEAR(s) | DAYNAME(s) | LAST_DAY(s) | DATEDIFF(s, '2024-03-14') | TIMEDIFF(e, s) | UNIX_TIMESTAMP(s)
 = 510 | 09:00 | 2024-03-15 09:00:00 | 2024-03-16 02:30:00 | 2024 | Friday | 2024-03-31 | 1 | 08:30:00 | 1710493200
 SELECT EXTRACT(YEAR_MONTH FROM s) FROM shifts;
-=! EXTRACT(YEAR_MONTH FROM s)
-=! 202403
+= EXTRACT(YEAR_MONTH FROM s)
+= 202403
 SET timestamp = DEFAULT;
 = rows 0
 SELECT TIME_FORMAT(SEC_TO_TIME(100000), '%H:%i'), TIME_FORMAT('-10:00:00', '%k:%i'), TIME_FORMAT('100:10:10', '%H %l %p %T'), HOUR('100:10:10');
@@ -69,7 +69,8 @@ INSERT INTO d (id, da) VALUES (4, '2024-00-10');
 INSERT INTO d (id, da) VALUES (4, 'abc');
 = error 1292 22007: Incorrect date value: 'abc' for column 'da' at row 1
 INSERT INTO d (id, da) VALUES (4, '2024-02-01 10:00:00');
-=! rows 1
+differs: no note that a DATE drops the time
+= rows 1
 INSERT INTO d (id, dt) VALUES (5, '2024-02-01');
 = rows 1
 INSERT INTO d (id, dt) VALUES (6, '2024-02-01T10:11:12');
@@ -142,6 +143,7 @@ SELECT id FROM d WHERE DATE(dt) = '2024-02-01' ORDER BY id;
 = 6
 = 7
 SELECT id FROM d WHERE da = 'abc';
+differs: the message says DATETIME for a DATE too
 = error 1525 HY000: Incorrect DATETIME value: 'abc'
 SELECT id FROM d WHERE y = 2024 OR y = '1970' ORDER BY id;
 = id
@@ -161,6 +163,7 @@ SELECT MIN(da), MAX(da), MIN(t), MAX(dt), COUNT(da), MAX(y) FROM d;
 = MIN(da) | MAX(da) | MIN(t) | MAX(dt) | COUNT(da) | MAX(y)
 = 1000-01-01 | 9999-12-31 | -838:59:59 | 9999-12-31 23:59:59 | 8 | 2155
 SELECT created IS NOT NULL, changed IS NOT NULL FROM d WHERE id = 1;
+differs: MySQL leaves a trailing space in the second label
 = created IS NOT NULL | changed IS NOT NULL
 = 1 | 1
 SET time_zone = '+02:00';
@@ -193,6 +196,7 @@ INSERT INTO autumn SELECT 2, c, u, d FROM autumn;
 ALTER TABLE autumn ADD a TIMESTAMP DEFAULT CURRENT_TIMESTAMP;
 = rows 0
 SELECT id, UNIX_TIMESTAMP(c), UNIX_TIMESTAMP(u), d, UNIX_TIMESTAMP(a) FROM autumn ORDER BY id;
+differs: a copied TIMESTAMP keeps its instant in the repeated hour; MySQL converts it through local time
 = id | UNIX_TIMESTAMP(c) | UNIX_TIMESTAMP(u) | d | UNIX_TIMESTAMP(a)
 = 1 | 1729992600 | 1729992600.000 | 2024-10-27 02:30:00 | 1729992600
 = 2 | 1729992600 | 1729992600.000 | 2024-10-27 02:30:00 | 1729992600
@@ -205,6 +209,7 @@ SET time_zone = 'Nowhere/Land';
 SET sql_mode = '';
 = rows 0
 INSERT INTO d (id, da, dt) VALUES (40, '0000-00-00', '2024-02-30'), (41, 'abc', '2024-13-01 10:00:00');
+differs: an impossible date gives warning 1265, where MySQL has 1264
 = rows 2
 = warning 1265: Data truncated for column 'dt' at row 1
 = warning 1265: Data truncated for column 'da' at row 2
@@ -216,6 +221,7 @@ SELECT id, da, dt FROM d WHERE id >= 40 ORDER BY id;
 SET sql_mode = DEFAULT;
 = rows 0
 SELECT id FROM d WHERE id >= 40 AND da = '0000-00-00' ORDER BY id;
+differs: the message says DATETIME for a DATE too
 = error 1525 HY000: Incorrect DATETIME value: '0000-00-00'
 SELECT id FROM d WHERE id >= 40 AND da IS NULL ORDER BY id;
 = id

@@ -1,5 +1,4 @@
 # Temporary tables: visibility, transactions and DDL.
-# Recorded from MySQL 8.4. An answer marked with =! differs from MySQL's.
 CREATE TABLE item (id INT PRIMARY KEY, name VARCHAR(10));
 = rows 0
 INSERT INTO item VALUES (1,'a'),(2,'b'),(3,'c');
@@ -92,14 +91,16 @@ DROP TEMPORARY TABLE brief;
 UPDATE t SET n = 0;
 = rows 3
 ROLLBACK TO p;
-=! rows 0
+differs: no warning that CREATE and DROP of a temporary table are not rolled back
+= rows 0
 SELECT * FROM t ORDER BY id;
 = id | s | n
 = 105 | a | 8
 = 106 | b | 3
 = 124 | y | 5
 ROLLBACK;
-=! rows 0
+differs: no warning that CREATE and DROP of a temporary table are not rolled back
+= rows 0
 SELECT (SELECT COUNT(*) FROM t) AS t, (SELECT COUNT(*) FROM item) AS i, (SELECT COUNT(*) FROM copy) AS c;
 = t | i | c
 = 5 | 3 | 0
@@ -134,9 +135,10 @@ SELECT * FROM heap;
 
 # DDL
 ALTER TABLE heap ADD c INT DEFAULT 3, ADD PRIMARY KEY (a), RENAME TO pile;
-=! rows 2
+= rows 2
 CREATE INDEX by_b ON pile (b);
-=! rows 0
+differs: the count of affected rows depends on whether the table is copied
+= rows 0
 SELECT * FROM pile WHERE b > 1;
 = a | b | c
 = 2 | 4 | 3
@@ -179,7 +181,7 @@ CREATE TEMPORARY TABLE v SELECT n + 1 AS n FROM v;
 INSERT INTO v VALUES (3);
 = rows 1
 ALTER TABLE v COMMENT 'hides the view';
-=! rows 2
+= rows 2
 SELECT * FROM v;
 = n
 = 2

@@ -2,8 +2,8 @@
 CREATE TABLE t (id INT PRIMARY KEY, a VARCHAR(10) COMMENT 'first', KEY a_idx (a));
 = rows 0
 SELECT @@version_comment IS NOT NULL, @@lower_case_table_names, @@max_allowed_packet > 1000, @@session.auto_increment_increment, @@transaction_isolation, @@sql_safe_updates;
-=! @@version_comment IS NOT NULL | @@lower_case_table_names | @@max_allowed_packet > 1000 | @@session.auto_increment_increment | @@transaction_isolation | @@sql_safe_updates
-=! 1 | 0 | 1 | 1 | REPEATABLE-READ | 0
+= @@version_comment IS NOT NULL | @@lower_case_table_names | @@max_allowed_packet > 1000 | @@session.auto_increment_increment | @@transaction_isolation | @@sql_safe_updates
+= 1 | 0 | 1 | 1 | REPEATABLE-READ | 0
 SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ;
 = rows 0
 SET NAMES 'utf8mb4' COLLATE utf8mb4_unicode_ci;
@@ -34,69 +34,76 @@ SHOW SESSION VARIABLES LIKE 'lower_case_table_names';
 = Variable_name | Value
 = lower_case_table_names | 0
 SHOW VARIABLES WHERE Variable_name IN ('character_set_client', 'autocommit') OR Variable_name LIKE 'tx%isolation';
-=! Variable_name | Value
-=! autocommit | ON
-=! character_set_client | utf8mb4
+= Variable_name | Value
+= autocommit | ON
+= character_set_client | utf8mb4
 SHOW SESSION STATUS LIKE 'Ssl_cipher';
 = Variable_name | Value
 = Ssl_cipher | 
 SHOW GLOBAL STATUS LIKE 'Uptime%nothing';
 = Variable_name | Value
 SHOW CHARACTER SET LIKE 'utf8mb4' ;
-=! Charset | Description | Default collation | Maxlen
-=! utf8mb4 | UTF-8 Unicode | utf8mb4_0900_ai_ci | 4
+= Charset | Description | Default collation | Maxlen
+= utf8mb4 | UTF-8 Unicode | utf8mb4_0900_ai_ci | 4
 SHOW COLLATION WHERE Charset = 'utf8mb4' AND Collation = 'utf8mb4_bin' AND 0;
-=! Collation | Charset | Id | Default | Compiled | Sortlen | Pad_attribute
+= Collation | Charset | Id | Default | Compiled | Sortlen | Pad_attribute
 SHOW GRANTS;
-=! Grants for root@localhost
-=! GRANT ALL PRIVILEGES ON *.* TO `root`@`%` WITH GRANT OPTION
+differs: all privileges are shown as ALL PRIVILEGES, and root may connect from any host
+= Grants for root@localhost
+= GRANT ALL PRIVILEGES ON *.* TO `root`@`%` WITH GRANT OPTION
 SHOW MASTER STATUS;
-=! File | Position | Binlog_Do_DB
+differs: the statement of MySQL 8.0, which 8.4 has removed, is accepted
+= File | Position | Binlog_Do_DB
 SHOW BINARY LOGS;
 = error 1381 HY000: You are not using binary logging
 SHOW SLAVE STATUS;
-=! Slave_IO_State | Master_Host | Master_User | Master_Port | Connect_Retry | Master_Log_File | Read_Master_Log_Pos | Relay_Log_File | Relay_Log_Pos | Relay_Master_Log_File | Slave_IO_Running | Slave_SQL_Running | Replicate_Do_DB | Replicate_Ignore_DB | Replicate_Do_Table | Replicate_Ignore_Table | Replicate_Wild_Do_Table | Replicate_Wild_Ignore_Table | Last_Errno | Last_Error | Skip_Counter | Exec_Master_Log_Pos | Relay_Log_Space | Until_Condition | Until_Log_File | Until_Log_Pos | Master_SSL_Allowed | Master_SSL_CA_File | Master_SSL_CA_Path | Master_SSL_Cert | Master_SSL_Cipher | Master_SSL_Key | Seconds_Behind_Master | Master_SSL_Verify_Server_Cert | Last_IO_Errno | Last_IO_Error | Last_SQL_Errno | Last_SQL_Error | Replicate_Ignore_Server_Ids | Master_Server_Id | Master_UUID | Master_Info_File | SQL_Delay | SQL_Remaining_Delay | Slave_SQL_Running_State | Master_Retry_Count | Master_Bind | Last_IO_Error_Timestamp | Last_SQL_Error_Timestamp | Master_SSL_Crl | Master_SSL_Crlpath | Retrieved_Gtid_Set | Executed_Gtid_Set | Auto_Position | Replicate_Rewrite_DB | Channel_Name | Master_TLS_Version | Master_public_key_path | Get_Master_public_key | Network_Namespace
+differs: the statement of MySQL 8.0, which 8.4 has removed, is accepted
+= Slave_IO_State | Master_Host | Master_User | Master_Port | Connect_Retry | Master_Log_File | Read_Master_Log_Pos | Relay_Log_File | Relay_Log_Pos | Relay_Master_Log_File | Slave_IO_Running | Slave_SQL_Running | Replicate_Do_DB | Replicate_Ignore_DB | Replicate_Do_Table | Replicate_Ignore_Table | Replicate_Wild_Do_Table | Replicate_Wild_Ignore_Table | Last_Errno | Last_Error | Skip_Counter | Exec_Master_Log_Pos | Relay_Log_Space | Until_Condition | Until_Log_File | Until_Log_Pos | Master_SSL_Allowed | Master_SSL_CA_File | Master_SSL_CA_Path | Master_SSL_Cert | Master_SSL_Cipher | Master_SSL_Key | Seconds_Behind_Master | Master_SSL_Verify_Server_Cert | Last_IO_Errno | Last_IO_Error | Last_SQL_Errno | Last_SQL_Error | Replicate_Ignore_Server_Ids | Master_Server_Id | Master_UUID | Master_Info_File | SQL_Delay | SQL_Remaining_Delay | Slave_SQL_Running_State | Master_Retry_Count | Master_Bind | Last_IO_Error_Timestamp | Last_SQL_Error_Timestamp | Master_SSL_Crl | Master_SSL_Crlpath | Retrieved_Gtid_Set | Executed_Gtid_Set | Auto_Position | Replicate_Rewrite_DB | Channel_Name | Master_TLS_Version | Master_public_key_path | Get_Master_public_key | Network_Namespace
 SHOW TABLE STATUS LIKE 't';
-=! Name | Engine | Version | Row_format | Rows | Avg_row_length | Data_length | Max_data_length | Index_length | Data_free | Auto_increment | Create_time | Update_time | Check_time | Collation | Checksum | Create_options | Comment
-=! t | InnoDB | 10 | Dynamic | 0 | 0 | 16384 | 0 | 16384 | 0 | NULL | NULL | NULL | NULL | utf8mb4_0900_ai_ci | NULL |  | 
+differs: the creation time of a table is not kept
+= Name | Engine | Version | Row_format | Rows | Avg_row_length | Data_length | Max_data_length | Index_length | Data_free | Auto_increment | Create_time | Update_time | Check_time | Collation | Checksum | Create_options | Comment
+= t | InnoDB | 10 | Dynamic | 0 | 0 | 16384 | 0 | 16384 | 0 | NULL | NULL | NULL | NULL | utf8mb4_0900_ai_ci | NULL |  | 
 SHOW FULL TABLES FROM tools WHERE Table_type != 'VIEW';
 = Tables_in_tools | Table_type
 = t | BASE TABLE
 SHOW FULL COLUMNS FROM t;
-=! Field | Type | Collation | Null | Key | Default | Extra | Privileges | Comment
-=! id | int | NULL | NO | PRI | NULL |  | select,insert,update,references | 
-=! a | varchar(10) | utf8mb4_0900_ai_ci | YES | MUL | NULL |  | select,insert,update,references | first
+= Field | Type | Collation | Null | Key | Default | Extra | Privileges | Comment
+= id | int | NULL | NO | PRI | NULL |  | select,insert,update,references | 
+= a | varchar(10) | utf8mb4_0900_ai_ci | YES | MUL | NULL |  | select,insert,update,references | first
 SHOW INDEXES FROM tools.t;
-=! Table | Non_unique | Key_name | Seq_in_index | Column_name | Collation | Cardinality | Sub_part | Packed | Null | Index_type | Comment | Index_comment | Visible | Expression
-=! t | 0 | PRIMARY | 1 | id | A | 0 | NULL | NULL |  | BTREE |  |  | YES | NULL
-=! t | 1 | a_idx | 1 | a | A | 0 | NULL | NULL | YES | BTREE |  |  | YES | NULL
+= Table | Non_unique | Key_name | Seq_in_index | Column_name | Collation | Cardinality | Sub_part | Packed | Null | Index_type | Comment | Index_comment | Visible | Expression
+= t | 0 | PRIMARY | 1 | id | A | 0 | NULL | NULL |  | BTREE |  |  | YES | NULL
+= t | 1 | a_idx | 1 | a | A | 0 | NULL | NULL | YES | BTREE |  |  | YES | NULL
 SHOW CREATE TABLE t;
-=! Table | Create Table
-=! t | CREATE TABLE `t` (\n  `id` int NOT NULL,\n  `a` varchar(10) DEFAULT NULL COMMENT 'first',\n  PRIMARY KEY (`id`),\n  KEY `a_idx` (`a`)\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci
+= Table | Create Table
+= t | CREATE TABLE `t` (\n  `id` int NOT NULL,\n  `a` varchar(10) DEFAULT NULL COMMENT 'first',\n  PRIMARY KEY (`id`),\n  KEY `a_idx` (`a`)\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci
 SHOW KEYS FROM t IN tools;
-=! Table | Non_unique | Key_name | Seq_in_index | Column_name | Collation | Cardinality | Sub_part | Packed | Null | Index_type | Comment | Index_comment | Visible | Expression
-=! t | 0 | PRIMARY | 1 | id | A | 0 | NULL | NULL |  | BTREE |  |  | YES | NULL
-=! t | 1 | a_idx | 1 | a | A | 0 | NULL | NULL | YES | BTREE |  |  | YES | NULL
+= Table | Non_unique | Key_name | Seq_in_index | Column_name | Collation | Cardinality | Sub_part | Packed | Null | Index_type | Comment | Index_comment | Visible | Expression
+= t | 0 | PRIMARY | 1 | id | A | 0 | NULL | NULL |  | BTREE |  |  | YES | NULL
+= t | 1 | a_idx | 1 | a | A | 0 | NULL | NULL | YES | BTREE |  |  | YES | NULL
 EXPLAIN SELECT * FROM t WHERE id = 1;
-=! id | select_type | table | partitions | type | possible_keys | key | key_len | ref | rows | filtered | Extra
-=! 1 | SIMPLE | t | NULL | const | PRIMARY | PRIMARY | NULL | NULL | 1 | 100 | NULL
+differs: EXPLAIN shows PolarJ's own plan
+= id | select_type | table | partitions | type | possible_keys | key | key_len | ref | rows | filtered | Extra
+= 1 | SIMPLE | t | NULL | const | PRIMARY | PRIMARY | NULL | NULL | 1 | 100 | NULL
 EXPLAIN FORMAT=TREE SELECT * FROM t WHERE a = 'x';
-=! EXPLAIN
-=! -> Index lookup on t using a_idx  (rows=1)\n
+differs: EXPLAIN shows PolarJ's own plan
+= EXPLAIN
+= -> Index lookup on t using a_idx  (rows=1)\n
 SELECT COUNT(*) AS support_ndb FROM information_schema.ENGINES WHERE (engine = 'ndbcluster' OR engine = 'ndb') AND (support = 'YES' OR support = 'DEFAULT' OR support = 'ENABLED');
 = support_ndb
 = 0
 SELECT * FROM information_schema.TABLES t WHERE t.TABLE_SCHEMA = 'information_schema' AND t.TABLE_NAME = 'NOTHING';
-=! TABLE_CATALOG | TABLE_SCHEMA | TABLE_NAME | TABLE_TYPE | ENGINE | VERSION | ROW_FORMAT | TABLE_ROWS | AVG_ROW_LENGTH | DATA_LENGTH | MAX_DATA_LENGTH | INDEX_LENGTH | DATA_FREE | AUTO_INCREMENT | CREATE_TIME | UPDATE_TIME | CHECK_TIME | TABLE_COLLATION | CHECKSUM | CREATE_OPTIONS | TABLE_COMMENT
+= TABLE_CATALOG | TABLE_SCHEMA | TABLE_NAME | TABLE_TYPE | ENGINE | VERSION | ROW_FORMAT | TABLE_ROWS | AVG_ROW_LENGTH | DATA_LENGTH | MAX_DATA_LENGTH | INDEX_LENGTH | DATA_FREE | AUTO_INCREMENT | CREATE_TIME | UPDATE_TIME | CHECK_TIME | TABLE_COLLATION | CHECKSUM | CREATE_OPTIONS | TABLE_COMMENT
 SELECT cc.CONSTRAINT_NAME, cc.CHECK_CLAUSE FROM information_schema.CHECK_CONSTRAINTS cc WHERE CONSTRAINT_SCHEMA = 'tools';
 = CONSTRAINT_NAME | CHECK_CLAUSE
 SELECT DEFAULT_CHARACTER_SET_NAME, DEFAULT_COLLATION_NAME IS NOT NULL FROM information_schema.SCHEMATA WHERE SCHEMA_NAME = 'tools';
 = DEFAULT_CHARACTER_SET_NAME | DEFAULT_COLLATION_NAME IS NOT NULL
 = utf8mb4 | 1
 SELECT table_name, column_name, column_comment, generation_expression FROM information_schema.columns WHERE table_schema = 'tools' ORDER BY ordinal_position;
-=! table_name | column_name | column_comment | generation_expression
-=! t | id |  | 
-=! t | a | first | 
+differs: a column of information_schema is labeled as written, not in upper case
+= table_name | column_name | column_comment | generation_expression
+= t | id |  | 
+= t | a | first | 
 SELECT TABLE_SCHEMA AS TABLE_CAT, NULL AS TABLE_SCHEM, TABLE_NAME, CASE WHEN TABLE_TYPE='BASE TABLE' THEN 'TABLE' ELSE TABLE_TYPE END AS TABLE_TYPE FROM INFORMATION_SCHEMA.TABLES WHERE TABLE_SCHEMA = 'tools';
 = TABLE_CAT | TABLE_SCHEM | TABLE_NAME | TABLE_TYPE
 = tools | NULL | t | TABLE
@@ -107,7 +114,7 @@ SELECT SUM(data_length + index_length) >= 0, COUNT(*) FROM information_schema.ta
 = SUM(data_length + index_length) >= 0 | COUNT(*)
 = 1 | 1
 SELECT user, host FROM mysql.user WHERE 0;
-=! user | host
+= user | host
 SELECT USER() LIKE 'root@%', CURRENT_USER IS NOT NULL, SESSION_USER() IS NOT NULL;
 = USER() LIKE 'root@%' | CURRENT_USER IS NOT NULL | SESSION_USER() IS NOT NULL
 = 1 | 1 | 1
@@ -124,7 +131,8 @@ SELECT BENCHMARK(10, 1 + 1), SLEEP(0);
 = BENCHMARK(10, 1 + 1) | SLEEP(0)
 = 0 | 0
 HELP 'select';
-=! error 1235 42000: This version of PolarJ doesn't yet support 'HELP'
+differs: HELP is not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'HELP'
 SELECT /*+ MAX_EXECUTION_TIME(1000) */ 1;
 = 1
 = 1

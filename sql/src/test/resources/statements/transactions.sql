@@ -16,7 +16,7 @@ SET innodb_lock_wait_timeout = 1;
 UPDATE t SET v = 12 WHERE id = 1;
 = error 1205 HY000: Lock wait timeout exceeded; try restarting transaction
 SELECT v FROM t WHERE id = 1 FOR UPDATE NOWAIT;
-=! error 3572 HY000: Statement aborted because lock(s) could not be acquired immediately and NOWAIT is set.
+= error 3572 HY000: Statement aborted because lock(s) could not be acquired immediately and NOWAIT is set.
 SELECT id FROM t ORDER BY id FOR UPDATE SKIP LOCKED;
 = id
 = 2
@@ -129,7 +129,7 @@ SELECT COUNT(*) FROM t;
 START TRANSACTION READ ONLY;
 = rows 0
 INSERT INTO t VALUES (8, 80);
-=! error 1792 25006: Cannot execute statement in a READ ONLY transaction.
+= error 1792 25006: Cannot execute statement in a READ ONLY transaction.
 COMMIT;
 = rows 0
 START TRANSACTION WITH CONSISTENT SNAPSHOT;
@@ -199,7 +199,7 @@ SET TRANSACTION READ ONLY;
 BEGIN;
 = rows 0
 UPDATE t SET v = v + 1 WHERE id = 1;
-=! error 1792 25006: Cannot execute statement in a READ ONLY transaction.
+= error 1792 25006: Cannot execute statement in a READ ONLY transaction.
 COMMIT;
 = rows 0
 UPDATE t SET v = v + 1 WHERE id = 1;

@@ -1,4 +1,4 @@
-# Triggers. The answers are MySQL 8.4's.
+# Triggers.
 
 CREATE TABLE t (id INT AUTO_INCREMENT PRIMARY KEY, n INT NOT NULL);
 = rows 0

@@ -1,44 +1,62 @@
 # Partitions, events and spatial analysis are refused by name.
-# The answers marked =! differ from those of MySQL 8.4 on purpose.
 CREATE TABLE t (id INT PRIMARY KEY);
 = rows 0
 CREATE TABLE p (id INT) PARTITION BY HASH (id) PARTITIONS 2;
-=! error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
+differs: partitions are not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
 CREATE TABLE q (id INT) ENGINE = InnoDB /*!50100 PARTITION BY RANGE (id) (PARTITION a VALUES LESS THAN (5)) */;
-=! error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
+differs: partitions are not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
 ALTER TABLE t PARTITION BY KEY ();
-=! error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
+differs: partitions are not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
 ALTER TABLE t ADD PARTITION PARTITIONS 1;
-=! error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
+differs: partitions are not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
 ALTER TABLE t TRUNCATE PARTITION p0;
-=! error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
+differs: partitions are not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
 ALTER TABLE t REORGANIZE PARTITION p0 INTO (PARTITION p0);
-=! error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
+differs: partitions are not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
 SELECT * FROM t PARTITION (p0);
-=! error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
+differs: partitions are not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
 INSERT INTO t PARTITION (p0) VALUES (1);
-=! error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
+differs: partitions are not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
 DELETE FROM t PARTITION (p0);
-=! error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
+differs: partitions are not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
 ALTER TABLE t REMOVE PARTITIONING;
-=! error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
+differs: partitions are not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
 CREATE EVENT e ON SCHEDULE EVERY 1 DAY DISABLE DO DELETE FROM t;
-=! error 1235 42000: This version of PolarJ doesn't yet support 'CREATE EVENT'
+differs: events are not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'CREATE EVENT'
 CREATE DEFINER = CURRENT_USER EVENT f ON SCHEDULE EVERY 1 DAY DISABLE DO BEGIN DELETE FROM t; END;
-=! error 1235 42000: This version of PolarJ doesn't yet support 'CREATE EVENT'
+differs: events are not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'CREATE EVENT'
 ALTER EVENT e DISABLE;
-=! error 1235 42000: This version of PolarJ doesn't yet support 'ALTER EVENT'
+differs: events are not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'ALTER EVENT'
 SHOW CREATE EVENT e;
-=! error 1235 42000: This version of PolarJ doesn't yet support 'SHOW CREATE EVENT'
+differs: events are not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'SHOW CREATE EVENT'
 DROP EVENT e;
-=! error 1235 42000: This version of PolarJ doesn't yet support 'DROP EVENT'
+differs: events are not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'DROP EVENT'
 DROP EVENT f;
-=! error 1235 42000: This version of PolarJ doesn't yet support 'DROP EVENT'
+differs: events are not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'DROP EVENT'
 SHOW EVENTS;
 = Db | Name | Definer | Time zone | Type | Execute at | Interval value | Interval field | Starts | Ends | Status | Originator | character_set_client | collation_connection | Database Collation
 SELECT ST_Distance(POINT(0, 0), POINT(3, 4));
-=! error 1235 42000: This version of PolarJ doesn't yet support 'spatial analysis: ST_DISTANCE'
+differs: spatial analysis is not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'spatial analysis: ST_DISTANCE'
 SELECT * FROM t WHERE MBRContains(POINT(0, 0), POINT(id, 0));
-=! error 1235 42000: This version of PolarJ doesn't yet support 'spatial analysis: MBRCONTAINS'
+differs: spatial analysis is not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'spatial analysis: MBRCONTAINS'
 SELECT ST_AsText(ST_GeomFromText('POINT(1 2)', 4269));
-=! error 1235 42000: This version of PolarJ doesn't yet support 'coordinates in SRID 4269'
+differs: this spatial reference system is not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'coordinates in SRID 4269'

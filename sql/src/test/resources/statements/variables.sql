@@ -101,6 +101,7 @@ SELECT n / 0 FROM t;
 = NULL
 = warning 1365: Division by 0
 SHOW COUNT(*) WARNINGS;
+differs: SHOW COUNT(*) WARNINGS keeps the warnings, where MySQL clears them
 = @@session.warning_count
 = 3
 = warning 1365: Division by 0
@@ -121,5 +122,6 @@ SET sql_mode = 'NO_ENGINE_SUBSTITUTION';
 CREATE TABLE e (n INT) ENGINE = absent;
 = error 1286 42000: Unknown storage engine 'absent'
 CREATE TABLE of_a_fork (n INT) ENGINE = XENGINE;
-=! rows 0
-=! warning 1266: Using storage engine InnoDB for table 'of_a_fork'
+differs: the engines of MySQL's forks are accepted with a warning
+= rows 0
+= warning 1266: Using storage engine InnoDB for table 'of_a_fork'

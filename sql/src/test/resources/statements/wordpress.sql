@@ -121,11 +121,11 @@ SELECT option_name FROM wp_options ORDER BY option_id;
 UPDATE `wp_options` SET `option_value` = 'New name' WHERE `option_name` = 'blogname';
 = rows 1
 SHOW FULL COLUMNS FROM `wp_postmeta`;
-=! Field | Type | Collation | Null | Key | Default | Extra | Privileges | Comment
-=! meta_id | bigint unsigned | NULL | NO | PRI | NULL | auto_increment | select,insert,update,references | 
-=! post_id | bigint unsigned | NULL | NO | MUL | 0 |  | select,insert,update,references | 
-=! meta_key | varchar(255) | utf8mb4_unicode_520_ci | YES | MUL | NULL |  | select,insert,update,references | 
-=! meta_value | longtext | utf8mb4_unicode_520_ci | YES |  | NULL |  | select,insert,update,references | 
+= Field | Type | Collation | Null | Key | Default | Extra | Privileges | Comment
+= meta_id | bigint unsigned | NULL | NO | PRI | NULL | auto_increment | select,insert,update,references | 
+= post_id | bigint unsigned | NULL | NO | MUL | 0 |  | select,insert,update,references | 
+= meta_key | varchar(255) | utf8mb4_unicode_520_ci | YES | MUL | NULL |  | select,insert,update,references | 
+= meta_value | longtext | utf8mb4_unicode_520_ci | YES |  | NULL |  | select,insert,update,references | 
 ALTER TABLE wp_posts ADD COLUMN guid varchar(255) NOT NULL default '' AFTER post_parent;
 = rows 0
 SELECT ID, guid, post_date FROM wp_posts ORDER BY ID;

@@ -1,4 +1,5 @@
 package io.polarj.sql.ast;
+
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
 import java.util.ArrayList;
@@ -9,7 +10,6 @@ import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlSelect;
-
 
 /**
  * Collects the tables of one stored program while it is parsed, and marks each reference with the

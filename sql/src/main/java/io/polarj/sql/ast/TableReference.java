@@ -1,12 +1,12 @@
 package io.polarj.sql.ast;
 
+import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import io.polarj.engine.api.LockMode;
 
 /**
  * A table name in FROM, with its index hints and the locking clause that applies to it. The

@@ -219,15 +219,9 @@ final class DmlBinder {
     return route.readColumn(written.names.getLast(), bind.session.privileges());
   }
 
-  /** Of a new row's columns: an ENUM that has none and may not be NULL gets its first member. */
+  /** Of a new row's columns. The list has null for a column without a default. */
   private List<RexNode> defaults(TableDef def) {
-    List<RexNode> defaults = new ArrayList<>(def.columns().size());
-    for (ColumnDef column : def.columns()) {
-      RexNode value = defaultOf(def, column);
-      boolean first = value == null && column.type().kind() == TypeKind.ENUM;
-      defaults.add(first ? bind.rex.constant(column.type().members().get(0)) : value);
-    }
-    return defaults;
+    return def.columns().stream().map(column -> defaultOf(def, column)).toList();
   }
 
   /** Of the columns that are set to DEFAULT. */
@@ -247,9 +241,10 @@ final class DmlBinder {
       return TableExpressions.bind(column.defaultSql(), table, bind.session);
     }
     if (column.defaultSql() == null) {
-      // MySQL requires no value for an ENUM.
-      boolean dropped = table.hasDroppedDefault(column) && column.type().kind() != TypeKind.ENUM;
-      return column.nullable() && !dropped ? bind.rex.constant(null) : null;
+      if (column.type().kind() == TypeKind.ENUM) { // MySQL requires no value for an ENUM
+        return bind.rex.constant(column.nullable() ? null : column.type().members().getFirst());
+      }
+      return column.nullable() && !table.hasDroppedDefault(column) ? bind.rex.constant(null) : null;
     }
     SqlNode written =
         MySqlParser.parseExpression(TimestampDefaults.withOffset(column).defaultSql());

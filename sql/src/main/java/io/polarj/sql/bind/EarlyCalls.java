@@ -1,4 +1,5 @@
 package io.polarj.sql.bind;
+
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.sql.rel.Materialized;
@@ -8,20 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.calcite.plan.RelOptUtil.InputFinder;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.util.ImmutableBitSet;
-import java.util.stream.IntStream;
-import org.apache.calcite.plan.RelOptUtil.InputFinder;
-import org.apache.calcite.rel.core.Aggregate;
-import org.apache.calcite.rel.core.AggregateCall;
-import org.apache.calcite.rex.RexCall;
-
 
 /**
  * Marks where one SELECT calls the stored functions of its select list early, because MySQL fills a
@@ -94,7 +94,9 @@ final class EarlyCalls {
 
   /** The rows of window functions are complete before ORDER BY sorts them. */
   RelNode beforeSorting(RelNode projected) {
-    return !order.isEmpty() && StoredCalls.inAny(items) && Expressions.hasWindow(select.getSelectList())
+    return !order.isEmpty()
+            && StoredCalls.inAny(items)
+            && Expressions.hasWindow(select.getSelectList())
         ? new Materialized(projected, ImmutableBitSet.of())
         : projected;
   }
@@ -135,6 +137,9 @@ final class EarlyCalls {
   }
 
   private static Set<Integer> prefix(IndexDef index, int length) {
-    return index.columns().stream().limit(length).map(IndexColumn::column).collect(Collectors.toSet());
+    return index.columns().stream()
+        .limit(length)
+        .map(IndexColumn::column)
+        .collect(Collectors.toSet());
   }
 }

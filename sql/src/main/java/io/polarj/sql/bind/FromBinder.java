@@ -7,6 +7,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.LateralAlias;
 import io.polarj.sql.rel.JsonTableRel;
 import io.polarj.sql.rel.LateralJoin;
+import io.polarj.sql.rel.Materialized;
 import io.polarj.sql.rel.RecursiveUnion;
 import io.polarj.sql.rel.SharedRows;
 import io.polarj.sql.result.ResultColumn;
@@ -37,7 +38,6 @@ import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlWithItem;
-import io.polarj.sql.rel.Materialized;
 
 /** Binds FROM. */
 final class FromBinder {
@@ -126,7 +126,9 @@ final class FromBinder {
       return computed(bind.workingTables.get(common), alias);
     }
     if (common.query instanceof RecursiveQuery query) {
-      return computed(Materialized.ifItCallsFunctions(recursion(query, bind.validator.declaredType(item))), alias);
+      return computed(
+          Materialized.ifItCallsFunctions(recursion(query, bind.validator.declaredType(item))),
+          alias);
     }
     return derived(common.query, alias, common.columnList == null ? List.of() : common.columnList);
   }

@@ -101,7 +101,8 @@ final class SelectBinder {
       return new QueryResult(sortThenProject(rel, order, ordering), fields);
     }
     rel = early.beforeSorting(project(rel));
-    if (select.isDistinct() && (grouping != null || firstUnselectedKey > 0 || !early.distinctIsRedundant())) {
+    if (select.isDistinct()
+        && (grouping != null || firstUnselectedKey > 0 || !early.distinctIsRedundant())) {
       rel = distinct(rel);
     }
     return new QueryResult(queries.sort(rel, order, ordering.limit(), ordering.offset()), fields);

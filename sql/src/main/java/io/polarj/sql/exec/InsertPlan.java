@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 /**
  * INSERT and REPLACE. Either {@code rows} (an expression per target column, null for DEFAULT) or
  * {@code source} (with the types of its fields) is given; with {@code collect} all rows are
- * computed before the first is stored, as they must be if they come from the table that is filled. With
- * {@code readsNewRow}, the expressions refer to columns of their own row.
+ * computed before the first is stored, as they must be if they come from the table that is filled.
+ * With {@code readsNewRow}, the expressions refer to columns of their own row.
  */
 record InsertPlan(
     Basis basis,

@@ -28,11 +28,16 @@ record JoinChangePlan(
     implements StatementPlan {
   /**
    * A table to change: {@code key} are the places of its row key in the joined row, {@code change}
-   * is null when its rows are deleted. {@code viewChecks} apply to the updated joined row. With {@code rowByRow}, the new values of a row are computed just before it is written.
+   * is null when its rows are deleted. {@code viewChecks} apply to the updated joined row. With
+   * {@code rowByRow}, the new values of a row are computed just before it is written.
    */
-  record Target(WriteTarget rows, int[] key, RowChange change, RowChecks viewChecks, boolean rowByRow) {}
+  record Target(
+      WriteTarget rows, int[] key, RowChange change, RowChecks viewChecks, boolean rowByRow) {}
 
-  /** The row keys of a target, and for each a value per assignment, or null if IGNORE skips it. A row-by-row target keeps the joined row instead. */
+  /**
+   * The row keys of a target, and for each a value per assignment, or null if IGNORE skips it. A
+   * row-by-row target keeps the joined row instead.
+   */
   private record Found(KeyTable keys, SpillList<Object[]> values) {}
 
   @Override
@@ -104,7 +109,10 @@ record JoinChangePlan(
           Target target = targets.get(i);
           if (row[target.key()[0]] != null && found.get(i).keys().add(key(target, row))) {
             matched++;
-found.get(i).values().add(target.rowByRow() ? row : values(target, row, execution, matched));
+            found
+                .get(i)
+                .values()
+                .add(target.rowByRow() ? row : values(target, row, execution, matched));
           }
         }
       }

@@ -4,13 +4,13 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.Limits;
 import io.polarj.sql.operator.PlanNode;
+import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.variable.Variables;
 import java.util.List;
-import io.polarj.sql.operator.ProjectNode;
 
 /**
  * A query. {@code limited}: it has a LIMIT, and so none from sql_select_limit. {@code counted} (may
@@ -60,7 +60,9 @@ record QueryPlan(
 
   private static long all(Object[] first, RowSource rows, long most, ResultSink sink) {
     long count = 0;
-    for (Object[] row = first; row != null && count < most; row = count < most ? rows.next() : null) {
+    for (Object[] row = first;
+        row != null && count < most;
+        row = count < most ? rows.next() : null) {
       sink.row(row);
       count++;
     }

@@ -35,6 +35,7 @@ import io.polarj.sql.plan.PlanContext;
 import io.polarj.sql.plan.QueryPlanner;
 import io.polarj.sql.plan.ScanLocking;
 import io.polarj.sql.program.VariableTarget;
+import io.polarj.sql.rel.StoredCalls;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.PolarTable;
@@ -45,16 +46,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.SetOp;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
-import io.polarj.sql.rel.StoredCalls;
-import java.util.stream.IntStream;
-import org.apache.calcite.rel.core.SetOp;
 
 /** Makes plans of bound statements. Any thread. */
 final class StatementPlanner {
@@ -239,7 +239,8 @@ final class StatementPlanner {
   /** MySQL computes all rows first if they come from the target table or from a set operation. */
   private static boolean isBuffered(BoundInsert insert) {
     RelNode query = insert.source();
-    while (query instanceof Sort || (query instanceof Project list && !StoredCalls.inAny(list.getProjects()))) {
+    while (query instanceof Sort
+        || (query instanceof Project list && !StoredCalls.inAny(list.getProjects()))) {
       query = query.getInput(0);
     }
     return (query instanceof SetOp && StoredCalls.in(query))
@@ -364,7 +365,10 @@ final class StatementPlanner {
     PlanNode source = QueryPlanner.changes(context, update.source());
     List<RexNode> values = update.assignments().stream().map(BoundAssignment::value).toList();
     boolean readsItself = TableScans.of(update.table(), update.source(), values) > 1;
-    int movedAhead = def.temporary() || StoredCalls.in(update.source()) ? Integer.MAX_VALUE : MOVED_ROWS_READ_AHEAD;
+    int movedAhead =
+        def.temporary() || StoredCalls.in(update.source())
+            ? Integer.MAX_VALUE
+            : MOVED_ROWS_READ_AHEAD;
     return new UpdatePlan(
         basis(update, context, catalogVersion),
         target,

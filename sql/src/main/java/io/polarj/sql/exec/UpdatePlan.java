@@ -15,7 +15,10 @@ import java.util.List;
 
 /**
  * UPDATE of one table. {@code source} gives the rows under exclusive locks, with the stored row in
- * the last place. The first {@code readAhead} rows are read before any is stored. The new values of a row are computed just before it is stored, so that functions see the earlier changes. If a subquery in SET reads the table itself, {@code computesAhead} computes them while the rows are read.
+ * the last place. The first {@code readAhead} rows are read before any is stored. The new values of
+ * a row are computed just before it is stored, so that functions see the earlier changes. If a
+ * subquery in SET reads the table itself, {@code computesAhead} computes them while the rows are
+ * read.
  */
 record UpdatePlan(
     Basis basis,
@@ -62,7 +65,8 @@ record UpdatePlan(
       for (int i = 0; i < pending.size(); i++) {
         execution.tick();
         Object[] kept = pending.get(i);
-        changed += store(computesAhead ? kept : computed(kept, i + 1, execution), writer, execution);
+        changed +=
+            store(computesAhead ? kept : computed(kept, i + 1, execution), writer, execution);
       }
       for (; row != null; row = rows.next()) {
         changed += store(computed(row, ++matched, execution), writer, execution);
@@ -92,7 +96,11 @@ record UpdatePlan(
   private int store(Object[] computed, TableWriter writer, Execution execution) {
     return computed.length > 0
             && change.write(
-                writer, (Row) computed[0], (Object[]) computed[1], execution.session(), target.ignore())
+                writer,
+                (Row) computed[0],
+                (Object[]) computed[1],
+                execution.session(),
+                target.ignore())
         ? 1
         : 0;
   }

@@ -19,10 +19,10 @@ final class ProgramCalls {
   }
 
   private static Expr call(ProgramOperator.FunctionCall call, List<Expr> arguments) {
-return (row, context) -> {
-            Object[] values = new Object[arguments.size()];
-            Arrays.setAll(values, i -> arguments.get(i).eval(row, context));
-            return context.session().programs().call(call, values);
-          };
+    return (row, context) -> {
+      Object[] values = new Object[arguments.size()];
+      Arrays.setAll(values, i -> arguments.get(i).eval(row, context));
+      return context.session().programs().call(call, values);
+    };
   }
 }

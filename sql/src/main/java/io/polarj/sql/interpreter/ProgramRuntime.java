@@ -280,7 +280,10 @@ public final class ProgramRuntime implements StoredPrograms {
   /** Returns the value as {@link StoreConversion} takes it. */
   Object evaluate(Expression expression, Object... parameters) {
     RowCollector result = new RowCollector();
-    session.transactions().withLockingReads(() -> engine.execute(session, expression.sql(), expression.query(), parameters, result));
+    session
+        .transactions()
+        .withLockingReads(() ->
+            engine.execute(session, expression.sql(), expression.query(), parameters, result));
     return result.rows().getFirst()[0];
   }
 }

@@ -1,8 +1,8 @@
 package io.polarj.sql.operator;
 
 import io.polarj.sql.expr.Expr;
-import java.util.List;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Computes a row of each row. A field that is only handed on has its number in {@code from}, an

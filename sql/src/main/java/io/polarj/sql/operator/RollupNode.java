@@ -15,8 +15,6 @@ public record RollupNode(
     List<AggregateNode.Call> calls,
     double estimatedRows)
     implements PlanNode {
-  private static final Object[] NO_FIELDS = {};
-
   @Override
   public RowSource open(Execution execution) {
     return new Levels(execution);
@@ -48,9 +46,6 @@ public record RollupNode(
         Object[] row = rows.next();
         if (row == null) {
           ended = true;
-          if (last == null) { // the sum of all is there also when there is nothing
-            open[0] = groupings[0].begin(NO_FIELDS, 0);
-          }
           finish(0);
           break;
         }

@@ -11,7 +11,8 @@ import java.util.function.Function;
  * Runs a subquery for a row. What is made of its rows is kept for the run of the statement: once
  * for a subquery without outer fields, else for each combination of their values (see {@link
  * SubQueryMemo}). {@code own} are the correlation variables that this row sets, {@code read} the
- * pairs of variable and field that the subquery looks at, those of rows further out among them. With {@code reruns}, no result is used twice, because stored functions must run.
+ * pairs of variable and field that the subquery looks at, those of rows further out among them.
+ * With {@code reruns}, no result is used twice, because stored functions must run.
  */
 public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read, boolean reruns) {
   private static final ValueOrder[] NO_GROUPS = {};

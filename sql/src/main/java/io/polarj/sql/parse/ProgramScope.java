@@ -4,6 +4,7 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.ast.Instruction;
 import io.polarj.sql.ast.Program;
+import io.polarj.sql.ast.ProgramTables;
 import io.polarj.sql.ast.VariableResolver;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.program.ProgramVariable;
@@ -19,7 +20,6 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import io.polarj.sql.ast.ProgramTables;
 import org.apache.calcite.sql.SqlNode;
 
 /** The names that are visible at the parser's position in a stored program. Used for one parse. */

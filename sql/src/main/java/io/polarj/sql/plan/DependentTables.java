@@ -13,6 +13,7 @@ import io.polarj.sql.operator.RowOrder;
 import io.polarj.sql.operator.SharedRowsNode;
 import io.polarj.sql.rel.JsonTableRel;
 import io.polarj.sql.rel.LateralJoin;
+import io.polarj.sql.rel.Materialized;
 import io.polarj.sql.rel.RecursiveUnion;
 import io.polarj.sql.rel.SharedRows;
 import io.polarj.sql.type.MySqlTypes;
@@ -25,7 +26,6 @@ import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
-import io.polarj.sql.rel.Materialized;
 
 /** Plans the tables whose rows are computed from other rows: LATERAL, JSON_TABLE and recursion. */
 final class DependentTables {

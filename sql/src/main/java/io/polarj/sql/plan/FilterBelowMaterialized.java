@@ -1,6 +1,6 @@
 package io.polarj.sql.plan;
+
 import io.polarj.sql.rel.Materialized;
-import io.polarj.sql.rel.StoredCalls;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,7 +14,6 @@ import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
-
 
 /** Applies conditions before rows are materialized, so that their tables can use indexes. */
 final class FilterBelowMaterialized extends RelOptRule {

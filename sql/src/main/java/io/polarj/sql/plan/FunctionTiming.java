@@ -1,18 +1,18 @@
 package io.polarj.sql.plan;
+
 import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.rel.Materialized;
 import io.polarj.sql.rel.StoredCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
-import org.apache.calcite.rel.core.Intersect;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
-import org.apache.calcite.rel.core.Minus;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.logical.LogicalFilter;
@@ -24,8 +24,6 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.util.ImmutableBitSet;
-import java.util.function.UnaryOperator;
-
 
 /**
  * Moves calls of stored functions to where MySQL makes them. A function can read and change tables,
@@ -51,7 +49,8 @@ final class FunctionTiming {
           rel.getInputs().isEmpty()
               ? rel
               : rel.copy(
-                  rel.getTraitSet(), rel.getInputs().stream().map(FunctionTiming::arrange).toList());
+                  rel.getTraitSet(),
+                  rel.getInputs().stream().map(FunctionTiming::arrange).toList());
     };
   }
 
@@ -91,7 +90,8 @@ final class FunctionTiming {
     List<RexNode> above = new ArrayList<>();
     for (RexNode item : list.getProjects()) {
       boolean calls = StoredCalls.in(item);
-      above.add(calls ? Conditions.shift(item, width) : new RexInputRef(below.size(), item.getType()));
+      above.add(
+          calls ? Conditions.shift(item, width) : new RexInputRef(below.size(), item.getType()));
       below.add(calls ? rex.makeLiteral(false) : item);
     }
     below.addAll(rex.identityProjects(list.getInput().getRowType()));
@@ -130,7 +130,8 @@ final class FunctionTiming {
 
   /**
    * Sorts and limits the input rows of a select list, with the sort keys appended. MySQL evaluates
-   * the whole list first if a key calls a stored function or one like RAND(), or if it sorts the result of a join.
+   * the whole list first if a key calls a stored function or one like RAND(), or if it sorts the
+   * result of a join.
    */
   private static RelNode sort(Sort sort, RelNode input) {
     List<RelFieldCollation> order = sort.getCollation().getFieldCollations();
@@ -139,7 +140,9 @@ final class FunctionTiming {
     }
     List<RexNode> keys =
         order.stream().map(key -> list.getProjects().get(key.getFieldIndex())).toList();
-    if (StoredCalls.inAny(keys) || callVolatileBuiltIn(keys) || !comeFromOneTable(fields(keys), list.getInput())) {
+    if (StoredCalls.inAny(keys)
+        || callVolatileBuiltIn(keys)
+        || !comeFromOneTable(fields(keys), list.getInput())) {
       return sort.copy(sort.getTraitSet(), List.of(input));
     }
     RexBuilder rex = sort.getCluster().getRexBuilder();

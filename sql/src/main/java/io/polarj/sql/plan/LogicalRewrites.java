@@ -1,6 +1,7 @@
 package io.polarj.sql.plan;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.rel.StoredCalls;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,6 @@ import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.tools.RelBuilderFactory;
-import io.polarj.sql.rel.StoredCalls;
 
 /**
  * Rewrites a bound tree with Calcite's rules before it is planned: conditions go below projections,
@@ -213,7 +213,9 @@ final class LogicalRewrites {
     public boolean matches(RelOptRuleCall call) {
       Aggregate aggregate = call.rel(1);
       Filter filter = call.rel(0);
-      return moves(filter) && aggregate.getGroupCount() > 0 && !StoredCalls.in(filter.getCondition());
+      return moves(filter)
+          && aggregate.getGroupCount() > 0
+          && !StoredCalls.in(filter.getCondition());
     }
   }
 

@@ -20,13 +20,16 @@ import io.polarj.sql.operator.ValueOrder;
 import io.polarj.sql.operator.ValuesNode;
 import io.polarj.sql.rel.JsonTableRel;
 import io.polarj.sql.rel.LateralJoin;
+import io.polarj.sql.rel.Materialized;
 import io.polarj.sql.rel.RecursiveUnion;
 import io.polarj.sql.rel.SharedRows;
+import io.polarj.sql.rel.StoredCalls;
 import io.polarj.sql.rel.WindowRel;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.PolarTable;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -45,15 +48,12 @@ import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.core.Values;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.util.ImmutableBitSet;
-import io.polarj.sql.rel.Materialized;
-import io.polarj.sql.rel.StoredCalls;
-import java.util.Comparator;
-import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.util.ImmutableBitSet;
 
 /** Plans one query level. One thread, one use. */
 public final class QueryPlanner {
@@ -196,7 +196,8 @@ public final class QueryPlanner {
     return condition.isA(SqlKind.EQUALS)
         && ((RexCall) condition)
             .getOperands().stream()
-                .allMatch(side -> side instanceof RexInputRef || compilation.references(side).constant());
+                .allMatch(
+                    side -> side instanceof RexInputRef || compilation.references(side).constant());
   }
 
   ImmutableBitSet fields(List<RexNode> nodes) {

@@ -2,6 +2,7 @@ package io.polarj.sql.plan;
 
 import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.rel.LateralJoin;
+import io.polarj.sql.rel.StoredCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.Values;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexCorrelVariable;
 import org.apache.calcite.rex.RexFieldAccess;
@@ -18,9 +21,6 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexVisitorImpl;
 import org.apache.calcite.util.ImmutableBitSet;
-import org.apache.calcite.rel.core.Values;
-import io.polarj.sql.rel.StoredCalls;
-import org.apache.calcite.rel.core.Project;
 
 /** What an expression looks at: fields of its row, directly or from within subqueries. */
 final class References {
@@ -145,7 +145,8 @@ final class References {
       subQuery = true;
       if (callsWithoutTables(node.rel)) {
         volatileFunction |=
-            ((Project) node.rel).getProjects().stream().anyMatch(item -> of(item, outer).volatileFunction);
+            ((Project) node.rel)
+                .getProjects().stream().anyMatch(item -> of(item, outer).volatileFunction);
       }
       freeVariables(node.rel)
           .forEach((id, accessed) -> {

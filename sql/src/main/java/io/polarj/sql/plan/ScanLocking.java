@@ -1,5 +1,7 @@
 package io.polarj.sql.plan;
 
+import io.polarj.engine.api.LockMode;
+import io.polarj.engine.api.LockWait;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.sql.bind.BoundDelete;
 import io.polarj.sql.bind.BoundInsert;
@@ -10,13 +12,10 @@ import io.polarj.sql.bind.BoundUpdate;
 import io.polarj.sql.session.ReadLocking;
 import io.polarj.sql.validate.PolarTable;
 import java.util.HashSet;
-import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.TableScan;
-import io.polarj.engine.api.LockMode;
-import io.polarj.engine.api.LockWait;
 
 /**
  * Decides, as MySQL does, how each table scan of a statement locks. The tables that the statement

@@ -10,6 +10,7 @@ import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.SubQueryRows;
 import io.polarj.sql.operator.ValueOrder;
+import io.polarj.sql.rel.StoredCalls;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,7 +25,6 @@ import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.util.ImmutableBitSet;
-import io.polarj.sql.rel.StoredCalls;
 
 /** Plans the subqueries that stand in expressions of one query level. */
 final class SubQueries implements SubQueryCompiler {
@@ -130,7 +130,11 @@ final class SubQueries implements SubQueryCompiler {
             new RexCompiler(null)
                 .comparand(RexInputRef.of(i, rel.getRowType()), types.get(i).right()));
     return new SubQueryRows(
-        new ProjectNode(rows.node(), computed, columns), rows.slot(), rows.own(), rows.read(), rows.reruns());
+        new ProjectNode(rows.node(), computed, columns),
+        rows.slot(),
+        rows.own(),
+        rows.read(),
+        rows.reruns());
   }
 
   private static ValueOrder[] orders(List<ComparisonType> types) {

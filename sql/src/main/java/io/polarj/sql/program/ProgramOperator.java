@@ -59,7 +59,11 @@ public abstract sealed class ProgramOperator extends SqlOperator {
     }
 
     private FunctionCall(
-        Routine function, int parameterCount, ColumnType returns, AccountName viewDefiner, boolean cached) {
+        Routine function,
+        int parameterCount,
+        ColumnType returns,
+        AccountName viewDefiner,
+        boolean cached) {
       super(
           function.qualifiedName()
               + (cached ? "() once" : "()")

@@ -1,13 +1,13 @@
 package io.polarj.sql.rel;
+
 import java.util.List;
 import org.apache.calcite.plan.RelTraitSet;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.RelWriter;
 import org.apache.calcite.rel.SingleRel;
-import org.apache.calcite.util.ImmutableBitSet;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
-
+import org.apache.calcite.util.ImmutableBitSet;
 
 /**
  * Computes every field of every row before it returns the first. It stands where MySQL fills a

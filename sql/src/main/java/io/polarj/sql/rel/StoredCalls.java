@@ -1,4 +1,5 @@
 package io.polarj.sql.rel;
+
 import io.polarj.sql.program.ProgramOperator;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
@@ -6,7 +7,6 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
-
 
 /** Finds calls of stored functions, in subqueries too. Such a call can read or change tables. */
 public final class StoredCalls extends RexShuttle {

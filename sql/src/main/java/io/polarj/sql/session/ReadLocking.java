@@ -1,6 +1,6 @@
 package io.polarj.sql.session;
-import io.polarj.engine.api.LockMode;
 
+import io.polarj.engine.api.LockMode;
 
 /**
  * Decides which reads without a locking clause take locks. Plans depend on it.

@@ -27,7 +27,10 @@ public interface StoredPrograms {
 
   TriggerAction prepare(Trigger trigger, TableDef table);
 
-  /** Records the tables of a plan that starts. Functions and triggers must not change them, and their own reads lock if the plan's do. */
+  /**
+   * Records the tables of a plan that starts. Functions and triggers must not change them, and
+   * their own reads lock if the plan's do.
+   */
   void enterPlan(List<TableDef> tables, Predicate<TableDef> changed, boolean locksReads);
 
   void leavePlan();

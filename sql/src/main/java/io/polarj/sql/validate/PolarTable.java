@@ -1,5 +1,6 @@
 package io.polarj.sql.validate;
 
+import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
@@ -19,7 +20,6 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.validate.SqlModality;
 import org.apache.calcite.sql.validate.SqlMonotonicity;
 import org.apache.calcite.sql2rel.InitializerContext;
-import io.polarj.engine.api.LockMode;
 
 /** A table in a validated and a bound tree: {@code scan.getTable().unwrap(PolarTable.class)}. */
 public final class PolarTable extends RelOptAbstractTable implements Prepare.PreparingTable {

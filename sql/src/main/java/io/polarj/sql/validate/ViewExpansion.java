@@ -7,6 +7,7 @@ import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.LockClause;
+import io.polarj.sql.ast.ProgramTables;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.ast.TableReference;
@@ -31,7 +32,6 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlShuttle;
-import io.polarj.sql.ast.ProgramTables;
 
 /**
  * Replaces the names of views with their queries, and tracks the view that is being rewritten or

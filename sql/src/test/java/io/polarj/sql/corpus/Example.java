@@ -1,12 +1,16 @@
 package io.polarj.sql.corpus;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One statement of a corpus file and what a client shall see of it. {@code session} names the
- * connection it runs on, {@code types} asks for the types of the columns too, {@code ownAnswer}
- * says that MySQL answers so and MariaDB otherwise.
+ * One statement of a corpus file and the answer that a client gets from PolarJ. MySQL 8.4 gives the
+ * same answer, unless {@code difference} says why it does not.
+ *
+ * @param session names the connection that the statement runs on
+ * @param types whether the answer includes the types of the columns
+ * @param end the index of the first line of the answer
  */
 record Example(
     int line,
@@ -14,14 +18,15 @@ record Example(
     boolean types,
     String sql,
     List<String> expected,
-    boolean ownAnswer,
+    String difference,
     int end) {
+  private static final String DIFFERENCE = "differs:";
 
   /**
-   * Reads a file: {@code #} begins a comment, a statement ends with a semicolon at the end of a
-   * line unless the next line is indented, the lines after it that begin with {@code =} (or {@code
-   * =!}) are the answer; {@code session NAME} and {@code types on} or {@code off} hold for what
-   * follows. {@code end} is the index of the line after the statement, before its answer.
+   * Reads a file. {@code #} begins a comment. A statement ends with a semicolon at the end of a
+   * line, unless the next line is indented. It may be followed by {@code differs: REASON}, and then
+   * by its answer on lines that begin with {@code =}. {@code session NAME} and {@code types on} or
+   * {@code off} apply to the statements after them.
    */
   static List<Example> read(List<String> lines) {
     List<Example> examples = new ArrayList<>();
@@ -39,27 +44,61 @@ record Example(
         types = line.endsWith("on");
         i++;
       } else {
-        int first = i;
-        StringBuilder sql = new StringBuilder(line);
-        while (!lines.get(i).endsWith(";")
-            || (i + 1 < lines.size() && lines.get(i + 1).startsWith(" "))) {
-          if (++i == lines.size()) {
-            throw new IllegalArgumentException("line " + (first + 1) + ": no semicolon ends it");
-          }
-          sql.append('\n').append(lines.get(i));
-        }
-        int end = ++i;
-        List<String> expected = new ArrayList<>();
-        boolean own = false;
-        for (; i < lines.size() && lines.get(i).startsWith("="); i++) {
-          own |= lines.get(i).startsWith("=!");
-          String answer = lines.get(i).substring(own ? 2 : 1);
-          expected.add(answer.startsWith(" ") ? answer.substring(1) : answer);
-        }
-        sql.setLength(sql.length() - 1);
-        examples.add(new Example(first + 1, session, types, sql.toString(), expected, own, end));
+        Example example = read(lines, i, session, types);
+        examples.add(example);
+        i = example.end + example.expected.size();
       }
     }
     return examples;
+  }
+
+  private static Example read(List<String> lines, int first, String session, boolean types) {
+    if (lines.get(first).startsWith(DIFFERENCE) || lines.get(first).startsWith("=")) {
+      throw malformed(first, "this line must follow a statement");
+    }
+    int i = first;
+    while (!lines.get(i).endsWith(";")
+        || (i + 1 < lines.size() && lines.get(i + 1).startsWith(" "))) {
+      if (++i == lines.size()) {
+        throw malformed(first, "no semicolon ends the statement");
+      }
+    }
+    String sql = String.join("\n", lines.subList(first, ++i));
+    String difference = null;
+    if (i < lines.size() && lines.get(i).startsWith(DIFFERENCE)) {
+      difference = lines.get(i).substring(DIFFERENCE.length()).strip();
+      if (difference.isEmpty()) {
+        throw malformed(i, "a difference needs a reason");
+      }
+      i++;
+    }
+    int end = i;
+    List<String> expected = new ArrayList<>();
+    for (; i < lines.size() && lines.get(i).startsWith("="); i++) {
+      if (!(lines.get(i) + " ").startsWith("= ")) {
+        throw malformed(
+            i,
+            "write \"= \" before an answer, and \"differs: REASON\" above it if MySQL's is another");
+      }
+      expected.add(lines.get(i).replaceFirst("^= ?", ""));
+    }
+    return new Example(
+        first + 1, session, types, sql.substring(0, sql.length() - 1), expected, difference, end);
+  }
+
+  private static IllegalArgumentException malformed(int index, String problem) {
+    return new IllegalArgumentException("line " + (index + 1) + ": " + problem);
+  }
+
+  /** Describes how an answer departs from the expected one. */
+  String mismatch(Path file, List<String> wanted, List<String> answer) {
+    return "%s:%d: %s%n  expected %s%n  answered %s"
+        .formatted(file.getFileName(), line, sql, without(wanted, answer), without(answer, wanted));
+  }
+
+  /** The lines that the other answer lacks, or all lines if only their order differs. */
+  private static List<String> without(List<String> answer, List<String> other) {
+    List<String> lines = answer.stream().filter(line -> !other.contains(line)).toList();
+    return lines.isEmpty() && answer.size() == other.size() ? answer : lines;
   }
 }

@@ -19,8 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Every file of {@code statements/} runs against a whole server, once as text and once prepared,
  * and each statement must be answered as the file says. The prepared run has no work memory, so
- * every buffer spills. See {@link Example} for the format, {@link CompareServers} for how answers
- * get there.
+ * every buffer spills. {@link CorpusOnMysqlTest} checks the same answers against MySQL.
  */
 class StatementCorpusTest {
   @TempDir static Path directory;
@@ -38,13 +37,7 @@ class StatementCorpusTest {
 
   @TestFactory
   Stream<DynamicTest> statementsAreAnsweredAsWritten() throws IOException, URISyntaxException {
-    Path folder = Path.of(StatementCorpusTest.class.getResource("/statements").toURI());
-    List<Path> files;
-    try (Stream<Path> all = Files.list(folder)) {
-      files = all.sorted().toList();
-    }
-    assertThat(files).isNotEmpty();
-    return files.stream()
+    return Corpus.files().stream()
         .flatMap(file ->
             Stream.of(false, true)
                 .map(prepared ->
@@ -56,8 +49,7 @@ class StatementCorpusTest {
   private static void run(Path file, boolean prepared) throws Exception {
     server.define("polarj_work_memory", prepared ? 0L : 1L << 28);
     List<String> wrong = new ArrayList<>();
-    String url = "jdbc:mariadb://127.0.0.1:" + server.port() + "/";
-    try (Answers answers = new Answers(url, "user=root", CompareServers.database(file), prepared)) {
+    try (Answers answers = Corpus.connect(server.port(), file, prepared)) {
       for (Example example : Example.read(Files.readAllLines(file))) {
         List<String> answer = answers.to(example);
         List<String> expected = example.expected();
@@ -66,14 +58,7 @@ class StatementCorpusTest {
           expected = expected.stream().map(StatementCorpusTest::shortened).toList();
         }
         if (!answer.equals(expected)) {
-          wrong.add(
-              "%s:%d: %s%n  expected %s%n  answered %s"
-                  .formatted(
-                      file.getFileName(),
-                      example.line(),
-                      example.sql(),
-                      CompareServers.without(expected, answer),
-                      CompareServers.without(answer, expected)));
+          wrong.add(example.mismatch(file, expected, answer));
         }
       }
     }

@@ -42,12 +42,7 @@ class ViewRoundTripTest {
     try (ServerFixture server = ServerFixture.start(directory)) {
       for (String name : FILES) {
         Path file = Path.of(getClass().getResource("/statements/" + name + ".sql").toURI());
-        try (Answers client =
-            new Answers(
-                "jdbc:mariadb://127.0.0.1:" + server.port() + "/",
-                "user=root",
-                CompareServers.database(file),
-                false)) {
+        try (Answers client = Corpus.connect(server.port(), file, false)) {
           for (Example example : Example.read(Files.readAllLines(file))) {
             compared += compare(client, example.sql(), wrong) ? 1 : 0;
           }
@@ -88,6 +83,6 @@ class ViewRoundTripTest {
   }
 
   private static List<String> run(Answers client, String sql) throws SQLException {
-    return client.to(new Example(0, "a", false, sql, List.of(), false, 0));
+    return client.to(new Example(0, "a", false, sql, List.of(), null, 0));
   }
 }
