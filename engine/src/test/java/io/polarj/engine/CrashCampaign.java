@@ -11,8 +11,10 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.buffer.Eviction;
+import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
+import io.polarj.engine.instance.Blobs;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.instance.ReplicaEngine;
@@ -23,6 +25,7 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -40,7 +43,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * its power three times under writers on many threads, online and other DDL and (odd seeds) a
  * replica with readers; after each loss everything is compared with what was acknowledged and
  * checked, and no page may stay leaked. Most starts use the change buffer, and the writers evict
- * pages to feed it. The threads are real, so a seed draws the same work but not the same
+ * pages to feed it. Every third seed shrinks a large undo file meanwhile. The threads are real, so a seed draws the same work but not the same
  * interleaving. Ends with status 1 at the first finding.
  */
 public final class CrashCampaign {
@@ -134,12 +137,22 @@ public final class CrashCampaign {
         new IndexDef(
             0, "wide", false, false, List.of(new IndexColumn(1, 0), new IndexColumn(2, 0))));
     shape.acknowledged = OnlineAlterations.shape(first.createTable(table.withIndexes(indexes)));
+    Blobs.create(first, "long");
     first.close();
     for (int life = 0; life < LIVES; life++) {
+      if (shrinksUndo()) {
+        try (PrimaryEngine engine = PrimaryEngine.open(fileSystem, CONFIG)) { new Blobs(engine, "long").fillUndo(); }
+      }
       live(fileSystem, random);
       fileSystem = fileSystem.afterPowerLoss(random);
       verify(fileSystem, config(random), "life " + life);
     }
+  }
+
+  private boolean shrinksUndo() { return seed % 3 == 0; }
+
+  private static long undoBytes(FaultyFileSystem fileSystem) throws IOException {
+    return fileSystem.stat(Tablespaces.path(Tablespaces.UNDO)).size();
   }
 
   private static EngineConfig config(Random random) {
@@ -186,7 +199,8 @@ public final class CrashCampaign {
 
   private void live(FaultyFileSystem fileSystem, Random random) throws Exception {
     fileSystem.failAt(fileSystem.changes() + 1 + random.nextInt(random.nextBoolean() ? 150 : 900));
-    Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+    long undoBytes = undoBytes(fileSystem);
+ Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
     AtomicBoolean over = new AtomicBoolean();
     PrimaryEngine engine;
     try {
@@ -204,6 +218,7 @@ public final class CrashCampaign {
       replica = joined;
       PrimaryEngine primary = engine;
       engine.flushBound(joined::appliedLsn);
+ engine.redoRetention(joined::appliedLsn);
       watchers.add(start(failures, over, () -> follow(primary, joined, over)));
       watchers.add(start(failures, over, () -> read(joined, over)));
     }
@@ -219,6 +234,9 @@ public final class CrashCampaign {
       Random alterations = new Random(random.nextLong());
       threads.add(start(failures, over, () -> alter(engine, alterations, over)));
     }
+    if (shrinksUndo()) {
+      threads.add(start(failures, over, () -> { for (int i = 0; i < 5 && !over.get(); i++) { Blobs.shrinkUndo(engine); } }));
+    }
     for (Thread thread : threads) {
       thread.join();
     }
@@ -227,6 +245,7 @@ public final class CrashCampaign {
       thread.join();
     }
     count(engine, "primary");
+ totals.merge("undo truncations", undoBytes(fileSystem) < undoBytes ? 1L : 0L, Long::sum);
     engine.abandon();
     if (replica != null) {
       count(replica, "replica");

@@ -1,5 +1,7 @@
 package io.polarj.replication;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.ReadMode;
@@ -97,6 +99,12 @@ public final class Accounts {
     Object[] changed = row.toArray();
     changed[1] = (Long) changed[1] + amount;
     table.update(transaction, row, changed);
+  }
+
+  static void setText(Engine engine, Transaction transaction, long id, String u) {
+    Table table = open(engine, transaction);
+    Row row = table.get(transaction, table.def().primary(), new Object[] {id}, ReadMode.FOR_UPDATE);
+    table.update(transaction, row, new Object[] {id, row.get(1), u.getBytes(UTF_8)});
   }
 
   public static Long n(Engine engine, Transaction transaction, long id) {

@@ -11,6 +11,7 @@ import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.recovery.CheckpointFile;
@@ -126,6 +127,46 @@ class StandbyTest {
     standby.follow(source);
     assertThat(source.primary.kernel().spaceExists((int) dropped)).isFalse();
     assertSamePages(source, standby);
+  }
+
+  @Test
+  void undoThatShrinksDuringTheCopyShrinksOnBothVolumes() throws Exception {
+    source.primary.purgeBound(() -> 0);
+    for (int i = 0; i < 100; i++) {
+      String value = String.valueOf(i % 10).repeat(60_000);
+      Accounts.run(source.primary, t -> Accounts.setText(source.primary, t, 1, value));
+    }
+    source.primary.kernel().flushAndCheckpoint();
+    long large = undoBytes(source);
+    standby.replies =
+        reply -> {
+          if (reply instanceof CopyPlan) {
+            source.primary.purgeBound(() -> Long.MAX_VALUE);
+            shrinkUndo();
+          }
+          return reply;
+        };
+    standby.follow(source);
+    Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
+      write(source, 20);
+      shrinkUndo();
+      standby.standby.kernel().orElseThrow().replayAll();
+      return Math.max(undoBytes(source), undoBytes(standby)) < large / 2;
+    });
+    assertBalanced(standby.readerAt(source.primary.durableCommitLsn()));
+    standby.promote();
+    assertBalanced(standby.primary);
+    assertThat(standby.primary.check()).isEmpty();
+  }
+
+  private void shrinkUndo() {
+    source.primary.purgeNow();
+    source.primary.kernel().flushAndCheckpoint();
+    source.primary.kernel().maintainSpace();
+  }
+
+  private static long undoBytes(Site site) throws IOException {
+    return site.files.stat(Tablespaces.path(Tablespaces.UNDO)).size();
   }
 
   @Test

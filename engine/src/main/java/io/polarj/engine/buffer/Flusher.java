@@ -15,6 +15,7 @@ public final class Flusher implements AutoCloseable {
   private final LogWriter log;
   private final FlushPace pace;
   private final BackgroundThread thread;
+ private volatile long requestedLsn;
 
   public Flusher(
       BufferPool pool, PageWriter writer, LogWriter log, long maxCheckpointAge, int dirtyPercent) {
@@ -28,7 +29,7 @@ public final class Flusher implements AutoCloseable {
   }
 
   private long flushSome() {
-    long below = pace.writeBelow(log.newestLsn(), pool.dirtyCount());
+    long below = Math.max(requestedLsn, pace.writeBelow(log.newestLsn(), pool.dirtyCount()));
     // When space is short, everything is written, so that old redo files can be recycled.
     if (writer.writeOldest(log.shortage().message() == null ? below : Long.MAX_VALUE) > 0) {
       return 0;
@@ -43,6 +44,9 @@ public final class Flusher implements AutoCloseable {
   public void hurry() {
     thread.wake();
   }
+
+  /** Makes the background thread write all pages that were dirtied below the LSN. */
+  public void requestBelow(long lsn) { requestedLsn = lsn; }
 
   /** Writes all pages that were dirtied below the LSN. */
   public void flushBelow(long lsn) {

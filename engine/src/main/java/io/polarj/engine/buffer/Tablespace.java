@@ -80,6 +80,12 @@ public final class Tablespace {
     return Math.clamp(allocatedBytes / 8, min, MAX_STEP_BYTES);
   }
 
+  /** Releases the end of the file, whose pages must be neither used nor dirty. */
+  public synchronized void truncate(long bytes) throws IOException {
+    allocatedBytes = bytes; // First: a truncation that fails may still take effect.
+    file.truncate(bytes);
+  }
+
   private void growTo(long target) {
     try {
       file.allocate(allocatedBytes, target - allocatedBytes);

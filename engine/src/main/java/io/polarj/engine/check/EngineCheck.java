@@ -10,6 +10,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.space.SpaceMap;
+import io.polarj.engine.space.SpaceShrinker;
 import io.polarj.engine.table.TableCheck;
 import io.polarj.engine.table.TableRegistry;
 import io.polarj.engine.trx.Transactions;
@@ -48,6 +49,7 @@ public final class EngineCheck {
   private final TableRegistry tables;
   private final MtrSource mtrs;
   private final ChangeBuffer changeBuffer;
+ private final SpaceShrinker undoShrinker;
   private final Map<String, Integer> unreachable = new TreeMap<>();
   private final List<String> findings = new ArrayList<>();
 
@@ -57,13 +59,14 @@ public final class EngineCheck {
       Transactions transactions,
       TableRegistry tables,
       MtrSource mtrs,
-      ChangeBuffer changeBuffer) {
+      ChangeBuffer changeBuffer, SpaceShrinker undoShrinker) {
     this.fileSystem = fileSystem;
     this.dictionary = dictionary;
     this.transactions = transactions;
     this.tables = tables;
     this.mtrs = mtrs;
     this.changeBuffer = changeBuffer;
+ this.undoShrinker = undoShrinker;
   }
 
   public List<String> run() {
@@ -93,7 +96,7 @@ public final class EngineCheck {
     }
     step(
         Tablespaces.path(Tablespaces.UNDO),
-        () -> space(Tablespaces.UNDO, transactions.segments().pages()));
+        this::undoSpace);
     return findings;
   }
 
@@ -103,6 +106,12 @@ public final class EngineCheck {
    */
   public Map<String, Integer> unreachablePages() {
     return unreachable;
+  }
+
+  private void undoSpace() {
+    TreeSet<Integer> unlisted = transactions.segments().pages();
+    undoShrinker.withheldPages().filter(page -> !unlisted.add(page)).forEach(page -> findings.add("undo page " + page + " is in use and withheld"));
+    space(Tablespaces.UNDO, unlisted);
   }
 
   private void space(int spaceId, TreeSet<Integer> used) {
@@ -174,7 +183,8 @@ public final class EngineCheck {
         String finding = null;
         // A page that is just being written may be read half: then it is read again.
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-          file.read(number * PageLayout.PAGE_BYTES, page);
+          if (file.read(number * PageLayout.PAGE_BYTES, page) == 0) { return; // The file has been truncated meanwhile.
+ }
           finding = finding(page, spaceId, number);
           if (finding == null) {
             break;

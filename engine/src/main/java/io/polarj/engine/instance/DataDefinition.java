@@ -396,7 +396,8 @@ final class DataDefinition {
         if (storage.touchesData()) {
           awaitBackgroundRollbacks(statement, waitMillis);
         }
-        storage.create().ifPresent(target -> builds.load(storage, target));
+        Runnable load = () -> storage.create().ifPresent(target -> builds.load(storage, target));
+        if (storage.onlyCompacts()) { SpaceReserve.use(load); } else { load.run(); }
       }
       builds.finish(names);
       if (prepared.values().stream().anyMatch(PreparedChange::touchesData)) {

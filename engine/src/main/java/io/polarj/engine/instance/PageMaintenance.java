@@ -9,15 +9,19 @@ import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.lock.RowLocks;
 import io.polarj.engine.reclaim.PageReclaimer;
 import io.polarj.engine.space.DatabaseHeader;
+import io.polarj.engine.space.SpaceShrinker;
+import io.polarj.engine.trx.UndoSegments;
+import io.polarj.platform.FormatLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Starts and stops the primary's background work on pages: the change buffer and the reclaimer. */
+/** Starts and stops the primary's background work on pages: merging, reclaiming and shrinking. */
 final class PageMaintenance {
   final PageReclaimer reclaimer;
   final ChangeBuffer changeBuffer;
   final TreePages treePages;
+ final SpaceShrinker undoShrinker;
   private final Kernel kernel;
   private final int changeBufferRoot;
 
@@ -25,6 +29,7 @@ final class PageMaintenance {
   PageMaintenance(Kernel kernel, EngineConfig config) {
     this.kernel = kernel;
     treePages = new TreePages(kernel);
+ undoShrinker = kernel.newUndoShrinker();
     changeBufferRoot = DatabaseHeader.CHANGE_BUFFER_ROOT.read(kernel);
     reclaimer = new PageReclaimer(kernel);
     changeBuffer = new ChangeBuffer(kernel, config.changeBufferBytes());
@@ -43,6 +48,15 @@ final class PageMaintenance {
     changeBuffer.start(rowLocks::hasLocks);
   }
 
+  /** Purge must be paused. */
+  void afterPurge(UndoSegments segments) {
+    treePages.freePostponed();
+    // Replicas of earlier releases do not expect a file to be truncated.
+    if (kernel.formatLevel().atLeast(FormatLevel.V0_3)) {
+      undoShrinker.run(segments::vacateFrom, () -> kernel.closing() || kernel.lacksRoom());
+    }
+  }
+
   Map<String, Long> counters() {
     Map<String, Long> counters = new TreeMap<>(changeBuffer.counters());
     counters.put("Polarj_reclaimed_pages", reclaimer.reclaimedPages());
@@ -53,7 +67,7 @@ final class PageMaintenance {
   void close() {
     reclaimer.stop();
     changeBuffer.stop();
-    if (kernel.healthy() && treePages.allFreed()) {
+    if (kernel.healthy() && treePages.allFreed() && undoShrinker.tryFinish()) {
       reclaimer.recordCleanShutdown();
     }
   }

@@ -48,6 +48,9 @@ final class PreparedChange {
     return change.conversion() != null;
   }
 
+  /** Whether this is OPTIMIZE TABLE, whose copy frees about as much space as it takes, or more. */
+  boolean onlyCompacts() { return copies() && change.definition().equals(old.def()); }
+
   /** Whether the change reads rows or drops indexes, which requires recovery to be complete. */
   boolean touchesData() {
     return copies() || setsCounter() || !indexIds(change.definition()).equals(indexIds(old.def()));

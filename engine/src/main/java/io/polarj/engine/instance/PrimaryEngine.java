@@ -266,7 +266,7 @@ public final class PrimaryEngine implements Engine {
 
   private void releaseSpace() {
     definition.removeDroppedFiles();
-    maintenance.treePages.freePostponed();
+    maintenance.afterPurge(transactions.segments());
     if (rollbacks.idle() && prepared.none()) {
       kernel.reserve().releaseInheritedClaims();
     }
@@ -653,7 +653,7 @@ public final class PrimaryEngine implements Engine {
   }
 
   private EngineCheck engineCheck() {
-    return new EngineCheck(fileSystem, dictionary, transactions, tables, kernel, changeBuffer());
+    return new EngineCheck(fileSystem, dictionary, transactions, tables, kernel, changeBuffer(), maintenance.undoShrinker);
   }
 
   /** Purges what can be purged now, without waiting for the background thread. */

@@ -31,6 +31,7 @@ import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.engine.space.DatabaseHeader;
 import io.polarj.engine.space.SpaceAllocator;
 import io.polarj.engine.space.SpaceReserve;
+import io.polarj.engine.space.SpaceShrinker;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.FormatLevel;
 import java.io.IOException;
@@ -69,7 +70,8 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   private final ReadWriteLock dropping = new ReentrantReadWriteLock();
   private final long recoveredLsn;
   private final PageRecovery recovery;
-  private final BackgroundThread spaceThread;
+  private final SpaceMaintenance spaceMaintenance;
+ private final BackgroundThread spaceThread;
   private volatile boolean closed;
 
   /** What the kernel asks of its surroundings. */
@@ -181,8 +183,8 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
         new WriteThrottle(
             log, files, pool, flusher, checkpointer, settings.maxCheckpointAgeBytes());
     recovery = new PageRecovery(pool, pending, log.threads(), this::closing);
-    spaceThread =
-        log.threads()
+    spaceMaintenance = new SpaceMaintenance(tablespaces, allocator, reserve, flusher, checkpointer);
+ spaceThread = log.threads()
             .retrying(
                 "space",
                 () -> {
@@ -236,8 +238,12 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
 
   /** Returns unused space to the volume and restores the reserve. A background thread calls it. */
   public void maintainSpace() {
-    tablespaces.removeDroppedFiles();
-    reserve.maintain();
+    spaceMaintenance.run(); }
+
+  /** Call it once. From then on the undo file is truncated when the shrinker has emptied its end. */
+  public SpaceShrinker newUndoShrinker() {
+    spaceMaintenance.includeUndo();
+    return new SpaceShrinker(Tablespaces.UNDO, this, allocator);
   }
 
   /** Why writes fail at present: the engine has stopped, or storage is out of space. */

@@ -60,7 +60,7 @@ final class PageTrace {
 
   /** Records the references of a latched page. Throws {@code Corruption} if they are lost. */
   void scan(PageRef page) {
-    if (isScanned(page.pageId())) {
+    if (needsNoScan(page.pageId())) {
       return;
     }
     PageType type = PageType.of(page.getShort(PageLayout.TYPE));
@@ -82,8 +82,9 @@ final class PageTrace {
     }
   }
 
-  private synchronized boolean isScanned(long pageId) {
-    return scanned.contains(pageId);
+  /** A page above the high-water mark may have outdated references from before a shrink. */
+  private synchronized boolean needsNoScan(long pageId) {
+    return scanned.contains(pageId) || (highWater != 0 && pageId >= PageId.of(spaceId, 0) + highWater);
   }
 
   private static int[] references(PageRef page, PageType type) {

@@ -5,6 +5,7 @@ import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.page.PageBytes;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.space.FileTail;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -69,6 +70,21 @@ public final class PageReplayer {
     }
   }
 
+  /** Shrinks the undo file as the source did. Call it between batches; see {@link FileTail}. */
+  void truncateUndo(long retainedLsn) throws IOException {
+    String path = Tablespaces.path(Tablespaces.UNDO);
+    if (retainedLsn == 0 || !fileSystem.exists(path) || fileSystem.stat(path).size() == 0) {
+      return; // Replay has not begun, or has not reached the tablespace's header.
+    }
+    try (Tablespaces spaces = new Tablespaces(fileSystem, false);
+        Arena arena = Arena.ofConfined()) {
+      Tablespace undo = spaces.of(Tablespaces.UNDO);
+      MemorySegment header = arena.allocate(PageLayout.PAGE_BYTES, 4096);
+      read(undo, PageId.of(Tablespaces.UNDO, 0), header);
+      FileTail.of(header).truncateIfUnused(undo, retainedLsn);
+    }
+  }
+
   /** Makes the current and all later calls of {@link #apply} fail. Thread-safe. */
   public void cancel() {
     cancelled = true;
@@ -100,16 +116,18 @@ public final class PageReplayer {
     }
   }
 
+  private static void read(Tablespace space, long pageId, MemorySegment page) throws IOException {
+    space.file().read(BaseCopy.offset(pageId), page);
+    String defect = PageBytes.defect(page, pageId);
+    if (defect != null) { throw BaseCopy.corrupt(pageId, defect); }
+  }
+
   private static void replay(
       Tablespace space, long pageId, RedoBatch.PageRedo redo, MemorySegment page)
       throws IOException {
     page.fill((byte) 0);
     if (!redo.initializes()) {
-      space.file().read(BaseCopy.offset(pageId), page);
-      String defect = PageBytes.defect(page, pageId);
-      if (defect != null) {
-        throw BaseCopy.corrupt(pageId, defect);
-      }
+      read(space, pageId, page);
     }
     if (redo.applyTo(page)) {
       PageBytes.seal(page);

@@ -239,7 +239,9 @@ public final class StandbyKernel implements AutoCloseable {
       CheckpointFile.write(fileSystem, next);
       checkpoint = next;
     }
-    log.removeBelow(Math.min(checkpoint.lsn(), retention.lsn()));
+    long retainedLsn = Math.min(checkpoint.lsn(), retention.lsn());
+ log.removeBelow(retainedLsn);
+ replayer.truncateUndo(retainedLsn);
   }
 
   /** Stops writing and fails an append that is waiting for space. Thread-safe. */

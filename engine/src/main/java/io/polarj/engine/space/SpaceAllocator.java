@@ -1,5 +1,6 @@
 package io.polarj.engine.space;
 
+import io.polarj.engine.buffer.Tablespace;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.Latch;
@@ -10,16 +11,18 @@ import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageType;
+import java.io.IOException;
 import java.util.function.Supplier;
 
 /**
  * Page allocation. Page 0 of a tablespace is its header: the head of the list of free pages, which
  * are linked by their next-page field, their count, and the high-water mark, from which on pages
- * were never used. Every step is a mini-transaction of its own that holds at most the header and
+ * are unused. Every step is a mini-transaction of its own that holds at most the header and
  * one free page, so it may be called with other pages latched.
  *
  * <pre>
  * 64 u32 format (1)   68 u32 first free page   72 u32 free pages   76 u32 high-water mark
+ * 128 u64 LSN at which the mark was last lowered, or 0
  * </pre>
  */
 public final class SpaceAllocator implements PageAllocator {
@@ -27,10 +30,12 @@ public final class SpaceAllocator implements PageAllocator {
   static final int FIRST_FREE = PageLayout.BODY + 4;
   static final int FREE_PAGES = PageLayout.BODY + 8;
   static final int HIGH_WATER = PageLayout.BODY + 12;
+ static final int LOWERED_LSN = PageLayout.BODY + 64;
 
   private final Tablespaces tablespaces;
   private final SpaceReserve reserve;
   private final Supplier<PageMtr> mtrs;
+ private final WithheldPages withheld = new WithheldPages();
 
   public SpaceAllocator(Tablespaces tablespaces, SpaceReserve reserve, Supplier<PageMtr> mtrs) {
     this.reserve = reserve;
@@ -51,6 +56,11 @@ public final class SpaceAllocator implements PageAllocator {
 
   @Override
   public long allocate(int spaceId) {
+    long pageId = withheld.poll(spaceId);
+    return pageId != PageId.NONE ? pageId : allocateStored(spaceId);
+  }
+
+  private long allocateStored(int spaceId) {
     PageMtr mtr = mtrs.get();
     try {
       PageRef header = header(mtr, spaceId, Latch.EXCLUSIVE);
@@ -67,22 +77,34 @@ public final class SpaceAllocator implements PageAllocator {
         return PageId.of(spaceId, pageNo);
       }
       long pageId = PageId.of(spaceId, head);
-      PageRef page = mtr.fix(pageId, Latch.EXCLUSIVE);
-      if (page.getShort(PageLayout.TYPE) != PageType.FREE.code()) {
-        throw new EngineException.Corruption(
-            "page " + PageId.toString(pageId) + " is on the free list and in use");
-      }
-      mtr.putInt(header, FIRST_FREE, page.getInt(PageLayout.NEXT));
-      mtr.putInt(header, FREE_PAGES, header.getInt(FREE_PAGES) - 1);
-      mtr.commit();
+      unlink(mtr, header, 1, nextFree(mtr, pageId));
+  mtr.commit();
       return pageId;
     } finally {
       mtr.close();
     }
   }
 
+  /** The successor of a page on the free list. The latch is exclusive for the reclaimer's hook. */
+  static int nextFree(Mtr mtr, long pageId) {
+    PageRef page = mtr.fix(pageId, Latch.EXCLUSIVE);
+    if (page.getShort(PageLayout.TYPE) != PageType.FREE.code()) {
+      throw new EngineException.Corruption("page " + PageId.toString(pageId) + " is on the free list and in use");
+    }
+    int next = page.getInt(PageLayout.NEXT);
+    mtr.release(page);
+    return next;
+  }
+
+  /** Removes the first pages from the free list, which then begins at {@code next}. */
+  static void unlink(Mtr mtr, PageRef header, int count, int next) {
+    mtr.putInt(header, FIRST_FREE, next);
+    mtr.putInt(header, FREE_PAGES, header.getInt(FREE_PAGES) - count);
+  }
+
   @Override
   public void free(long pageId) {
+    if (withheld.offer(pageId)) { return; }
     PageMtr mtr = mtrs.get();
     try {
       PageRef header = header(mtr, PageId.space(pageId), Latch.EXCLUSIVE);
@@ -104,6 +126,20 @@ public final class SpaceAllocator implements PageAllocator {
       mtr.close();
     }
   }
+
+  /** Truncates the file if {@link FileTail} allows it, and returns that tail. */
+  public FileTail truncateIfUnused(Tablespace space, long retainedLsn) throws IOException {
+    PageMtr mtr = mtrs.get();
+    try {
+      FileTail tail = FileTail.of(header(mtr, space.id(), Latch.SHARED));
+      tail.truncateIfUnused(space, retainedLsn); // The latch keeps the high-water mark in place.
+      return tail;
+    } finally {
+      mtr.close();
+    }
+  }
+
+  WithheldPages withheld() { return withheld; }
 
   private static void link(Mtr mtr, PageRef header, PageRef page) {
     mtr.putInt(page, PageLayout.NEXT, header.getInt(FIRST_FREE));

@@ -158,9 +158,11 @@ public final class UndoLog {
    * room after itself, so a commit or rollback needs no page of a full volume.
    */
   void makeRoomForEnd(UndoSegment segment) {
-    if (segment.used + UndoLayout.END_BYTES <= PageLayout.PAGE_BYTES) {
-      return;
-    }
+    if (segment.used + UndoLayout.END_BYTES > PageLayout.PAGE_BYTES) { startNewPage(segment); }
+  }
+
+  /** The next record of the segment goes to a new page. No transaction may be writing to it. */
+  void startNewPage(UndoSegment segment) {
     Mtr mtr = begin();
     try {
       appendPage(mtr, segment, fix(mtr, segment.lastPage, PageType.UNDO, Latch.EXCLUSIVE));

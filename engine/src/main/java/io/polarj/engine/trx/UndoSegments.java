@@ -204,6 +204,21 @@ public final class UndoSegments {
     }
   }
 
+  /**
+   * Moves the idle segments off the pages from that number on, so that the file can shrink. Purge
+   * must be paused. A busy segment moves by itself, as it fills its page.
+   */
+  public synchronized void vacateFrom(int pageNo) {
+    for (UndoSegment segment : free) {
+      if (segment.lastPage >= pageNo) {
+        log.startNewPage(segment);
+      }
+      if (segment.size() == 0) {
+        log.freeBefore(segment, segment.end());
+      }
+    }
+  }
+
   synchronized List<UndoSegment> all() {
     return new ArrayList<>(segments);
   }

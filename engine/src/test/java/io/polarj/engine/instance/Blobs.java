@@ -24,8 +24,7 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /** A table {id BIGINT primary key, value VARBINARY} whose values are random bytes. */
-record Blobs(Engine engine, String name) {
-  static Blobs create(Engine engine, String name) {
+public record Blobs(Engine engine, String name) { public static Blobs create(Engine engine, String name) {
     if (!engine.catalog().schemaExists(SCHEMA)) {
       engine.createSchema(SCHEMA);
     }
@@ -73,6 +72,21 @@ record Blobs(Engine engine, String name) {
     for (long id = 0; id < count; id++) {
       put(transaction, id, length, seed);
     }
+  }
+
+  /** Rewrites row 0 until there are 6 MiB of undo, and stops purge until {@link #shrinkUndo}. */
+  public void fillUndo() {
+    PrimaryEngine primary = (PrimaryEngine) engine;
+    primary.purgeBound(() -> 0);
+    for (int i = 0; i <= 32; i++) { putAll(1, 200_000, primary.kernel().newestLsn()); }
+  }
+
+  /** Does at once what the background threads do to shrink undo. */
+  public static void shrinkUndo(PrimaryEngine primary) {
+    primary.purgeBound(() -> Long.MAX_VALUE);
+    primary.purgeNow();
+    primary.kernel().flushAndCheckpoint();
+    primary.kernel().maintainSpace();
   }
 
   void delete(Transaction transaction, long id) {

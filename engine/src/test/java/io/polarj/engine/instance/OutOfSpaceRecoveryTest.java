@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.engine.api.Client;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Savepoint;
+import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.Xid;
 import io.polarj.engine.buffer.Tablespaces;
@@ -13,8 +15,10 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.fault.SmallVolume;
 import io.polarj.engine.redo.RedoFormat;
+import io.polarj.engine.schema.TableDef;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -146,6 +150,20 @@ final class OutOfSpaceRecoveryTest {
     await(() -> engine.status().writeFailure().isEmpty());
     table.putAll(1, BLOB, 2);
     assertSound();
+  }
+
+  @Test
+  void optimizeReturnsTheSpaceOfAnInsertThatFilledTheVolume() throws IOException {
+    Blobs table = createOnVolume();
+    table.putAll(3, 100, 1);
+    Transaction insert = table.begin();
+    table.put(insert, 10, BLOB, 1);
+    fill(table).rollback();
+    insert.rollback();
+    TableDef def = engine.catalog().table(SCHEMA, "t");
+    engine.alterTables(List.of(new TableChange(ObjectName.of(def), def, row -> row)), TableChange.Verifier.NONE, 2);
+    await(() -> engine.status().writeFailure().isEmpty());
+    assertThat(table.contents()).hasSize(3);
   }
 
   @Test

@@ -1,0 +1,67 @@
+package io.polarj.engine.kernel;
+
+import io.polarj.engine.buffer.Flusher;
+import io.polarj.engine.buffer.Tablespace;
+import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.recovery.Checkpointer;
+import io.polarj.engine.space.FileTail;
+import io.polarj.engine.space.SpaceAllocator;
+import io.polarj.engine.space.SpaceReserve;
+import java.io.IOException;
+
+/**
+ * Returns unused space to the volume: removes dropped files, truncates the undo file and resizes
+ * the reserve. Thread-safe.
+ */
+final class SpaceMaintenance {
+  /** A busy engine flushes late, and often needs the undo again, so only then is a flush forced. */
+  private static final long MAX_TRUNCATION_DELAY_NANOS = 10_000_000_000L;
+
+  private final Tablespaces tablespaces;
+  private final SpaceAllocator allocator;
+  private final SpaceReserve reserve;
+  private final Flusher flusher;
+  private final Checkpointer checkpointer;
+  private boolean hasUndo;
+ private long awaitedLsn;
+  private long awaitedSinceNanos;
+
+  SpaceMaintenance(Tablespaces tablespaces, SpaceAllocator allocator, SpaceReserve reserve, Flusher flusher, Checkpointer checkpointer) {
+    this.tablespaces = tablespaces;
+    this.allocator = allocator;
+    this.reserve = reserve;
+    this.flusher = flusher;
+    this.checkpointer = checkpointer;
+  }
+
+  /** Until this call the database may still lack its undo tablespace. */
+  synchronized void includeUndo() { hasUndo = true; }
+
+  synchronized void run() {
+    tablespaces.removeDroppedFiles();
+    if (hasUndo) {
+      truncate(tablespaces.of(Tablespaces.UNDO));
+    }
+    reserve.maintain();
+  }
+
+  private void truncate(Tablespace undo) {
+    try {
+      FileTail tail = allocator.truncateIfUnused(undo, checkpointer.retainedLsn());
+      if (!tail.isExcessive(undo)) {
+        return;
+      }
+      if (tail.loweredLsn() != awaitedLsn) {
+        awaitedLsn = tail.loweredLsn();
+        awaitedSinceNanos = System.nanoTime();
+      }
+      if (reserve.refusal().isPresent()
+          || System.nanoTime() - awaitedSinceNanos >= MAX_TRUNCATION_DELAY_NANOS) {
+        flusher.requestBelow(awaitedLsn);
+      }
+    } catch (IOException e) {
+      throw new EngineException.StorageFailure(undo.path() + " cannot be truncated", e);
+    }
+  }
+}
