@@ -198,7 +198,8 @@ public final class CrashCampaign {
   }
 
   private void live(FaultyFileSystem fileSystem, Random random) throws Exception {
-    fileSystem.failAt(fileSystem.changes() + 1 + random.nextInt(random.nextBoolean() ? 150 : 900));
+    int maxWrites = shrinksUndo() ? 2500 : random.nextBoolean() ? 150 : 900;
+ fileSystem.failAt(fileSystem.changes() + 1 + random.nextInt(maxWrites));
     long undoBytes = undoBytes(fileSystem);
  Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
     AtomicBoolean over = new AtomicBoolean();

@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.ReadMode;
+import io.polarj.engine.api.Row;
+import io.polarj.engine.api.Table;
+import io.polarj.engine.api.Transaction;
+import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
@@ -18,6 +24,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -182,6 +189,41 @@ class BackupTest {
           .isPositive();
       assertThat(restored.engine().check()).isEmpty();
       assertThat(restored.ids()).hasSize(3010);
+    }
+  }
+
+  @Test
+  void pointsBeforeAndAfterTheUndoFileShrankAreRestored() throws IOException {
+    database.insert(0, 1);
+    database.backUp(repository);
+    RedoArchive archive = database.archive(repository, AMPLE);
+    PrimaryEngine engine = database.engine();
+    Transaction transaction = engine.begin(IsolationLevel.REPEATABLE_READ, false);
+    Table table = engine.openTableToWrite(transaction, "s", "t");
+    for (int i = 0; i < 6000; i++) {
+      byte[] value = new byte[1000];
+      Arrays.fill(value, (byte) i);
+      Row row = table.get(transaction, table.def().primary(), new Object[] {0L}, ReadMode.FOR_UPDATE);
+      table.update(transaction, row, new Object[] {0L, value});
+    }
+    long whileLarge = database.insert(1, 1);
+    Path undo = root.resolve("source" + Tablespaces.path(Tablespaces.UNDO));
+    long large = Files.size(undo);
+    transaction.rollback();
+    engine.purgeBound(() -> Long.MAX_VALUE);
+    engine.purgeNow();
+    engine.kernel().flushAndCheckpoint();
+    archive.catchUp();
+    engine.kernel().maintainSpace();
+    assertThat(Files.size(undo)).isLessThan(large / 2);
+    database.insert(2, 1);
+    archive.catchUp();
+    assertThat(ids(new RestorePoint.Lsn(whileLarge))).containsExactly(0L, 1L);
+    assertThat(ids(LATEST)).containsExactly(0L, 1L, 2L);
+
+    Manifest afterwards = database.backUp(repository);
+    try (LocalDatabase restored = restore(RestorePlan.of(new Inventory(repository), afterwards.id()))) {
+      assertThat(restored.ids()).containsExactly(0L, 1L, 2L);
     }
   }
 
