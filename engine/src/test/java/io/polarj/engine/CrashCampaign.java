@@ -43,8 +43,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * its power three times under writers on many threads, online and other DDL and (odd seeds) a
  * replica with readers; after each loss everything is compared with what was acknowledged and
  * checked, and no page may stay leaked. Most starts use the change buffer, and the writers evict
- * pages to feed it. Every third seed shrinks a large undo file meanwhile. The threads are real, so a seed draws the same work but not the same
- * interleaving. Ends with status 1 at the first finding.
+ * pages to feed it. Every third seed shrinks a large undo file meanwhile. The threads are real, so
+ * a seed draws the same work but not the same interleaving. Ends with status 1 at the first
+ * finding.
  */
 public final class CrashCampaign {
   private static final EngineConfig CONFIG =
@@ -141,7 +142,9 @@ public final class CrashCampaign {
     first.close();
     for (int life = 0; life < LIVES; life++) {
       if (shrinksUndo()) {
-        try (PrimaryEngine engine = PrimaryEngine.open(fileSystem, CONFIG)) { new Blobs(engine, "long").fillUndo(); }
+        try (PrimaryEngine engine = PrimaryEngine.open(fileSystem, CONFIG)) {
+          new Blobs(engine, "long").fillUndo();
+        }
       }
       live(fileSystem, random);
       fileSystem = fileSystem.afterPowerLoss(random);
@@ -149,7 +152,9 @@ public final class CrashCampaign {
     }
   }
 
-  private boolean shrinksUndo() { return seed % 3 == 0; }
+  private boolean shrinksUndo() {
+    return seed % 3 == 0;
+  }
 
   private static long undoBytes(FaultyFileSystem fileSystem) throws IOException {
     return fileSystem.stat(Tablespaces.path(Tablespaces.UNDO)).size();
@@ -199,9 +204,9 @@ public final class CrashCampaign {
 
   private void live(FaultyFileSystem fileSystem, Random random) throws Exception {
     int maxWrites = shrinksUndo() ? 2500 : random.nextBoolean() ? 150 : 900;
- fileSystem.failAt(fileSystem.changes() + 1 + random.nextInt(maxWrites));
+    fileSystem.failAt(fileSystem.changes() + 1 + random.nextInt(maxWrites));
     long undoBytes = undoBytes(fileSystem);
- Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+    Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
     AtomicBoolean over = new AtomicBoolean();
     PrimaryEngine engine;
     try {
@@ -219,7 +224,7 @@ public final class CrashCampaign {
       replica = joined;
       PrimaryEngine primary = engine;
       engine.flushBound(joined::appliedLsn);
- engine.redoRetention(joined::appliedLsn);
+      engine.redoRetention(joined::appliedLsn);
       watchers.add(start(failures, over, () -> follow(primary, joined, over)));
       watchers.add(start(failures, over, () -> read(joined, over)));
     }
@@ -236,7 +241,15 @@ public final class CrashCampaign {
       threads.add(start(failures, over, () -> alter(engine, alterations, over)));
     }
     if (shrinksUndo()) {
-      threads.add(start(failures, over, () -> { for (int i = 0; i < 5 && !over.get(); i++) { Blobs.shrinkUndo(engine); } }));
+      threads.add(
+          start(
+              failures,
+              over,
+              () -> {
+                for (int i = 0; i < 5 && !over.get(); i++) {
+                  Blobs.shrinkUndo(engine);
+                }
+              }));
     }
     for (Thread thread : threads) {
       thread.join();
@@ -246,7 +259,7 @@ public final class CrashCampaign {
       thread.join();
     }
     count(engine, "primary");
- totals.merge("undo truncations", undoBytes(fileSystem) < undoBytes ? 1L : 0L, Long::sum);
+    totals.merge("undo truncations", undoBytes(fileSystem) < undoBytes ? 1L : 0L, Long::sum);
     engine.abandon();
     if (replica != null) {
       count(replica, "replica");

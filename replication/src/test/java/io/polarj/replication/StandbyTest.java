@@ -147,12 +147,14 @@ class StandbyTest {
           return reply;
         };
     standby.follow(source);
-    Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
-      write(source, 20);
-      shrinkUndo();
-      standby.standby.kernel().orElseThrow().replayAll();
-      return Math.max(undoBytes(source), undoBytes(standby)) < large / 2;
-    });
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> {
+          write(source, 20);
+          shrinkUndo();
+          standby.standby.kernel().orElseThrow().replayAll();
+          return Math.max(undoBytes(source), undoBytes(standby)) < large / 2;
+        });
     assertBalanced(standby.readerAt(source.primary.durableCommitLsn()));
     standby.promote();
     assertBalanced(standby.primary);

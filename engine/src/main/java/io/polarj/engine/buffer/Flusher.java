@@ -15,7 +15,7 @@ public final class Flusher implements AutoCloseable {
   private final LogWriter log;
   private final FlushPace pace;
   private final BackgroundThread thread;
- private volatile long requestedLsn;
+  private volatile long requestedLsn;
 
   public Flusher(
       BufferPool pool, PageWriter writer, LogWriter log, long maxCheckpointAge, int dirtyPercent) {
@@ -46,7 +46,9 @@ public final class Flusher implements AutoCloseable {
   }
 
   /** Makes the background thread write all pages that were dirtied below the LSN. */
-  public void requestBelow(long lsn) { requestedLsn = lsn; }
+  public void requestBelow(long lsn) {
+    requestedLsn = lsn;
+  }
 
   /** Writes all pages that were dirtied below the LSN. */
   public void flushBelow(long lsn) {

@@ -49,7 +49,7 @@ public final class EngineCheck {
   private final TableRegistry tables;
   private final MtrSource mtrs;
   private final ChangeBuffer changeBuffer;
- private final SpaceShrinker undoShrinker;
+  private final SpaceShrinker undoShrinker;
   private final Map<String, Integer> unreachable = new TreeMap<>();
   private final List<String> findings = new ArrayList<>();
 
@@ -59,14 +59,15 @@ public final class EngineCheck {
       Transactions transactions,
       TableRegistry tables,
       MtrSource mtrs,
-      ChangeBuffer changeBuffer, SpaceShrinker undoShrinker) {
+      ChangeBuffer changeBuffer,
+      SpaceShrinker undoShrinker) {
     this.fileSystem = fileSystem;
     this.dictionary = dictionary;
     this.transactions = transactions;
     this.tables = tables;
     this.mtrs = mtrs;
     this.changeBuffer = changeBuffer;
- this.undoShrinker = undoShrinker;
+    this.undoShrinker = undoShrinker;
   }
 
   public List<String> run() {
@@ -94,9 +95,7 @@ public final class EngineCheck {
             }
           });
     }
-    step(
-        Tablespaces.path(Tablespaces.UNDO),
-        this::undoSpace);
+    step(Tablespaces.path(Tablespaces.UNDO), this::undoSpace);
     return findings;
   }
 
@@ -110,7 +109,10 @@ public final class EngineCheck {
 
   private void undoSpace() {
     TreeSet<Integer> unlisted = transactions.segments().pages();
-    undoShrinker.withheldPages().filter(page -> !unlisted.add(page)).forEach(page -> findings.add("undo page " + page + " is in use and withheld"));
+    undoShrinker
+        .withheldPages()
+        .filter(page -> !unlisted.add(page))
+        .forEach(page -> findings.add("undo page " + page + " is in use and withheld"));
     space(Tablespaces.UNDO, unlisted);
   }
 
@@ -183,8 +185,9 @@ public final class EngineCheck {
         String finding = null;
         // A page that is just being written may be read half: then it is read again.
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-          if (file.read(number * PageLayout.PAGE_BYTES, page) == 0) { return; // The file has been truncated meanwhile.
- }
+          if (file.read(number * PageLayout.PAGE_BYTES, page) == 0) {
+            return; // The file has been truncated meanwhile.
+          }
           finding = finding(page, spaceId, number);
           if (finding == null) {
             break;

@@ -397,7 +397,11 @@ final class DataDefinition {
           awaitBackgroundRollbacks(statement, waitMillis);
         }
         Runnable load = () -> storage.create().ifPresent(target -> builds.load(storage, target));
-        if (storage.onlyCompacts()) { SpaceReserve.use(load); } else { load.run(); }
+        if (storage.onlyCompacts()) {
+          SpaceReserve.use(load);
+        } else {
+          load.run();
+        }
       }
       builds.finish(names);
       if (prepared.values().stream().anyMatch(PreparedChange::touchesData)) {

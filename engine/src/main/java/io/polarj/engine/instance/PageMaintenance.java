@@ -21,7 +21,7 @@ final class PageMaintenance {
   final PageReclaimer reclaimer;
   final ChangeBuffer changeBuffer;
   final TreePages treePages;
- final SpaceShrinker undoShrinker;
+  final SpaceShrinker undoShrinker;
   private final Kernel kernel;
   private final int changeBufferRoot;
 
@@ -29,7 +29,7 @@ final class PageMaintenance {
   PageMaintenance(Kernel kernel, EngineConfig config) {
     this.kernel = kernel;
     treePages = new TreePages(kernel);
- undoShrinker = kernel.newUndoShrinker();
+    undoShrinker = kernel.newUndoShrinker();
     changeBufferRoot = DatabaseHeader.CHANGE_BUFFER_ROOT.read(kernel);
     reclaimer = new PageReclaimer(kernel);
     changeBuffer = new ChangeBuffer(kernel, config.changeBufferBytes());

@@ -49,7 +49,9 @@ final class PreparedChange {
   }
 
   /** Whether this is OPTIMIZE TABLE, whose copy frees about as much space as it takes, or more. */
-  boolean onlyCompacts() { return copies() && change.definition().equals(old.def()); }
+  boolean onlyCompacts() {
+    return copies() && change.definition().equals(old.def());
+  }
 
   /** Whether the change reads rows or drops indexes, which requires recovery to be complete. */
   boolean touchesData() {

@@ -653,7 +653,14 @@ public final class PrimaryEngine implements Engine {
   }
 
   private EngineCheck engineCheck() {
-    return new EngineCheck(fileSystem, dictionary, transactions, tables, kernel, changeBuffer(), maintenance.undoShrinker);
+    return new EngineCheck(
+        fileSystem,
+        dictionary,
+        transactions,
+        tables,
+        kernel,
+        changeBuffer(),
+        maintenance.undoShrinker);
   }
 
   /** Purges what can be purged now, without waiting for the background thread. */

@@ -71,7 +71,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   private final long recoveredLsn;
   private final PageRecovery recovery;
   private final SpaceMaintenance spaceMaintenance;
- private final BackgroundThread spaceThread;
+  private final BackgroundThread spaceThread;
   private volatile boolean closed;
 
   /** What the kernel asks of its surroundings. */
@@ -184,7 +184,8 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
             log, files, pool, flusher, checkpointer, settings.maxCheckpointAgeBytes());
     recovery = new PageRecovery(pool, pending, log.threads(), this::closing);
     spaceMaintenance = new SpaceMaintenance(tablespaces, allocator, reserve, flusher, checkpointer);
- spaceThread = log.threads()
+    spaceThread =
+        log.threads()
             .retrying(
                 "space",
                 () -> {
@@ -238,9 +239,12 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
 
   /** Returns unused space to the volume and restores the reserve. A background thread calls it. */
   public void maintainSpace() {
-    spaceMaintenance.run(); }
+    spaceMaintenance.run();
+  }
 
-  /** Call it once. From then on the undo file is truncated when the shrinker has emptied its end. */
+  /**
+   * Call it once. From then on the undo file is truncated when the shrinker has emptied its end.
+   */
   public SpaceShrinker newUndoShrinker() {
     spaceMaintenance.includeUndo();
     return new SpaceShrinker(Tablespaces.UNDO, this, allocator);

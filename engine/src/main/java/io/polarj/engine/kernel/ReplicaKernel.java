@@ -188,7 +188,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
    */
   public void release(long checkpointLsn) {
     refresh(); // A file that was truncated and has grown again has these changes in other blocks.
- pending.dropBelow(Math.min(checkpointLsn, appliedLsn));
+    pending.dropBelow(Math.min(checkpointLsn, appliedLsn));
   }
 
   /** Lends pages and redo to a primary. This kernel must stay open until {@code release} runs. */

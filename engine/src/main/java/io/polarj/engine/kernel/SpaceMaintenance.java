@@ -24,10 +24,15 @@ final class SpaceMaintenance {
   private final Flusher flusher;
   private final Checkpointer checkpointer;
   private boolean hasUndo;
- private long awaitedLsn;
+  private long awaitedLsn;
   private long awaitedSinceNanos;
 
-  SpaceMaintenance(Tablespaces tablespaces, SpaceAllocator allocator, SpaceReserve reserve, Flusher flusher, Checkpointer checkpointer) {
+  SpaceMaintenance(
+      Tablespaces tablespaces,
+      SpaceAllocator allocator,
+      SpaceReserve reserve,
+      Flusher flusher,
+      Checkpointer checkpointer) {
     this.tablespaces = tablespaces;
     this.allocator = allocator;
     this.reserve = reserve;
@@ -36,7 +41,9 @@ final class SpaceMaintenance {
   }
 
   /** Until this call the database may still lack its undo tablespace. */
-  synchronized void includeUndo() { hasUndo = true; }
+  synchronized void includeUndo() {
+    hasUndo = true;
+  }
 
   synchronized void run() {
     tablespaces.removeDroppedFiles();

@@ -84,7 +84,8 @@ final class PageTrace {
 
   /** A page above the high-water mark may have outdated references from before a shrink. */
   private synchronized boolean needsNoScan(long pageId) {
-    return scanned.contains(pageId) || (highWater != 0 && pageId >= PageId.of(spaceId, 0) + highWater);
+    return scanned.contains(pageId)
+        || (highWater != 0 && pageId >= PageId.of(spaceId, 0) + highWater);
   }
 
   private static int[] references(PageRef page, PageType type) {

@@ -119,7 +119,9 @@ public final class PageReplayer {
   private static void read(Tablespace space, long pageId, MemorySegment page) throws IOException {
     space.file().read(BaseCopy.offset(pageId), page);
     String defect = PageBytes.defect(page, pageId);
-    if (defect != null) { throw BaseCopy.corrupt(pageId, defect); }
+    if (defect != null) {
+      throw BaseCopy.corrupt(pageId, defect);
+    }
   }
 
   private static void replay(

@@ -240,8 +240,8 @@ public final class StandbyKernel implements AutoCloseable {
       checkpoint = next;
     }
     long retainedLsn = Math.min(checkpoint.lsn(), retention.lsn());
- log.removeBelow(retainedLsn);
- replayer.truncateUndo(retainedLsn);
+    log.removeBelow(retainedLsn);
+    replayer.truncateUndo(retainedLsn);
   }
 
   /** Stops writing and fails an append that is waiting for space. Thread-safe. */

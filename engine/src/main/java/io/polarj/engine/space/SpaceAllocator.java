@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 /**
  * Page allocation. Page 0 of a tablespace is its header: the head of the list of free pages, which
  * are linked by their next-page field, their count, and the high-water mark, from which on pages
- * are unused. Every step is a mini-transaction of its own that holds at most the header and
- * one free page, so it may be called with other pages latched.
+ * are unused. Every step is a mini-transaction of its own that holds at most the header and one
+ * free page, so it may be called with other pages latched.
  *
  * <pre>
  * 64 u32 format (1)   68 u32 first free page   72 u32 free pages   76 u32 high-water mark
@@ -30,12 +30,12 @@ public final class SpaceAllocator implements PageAllocator {
   static final int FIRST_FREE = PageLayout.BODY + 4;
   static final int FREE_PAGES = PageLayout.BODY + 8;
   static final int HIGH_WATER = PageLayout.BODY + 12;
- static final int LOWERED_LSN = PageLayout.BODY + 64;
+  static final int LOWERED_LSN = PageLayout.BODY + 64;
 
   private final Tablespaces tablespaces;
   private final SpaceReserve reserve;
   private final Supplier<PageMtr> mtrs;
- private final WithheldPages withheld = new WithheldPages();
+  private final WithheldPages withheld = new WithheldPages();
 
   public SpaceAllocator(Tablespaces tablespaces, SpaceReserve reserve, Supplier<PageMtr> mtrs) {
     this.reserve = reserve;
@@ -78,7 +78,7 @@ public final class SpaceAllocator implements PageAllocator {
       }
       long pageId = PageId.of(spaceId, head);
       unlink(mtr, header, 1, nextFree(mtr, pageId));
-  mtr.commit();
+      mtr.commit();
       return pageId;
     } finally {
       mtr.close();
@@ -89,7 +89,8 @@ public final class SpaceAllocator implements PageAllocator {
   static int nextFree(Mtr mtr, long pageId) {
     PageRef page = mtr.fix(pageId, Latch.EXCLUSIVE);
     if (page.getShort(PageLayout.TYPE) != PageType.FREE.code()) {
-      throw new EngineException.Corruption("page " + PageId.toString(pageId) + " is on the free list and in use");
+      throw new EngineException.Corruption(
+          "page " + PageId.toString(pageId) + " is on the free list and in use");
     }
     int next = page.getInt(PageLayout.NEXT);
     mtr.release(page);
@@ -104,7 +105,9 @@ public final class SpaceAllocator implements PageAllocator {
 
   @Override
   public void free(long pageId) {
-    if (withheld.offer(pageId)) { return; }
+    if (withheld.offer(pageId)) {
+      return;
+    }
     PageMtr mtr = mtrs.get();
     try {
       PageRef header = header(mtr, PageId.space(pageId), Latch.EXCLUSIVE);
@@ -139,7 +142,9 @@ public final class SpaceAllocator implements PageAllocator {
     }
   }
 
-  WithheldPages withheld() { return withheld; }
+  WithheldPages withheld() {
+    return withheld;
+  }
 
   private static void link(Mtr mtr, PageRef header, PageRef page) {
     mtr.putInt(page, PageLayout.NEXT, header.getInt(FIRST_FREE));

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps space on the volume for the work that ends an out-of-space state: rollback, DROP,
- * TRUNCATE and OPTIMIZE. An empty file holds the blocks. Ordinary work may grow a tablespace only while the
+ * Keeps space on the volume for the work that ends an out-of-space state: rollback, DROP, TRUNCATE
+ * and OPTIMIZE. An empty file holds the blocks. Ordinary work may grow a tablespace only while the
  * reserve is complete; work inside {@link #use} deletes the file if nothing else is free.
  *
  * <p>The reserve has a fixed part, and grows with the {@link #claim}s of transactions whose

@@ -158,7 +158,9 @@ public final class UndoLog {
    * room after itself, so a commit or rollback needs no page of a full volume.
    */
   void makeRoomForEnd(UndoSegment segment) {
-    if (segment.used + UndoLayout.END_BYTES > PageLayout.PAGE_BYTES) { startNewPage(segment); }
+    if (segment.used + UndoLayout.END_BYTES > PageLayout.PAGE_BYTES) {
+      startNewPage(segment);
+    }
   }
 
   /** The next record of the segment goes to a new page. No transaction may be writing to it. */

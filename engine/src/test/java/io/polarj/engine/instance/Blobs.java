@@ -24,7 +24,8 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /** A table {id BIGINT primary key, value VARBINARY} whose values are random bytes. */
-public record Blobs(Engine engine, String name) { public static Blobs create(Engine engine, String name) {
+public record Blobs(Engine engine, String name) {
+  public static Blobs create(Engine engine, String name) {
     if (!engine.catalog().schemaExists(SCHEMA)) {
       engine.createSchema(SCHEMA);
     }
@@ -78,7 +79,9 @@ public record Blobs(Engine engine, String name) { public static Blobs create(Eng
   public void fillUndo() {
     PrimaryEngine primary = (PrimaryEngine) engine;
     primary.purgeBound(() -> 0);
-    for (int i = 0; i <= 32; i++) { putAll(1, 200_000, primary.kernel().newestLsn()); }
+    for (int i = 0; i <= 32; i++) {
+      putAll(1, 200_000, primary.kernel().newestLsn());
+    }
   }
 
   /** Does at once what the background threads do to shrink undo. */

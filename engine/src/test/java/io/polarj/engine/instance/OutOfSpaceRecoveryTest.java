@@ -161,7 +161,10 @@ final class OutOfSpaceRecoveryTest {
     fill(table).rollback();
     insert.rollback();
     TableDef def = engine.catalog().table(SCHEMA, "t");
-    engine.alterTables(List.of(new TableChange(ObjectName.of(def), def, row -> row)), TableChange.Verifier.NONE, 2);
+    engine.alterTables(
+        List.of(new TableChange(ObjectName.of(def), def, row -> row)),
+        TableChange.Verifier.NONE,
+        2);
     await(() -> engine.status().writeFailure().isEmpty());
     assertThat(table.contents()).hasSize(3);
   }

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 
 /** The undo file shrinks after purge, and small tables have small files. */
 final class UndoShrinkTest {
-  private static final EngineConfig CONFIG = new EngineConfig(16L << 20, 2 << 20, 64 << 20, 4 << 20, 50, 2);
+  private static final EngineConfig CONFIG =
+      new EngineConfig(16L << 20, 2 << 20, 64 << 20, 4 << 20, 50, 2);
   private static final long SMALL = 2 << 20;
   private static final long LARGE = 5 << 20;
 
@@ -147,14 +148,17 @@ final class UndoShrinkTest {
     try (ReplicaEngine replica = ReplicaEngine.open(files.readOnlyMount(), CONFIG)) {
       catchUp(replica);
       replica.serve();
- engine.redoRetention(replica::appliedLsn);
+      engine.redoRetention(replica::appliedLsn);
       Blobs copy = table.on(replica);
       Transaction old = replica.begin(IsolationLevel.REPEATABLE_READ, true);
       copy.contents(old);
       table.putAll(1, 100, 1);
-      Blobs.shrinkUndo(engine); catchUp(replica); engine.kernel().maintainSpace();
+      Blobs.shrinkUndo(engine);
+      catchUp(replica);
+      engine.kernel().maintainSpace();
       assertThat(undoBytes()).isLessThanOrEqualTo(SMALL);
-      assertThatThrownBy(() -> copy.contents(old)).isInstanceOf(EngineException.SnapshotTooOld.class);
+      assertThatThrownBy(() -> copy.contents(old))
+          .isInstanceOf(EngineException.SnapshotTooOld.class);
       old.rollback();
 
       Transaction recent = replica.begin(IsolationLevel.REPEATABLE_READ, true);

@@ -144,7 +144,7 @@ public final class VolumeAccess implements AutoCloseable {
       if (writer && !Mkfs.formatted(device)) {
         Mkfs.run(
             device,
-            MkfsOptions.forVolume(volume.sizeBytes()),
+            MkfsOptions.forVolume(volume.sizeBytes()).forAnyFiles(volume.sizeBytes()),
             RANDOM.nextLong(),
             SystemClock.INSTANCE.wallMillis());
       }

@@ -203,7 +203,8 @@ class BackupTest {
     for (int i = 0; i < 6000; i++) {
       byte[] value = new byte[1000];
       Arrays.fill(value, (byte) i);
-      Row row = table.get(transaction, table.def().primary(), new Object[] {0L}, ReadMode.FOR_UPDATE);
+      Row row =
+          table.get(transaction, table.def().primary(), new Object[] {0L}, ReadMode.FOR_UPDATE);
       table.update(transaction, row, new Object[] {0L, value});
     }
     long whileLarge = database.insert(1, 1);
@@ -222,7 +223,8 @@ class BackupTest {
     assertThat(ids(LATEST)).containsExactly(0L, 1L, 2L);
 
     Manifest afterwards = database.backUp(repository);
-    try (LocalDatabase restored = restore(RestorePlan.of(new Inventory(repository), afterwards.id()))) {
+    try (LocalDatabase restored =
+        restore(RestorePlan.of(new Inventory(repository), afterwards.id()))) {
       assertThat(restored.ids()).containsExactly(0L, 1L, 2L);
     }
   }
