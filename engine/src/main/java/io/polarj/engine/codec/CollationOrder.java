@@ -39,6 +39,34 @@ public final class CollationOrder {
     return sink.toArray();
   }
 
+  /**
+   * Bytes that begin the sort key of every string whose first characters match those of {@code
+   * text} one by one. The collation must not be BINARY.
+   */
+  public static byte[] prefixKey(Collation collation, String text) {
+    ByteSink sink = new ByteSink(text.length() + 4);
+    switch (collation) {
+      case UTF8MB4_0900_AI_CI_V1 -> Version1Keys.writeUcaPrefix(sink, text);
+      case UTF8MB4_BIN, UTF8MB4_GENERAL_CI_V1 -> writeSortKey(sink, collation, text);
+      default -> CollationTable.of(collation).writeFirstLevel(sink, text, collation.padSpace());
+    }
+    // A padded key ends with a space and a marker, and the marker depends on what follows.
+    int padding = !collation.padSpace() ? 0 : text.endsWith(" ") ? 1 : 2;
+    return Arrays.copyOf(sink.toArray(), sink.length() - padding);
+  }
+
+  /** An upper limit for the number of letters that a character sorts as: 2 if ß equals ss. */
+  public static int letterCount(Collation collation, int codePoint) {
+    if (collation.isBin() || collation == Collation.UTF8MB4_GENERAL_CI_V1) {
+      return 1;
+    }
+    return Math.max(
+        1,
+        collation.isOutdated()
+            ? Version1Keys.letterCount(codePoint)
+            : CollationTable.of(collation).letterCount(codePoint));
+  }
+
   /** Whether two single characters match, as LIKE compares them. */
   public static boolean sameCharacter(Collation collation, int left, int right) {
     if (left == right || collation.isBin()) {

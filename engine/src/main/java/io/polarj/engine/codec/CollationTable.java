@@ -146,6 +146,14 @@ public final class CollationTable {
     }
   }
 
+  void writeFirstLevel(ByteSink sink, String value, boolean padSpace) {
+    levels[0].writeKey(sink, value, padSpace);
+  }
+
+  int letterCount(int codePoint) {
+    return levels[0].ranksOf(codePoint).length;
+  }
+
   /** Writes a key that preserves equality and prefixes, but not necessarily order. */
   void writeWordKey(ByteSink sink, String word) {
     if (levels.length == 1) {

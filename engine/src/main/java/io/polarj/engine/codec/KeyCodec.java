@@ -279,7 +279,7 @@ public final class KeyCodec {
         Math.max(
             range.low() == null ? 0 : range.low().length,
             range.high() == null ? 0 : range.high().length);
-    return parts > 0 && own[parts - 1].descending()
+    return parts > 0 && part(parts - 1).descending()
         ? new KeyRange(
             /* low= */ range.high(),
             /* lowInclusive= */ range.highInclusive(),
@@ -292,13 +292,14 @@ public final class KeyCodec {
     ByteSink sink = new ByteSink(32);
     boolean whole = inclusive;
     for (int i = 0; i < values.length; i++) {
-      if (values[i] == null && !own[i].nullable()) {
+      KeyPart part = part(i);
+      if (values[i] == null && !part.nullable()) {
         // NULL is less than every value of this column.
-        whole = low != own[i].descending();
+        whole = low != part.descending();
         break;
       }
-      own[i].write(sink, values[i]);
-      if (own[i].cut(values[i])) {
+      part.writeBound(sink, values[i]);
+      if (part.cut(values[i])) {
         whole = true;
         break;
       }

@@ -1,5 +1,6 @@
 package io.polarj.engine.codec;
 
+import io.polarj.engine.api.PartialValue;
 import io.polarj.engine.codec.ColumnForm.Shape;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.Collation;
@@ -71,6 +72,22 @@ final class KeyPart {
   void write(ByteSink sink, Object value) {
     int start = sink.length();
     writeAscending(sink, value);
+    if (descending) {
+      sink.invertFrom(start);
+    }
+  }
+
+  /** Writes a value of a range's bound, which can be a {@link PartialValue}. */
+  void writeBound(ByteSink sink, Object value) {
+    if (!(value instanceof PartialValue.StartingWith(String text))) {
+      write(sink, value instanceof PartialValue.Truncated truncated ? truncated.value() : value);
+      return;
+    }
+    int start = sink.length();
+    if (nullable) {
+      sink.put(1);
+    }
+    sink.putAll(CollationOrder.prefixKey(collation(), text));
     if (descending) {
       sink.invertFrom(start);
     }

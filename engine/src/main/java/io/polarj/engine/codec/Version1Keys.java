@@ -85,6 +85,22 @@ final class Version1Keys {
     }
   }
 
+  /** Stops at the first mark that has a weight, because normalization can reorder marks. */
+  static void writeUcaPrefix(ByteSink sink, String text) {
+    Normalizer.normalize(text, Normalizer.Form.NFKD)
+        .codePoints()
+        .takeWhile(codePoint -> !combining(codePoint) || ignorable(codePoint))
+        .forEach(codePoint -> writeUca(sink, codePoint));
+  }
+
+  static int letterCount(int character) {
+    return Normalizer.normalize(Character.toString(character), Normalizer.Form.NFKD)
+        .codePoints()
+        .filter(codePoint -> !ignorable(codePoint))
+        .map(codePoint -> latinBase(codePoint) == null ? 1 : latinBase(codePoint).length())
+        .sum();
+  }
+
   private static void writeUca(ByteSink sink, int codePoint) {
     if (codePoint < 128) {
       int weight = WEIGHTS[codePoint];

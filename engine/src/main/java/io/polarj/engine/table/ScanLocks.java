@@ -1,5 +1,6 @@
 package io.polarj.engine.table;
 
+import io.polarj.engine.api.PartialValue;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LockMode;
@@ -35,10 +36,12 @@ final class ScanLocks {
     this.mode = mode;
     this.gaps = isolation.locksGaps();
     this.clustered = index.def().primary();
-    this.equality = range.low() != null && Arrays.deepEquals(range.low(), range.high());
+    boolean point = range.low() != null && Arrays.deepEquals(range.low(), range.high());
+    // A lookup in a prefix index reads the entries that start with a text.
+    this.equality = point || endsWithOpenText(range.high());
     this.exactLow = range.lowInclusive() && isUniqueKey(index.def(), range.low());
     this.exactHigh = range.highInclusive() && isUniqueKey(index.def(), range.high());
-    this.unique = equality && exactLow;
+    this.unique = point && exactLow;
     this.reverse = reverse && !unique;
   }
 
@@ -47,7 +50,14 @@ final class ScanLocks {
         && values != null
         && values.length > 0
         && values.length == index.columns().size()
-        && !Arrays.asList(values).contains(null);
+        && !Arrays.asList(values).contains(null)
+        && !endsWithOpenText(values);
+  }
+
+  private static boolean endsWithOpenText(Object[] values) {
+    return values != null
+        && values.length > 0
+        && values[values.length - 1] instanceof PartialValue.StartingWith;
   }
 
   KeyBounds bounds() {

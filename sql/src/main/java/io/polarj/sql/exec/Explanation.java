@@ -6,8 +6,11 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.operator.AccessType;
+import io.polarj.sql.operator.FirstRowsNode;
 import io.polarj.sql.operator.HashJoinNode;
 import io.polarj.sql.operator.IndexJoinNode;
+import io.polarj.sql.operator.LooseScanNode;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ScanNode;
 import io.polarj.sql.operator.SortNode;
@@ -17,6 +20,7 @@ import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** EXPLAIN: a row per table as MySQL prints it, or (FORMAT=TREE) the operators as a tree. */
 final class Explanation {
@@ -115,6 +119,9 @@ final class Explanation {
   private void tables(PlanNode node, boolean sorted) {
     switch (node) {
       case ScanNode scan -> access(scan.access(), sorted);
+      case LooseScanNode scan -> access(scan.access(), sorted);
+      case FirstRowsNode ends when ends.inputs().stream().allMatch(Explanation::hasNoFilter) ->
+          row("SIMPLE", "Select tables optimized away");
       case IndexJoinNode join -> {
         tables(join.inputs().get(0), sorted);
         access(join.access(), false);
@@ -137,25 +144,40 @@ final class Explanation {
     }
   }
 
+  private static boolean hasNoFilter(PlanNode node) {
+    return node instanceof ScanNode scan && scan.access().residual() == null;
+  }
+
   private static String with(String extra, String more) {
     return extra == null ? more : extra + "; " + more;
   }
 
   private void access(TableAccess access, boolean sorted) {
-    IndexDef index = access.index();
-    String type;
-    if (access.point()) {
-      type = rows.isEmpty() ? "const" : "eq_ref";
-    } else if (access.search() != null) {
-      type = "fulltext";
-    } else if (access.keys() == null) {
-      type = index.primary() ? "ALL" : "index";
-    } else {
-      type = access.keys().bounded() || !access.keys().single() ? "range" : "ref";
+    if (access.impossible() && rows.isEmpty()) {
+      row("SIMPLE", "Impossible WHERE");
+      return;
     }
-    boolean keyed = access.keys() != null || !index.primary();
-    String extra = access.residual() != null ? "Using where" : null;
-    if (access.indexOnly() && !index.primary()) {
+    IndexDef index = access.index();
+    String type =
+        switch (access.type()) {
+          case SCAN -> index.primary() ? "ALL" : "index";
+          case POINT -> rows.isEmpty() ? "const" : "eq_ref";
+          case LOOKUP -> "ref";
+          case RANGE, SKIP_SCAN, LOOSE_SCAN -> "range";
+          case UNION -> "index_merge";
+          case FULLTEXT -> "fulltext";
+        };
+    boolean keyed = access.type() != AccessType.SCAN || !index.primary();
+    String keys = access.indexes().stream().map(IndexDef::name).collect(Collectors.joining(","));
+    String extra = access.type() == AccessType.UNION ? "Using union(" + keys + ")" : null;
+    if (access.residual() != null) {
+      extra = with(extra, "Using where");
+    }
+    if (access.type() == AccessType.SKIP_SCAN) {
+      extra = with(extra, "Using index for skip scan");
+    } else if (access.type() == AccessType.LOOSE_SCAN) {
+      extra = with(extra, "Using index for group-by");
+    } else if (access.indexOnly() && !index.primary()) {
       extra = with(extra, "Using index");
     }
     if (access.reverse()) {
@@ -171,8 +193,8 @@ final class Explanation {
           access.def().name(),
           null,
           type,
-          keyed ? index.name() : null,
-          keyed ? index.name() : null,
+          keyed ? keys : null,
+          keyed ? keys : null,
           null,
           null,
           Math.max(1, Math.round(access.estimatedRows())),

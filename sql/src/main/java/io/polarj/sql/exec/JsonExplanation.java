@@ -24,6 +24,8 @@ final class JsonExplanation {
     }
     if (tables.isEmpty()) {
       block.put("message", "No tables used");
+    } else if (tables.size() == 1 && value(tables.getFirst(), "table") == null) {
+      block.put("message", (String) value(tables.getFirst(), "Extra"));
     } else if (tables.size() == 1) {
       describe(tables.getFirst(), block.putObject("table"));
     } else {
@@ -51,6 +53,12 @@ final class JsonExplanation {
     }
     if (hasExtra(row, "Using index")) {
       table.put("using_index", true);
+    }
+    if (hasExtra(row, "Using index for skip scan")) {
+      table.put("using_index_for_skip_scan", true);
+    }
+    if (hasExtra(row, "Using index for group-by")) {
+      table.put("using_index_for_group_by", true);
     }
     if (hasExtra(row, "Backward index scan")) {
       table.put("backward_index_scan", true);

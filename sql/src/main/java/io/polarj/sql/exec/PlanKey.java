@@ -6,8 +6,14 @@ import java.util.Arrays;
 /**
  * What a cached plan depends on. {@code session} is {@link
  * io.polarj.sql.session.SessionContext#planKey()}; the types are those of the parameters' values.
+ * {@code sizeClasses} is empty for a statement's first plan, and otherwise names the values that
+ * the first plan does not suit; see {@link io.polarj.sql.plan.ValueEstimates}.
  */
-record PlanKey(String session, String text, ParameterType[] parameterTypes) {
+record PlanKey(
+    String session,
+    String text,
+    ParameterType[] parameterTypes,
+    String sizeClasses) {
   private static final ParameterType[] NONE = new ParameterType[0];
 
   static ParameterType[] types(Object[] parameters) {
@@ -40,11 +46,12 @@ record PlanKey(String session, String text, ParameterType[] parameterTypes) {
     return other instanceof PlanKey that
         && text.equals(that.text)
         && session.equals(that.session)
+        && sizeClasses.equals(that.sizeClasses)
         && Arrays.equals(parameterTypes, that.parameterTypes);
   }
 
   @Override
   public int hashCode() {
-    return text.hashCode() * 31 + session.hashCode();
+    return (text.hashCode() * 31 + session.hashCode()) * 31 + sizeClasses.hashCode();
   }
 }

@@ -167,11 +167,13 @@ public final class SqlEngine {
         session,
         values,
         sink,
-        fresh -> {
+        (fresh, sizeClasses) -> {
+          if (!sizeClasses.isEmpty()) {
+            return plan(session, statement.sql(), statement::statement, values, fresh, sizeClasses);
+          }
           StatementPlan plan = fresh ? null : statement.current(session.planKey(), values);
           if (plan == null) {
-            long version = engine.catalog().version();
-            plan = plan(session, statement.sql(), statement::statement, values, version, fresh);
+            plan = plan(session, statement.sql(), statement::statement, values, fresh, "");
             statement.current(plan, session.planKey(), PlanKey.types(values));
           }
           return plan;
@@ -217,8 +219,8 @@ public final class SqlEngine {
         session,
         parameters,
         sink,
-        fresh ->
-            plan(session, digest.text(), statement, parameters, engine.catalog().version(), fresh));
+        (fresh, sizeClasses) ->
+            plan(session, digest.text(), statement, parameters, fresh, sizeClasses));
   }
 
   public void load(SessionContext session, LoadData load, FileSource files, ResultSink sink) {
@@ -228,7 +230,7 @@ public final class SqlEngine {
         session,
         NO_PARAMETERS,
         sink,
-        _ ->
+        (_, _) ->
             new LoadPlan(
                 load,
                 (InsertPlan) planned(session, insert, NO_PARAMETERS, engine.catalog().version()),
@@ -245,7 +247,7 @@ public final class SqlEngine {
               session,
               parameters,
               sink,
-              fresh -> planned(session, statement, parameters, engine.catalog().version()));
+              (_, _) -> planned(session, statement, parameters, engine.catalog().version()));
     }
   }
 
@@ -255,12 +257,12 @@ public final class SqlEngine {
       String text,
       Supplier<Statement> statement,
       Object[] parameters,
-      long version,
-      boolean fresh) {
-    PlanKey key = new PlanKey(session.planKey(), text, PlanKey.types(parameters));
+      boolean fresh,
+      String sizeClasses) {
+    PlanKey key = new PlanKey(session.planKey(), text, PlanKey.types(parameters), sizeClasses);
     StatementPlan plan = fresh ? null : cache.get(key);
     if (plan == null) {
-      plan = planned(session, statement.get(), parameters, version);
+      plan = planned(session, statement.get(), parameters, engine.catalog().version());
       if (plan.basis().cacheable()) {
         cache.put(key, plan);
       }
@@ -296,8 +298,8 @@ public final class SqlEngine {
   }
 
   private interface PlanSource {
-    /** {@code fresh}: not from a cache. */
-    StatementPlan plan(boolean fresh);
+    /** {@code fresh}: not from a cache. {@code sizeClasses}: see {@link PlanKey}. */
+    StatementPlan plan(boolean fresh, String sizeClasses);
   }
 
   private void run(
@@ -308,9 +310,9 @@ public final class SqlEngine {
     TemporaryUndo temporary = session.temporaryTables().undo();
     int temporaryBefore = temporary.savepoint();
     try {
-
-      for (int attempt = 0; ; attempt++) {
-        plan = source.plan(attempt > 0);
+      String sizeClasses = "";
+      for (int attempt = 0; attempt <= PLAN_ATTEMPTS; ) {
+        plan = source.plan(attempt > 0, sizeClasses);
         if (plan.writes()) {
           requireWritable(session, plan);
         }
@@ -322,17 +324,29 @@ public final class SqlEngine {
         transaction = session.statementTransaction();
         Table[] tables =
             StatementTables.open(engine, session, transaction, defs, plan::locksToWrite);
-        if (tables != null) {
-          if (plan.writes()) {
-            before = session.beforeWrites();
-          }
-          run(plan, new Execution(parameters, session, transaction, tables), sink);
-          return;
+        if (tables == null) {
+          attempt++;
+          continue;
         }
-        if (attempt == PLAN_ATTEMPTS) {
-          throw SqlError.TABLE_DEF_CHANGED.with();
+        Execution execution = new Execution(parameters, session, transaction, tables);
+        String otherClasses =
+            sizeClasses.isEmpty() && plan.basis().cacheable()
+                ? plan.basis().estimates().otherClasses(execution)
+                : null;
+        if (otherClasses != null) {
+          sizeClasses = otherClasses;
+          continue;
         }
+        if (plan.unkeyed() && session.safeUpdates()) {
+          throw SqlError.UPDATE_WITHOUT_KEY_IN_WHERE.with();
+        }
+        if (plan.writes()) {
+          before = session.beforeWrites();
+        }
+        run(plan, execution, sink);
+        return;
       }
+      throw SqlError.TABLE_DEF_CHANGED.with();
     } catch (EngineException e) {
       temporary.rollbackTo(temporaryBefore);
       undo(transaction, before);
@@ -384,9 +398,6 @@ public final class SqlEngine {
     }
     if (changes && session.transaction().readOnly()) {
       throw SqlError.CANT_EXECUTE_IN_READ_ONLY_TRANSACTION.with();
-    }
-    if (plan.unkeyed() && session.safeUpdates()) {
-      throw SqlError.UPDATE_WITHOUT_KEY_IN_WHERE.with();
     }
   }
 
@@ -490,7 +501,7 @@ public final class SqlEngine {
           session,
           NO_PARAMETERS,
           sink,
-          fresh ->
+          (_, _) ->
               planned(
                   session,
                   () -> filling.bind(rows, session, List.of()),
@@ -515,7 +526,7 @@ public final class SqlEngine {
           session,
           parameters,
           sink,
-          fresh ->
+          (_, _) ->
               new AnalyzePlan(planned(session, explain, parameters, engine.catalog().version())));
       return;
     }

@@ -3,6 +3,7 @@ package io.polarj.sql.exec;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.plan.StatisticsUsed;
+import io.polarj.sql.plan.ValueEstimates;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import java.util.List;
@@ -14,6 +15,7 @@ interface StatementPlan {
   record Basis(
       CatalogUsed catalog,
       StatisticsUsed statistics,
+      ValueEstimates estimates,
       List<TableDef> tables,
       Set<Long> tablesForUpdate,
       boolean locksReads,

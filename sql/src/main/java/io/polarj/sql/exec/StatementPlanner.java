@@ -22,6 +22,7 @@ import io.polarj.sql.exec.write.RowChecks;
 import io.polarj.sql.exec.write.WriteTarget;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.ImplicitDefault;
+import io.polarj.sql.operator.AccessType;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.IndexJoinNode;
 import io.polarj.sql.operator.LimitNode;
@@ -110,6 +111,7 @@ final class StatementPlanner {
     return new StatementPlan.Basis(
         new CatalogUsed(engine.catalog(), catalogVersion, bound),
         context.statisticsUsed(),
+        context.valueEstimates(),
         context.tables(),
         bound.tablesForUpdate(),
         context.locking().locksReads(),
@@ -277,9 +279,7 @@ final class StatementPlanner {
     return !limited(source)
         && accesses(source).stream()
             .anyMatch(access ->
-                access.keys() == null
-                    && access.search() == null
-                    && changed.contains(access.table()));
+access.type() == AccessType.SCAN && changed.contains(access.table()));
   }
 
   private static boolean limited(PlanNode node) {
@@ -387,7 +387,9 @@ final class StatementPlanner {
     List<Integer> read = new ArrayList<>();
     def.primary().columns().stream().map(IndexColumn::column).forEach(read::add);
     for (TableAccess access : accesses(source)) {
-      access.index().columns().stream().map(IndexColumn::column).forEach(read::add);
+      access.indexes().stream()
+          .flatMap(index -> index.columns().stream())
+          .forEach(part -> read.add(part.column()));
     }
     return change.touches(read) || change.stamps(read);
   }

@@ -8,6 +8,9 @@ import java.util.Objects;
 
 /** LIKE: {@code %} any characters, {@code _} one, each other one by the collation. */
 public final class LikePattern {
+  /** The characters before a pattern's first wildcard; {@code complete} if it has none. */
+  public record Prefix(String text, boolean complete) {}
+
   static final StringFunction OPERATOR =
       new StringFunction(
           "like",
@@ -34,6 +37,23 @@ public final class LikePattern {
                 a.string(1),
                 escape.isEmpty() ? -1 : escape.codePointAt(0),
                 a.collation()));
+  }
+
+  /** {@code escape} is -1 for none. */
+  public static Prefix prefix(String pattern, int escape) {
+    StringBuilder text = new StringBuilder();
+    for (int at = 0; at < pattern.length(); ) {
+      int character = pattern.codePointAt(at);
+      at += Character.charCount(character);
+      if (character == escape && at < pattern.length()) {
+        character = pattern.codePointAt(at);
+        at += Character.charCount(character);
+      } else if (character == '%' || character == '_') {
+        return new Prefix(text.toString(), false);
+      }
+      text.appendCodePoint(character);
+    }
+    return new Prefix(text.toString(), true);
   }
 
   public static boolean matches(String value, String pattern, int escape, Collation collation) {

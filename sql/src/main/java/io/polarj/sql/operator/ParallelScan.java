@@ -77,7 +77,7 @@ final class ParallelScan implements RowSource, StatementMemory.Resource {
       } else if (node instanceof HashJoinNode join) {
         stages.addFirst(join.newStage());
         node = join.left();
-      } else if (node instanceof ScanNode(TableAccess access) && !access.point()) {
+      } else if (node instanceof ScanNode(TableAccess access) && access.scansOneIndex()) {
         return new ParallelScan(access, stages, execution, reducer);
       } else {
         return null;

@@ -6,7 +6,7 @@ import io.polarj.sql.spill.SpillList;
  * Rows that an operator appends and then reads by position: a window partition, an iteration of a
  * recursive query, or a materialized subquery. They spill if necessary. Used by one thread.
  */
-final class RowBuffer implements SubQueryMemo.Result {
+public final class RowBuffer implements SubQueryMemo.Result {
   private final Execution execution;
   private final SpillList<Object[]> rows;
 
@@ -34,11 +34,11 @@ final class RowBuffer implements SubQueryMemo.Result {
     }
   }
 
-  int size() {
+  public int size() {
     return rows.size();
   }
 
-  Object[] get(int position) {
+  public Object[] get(int position) {
     execution.tick();
     return rows.get(position);
   }

@@ -12,50 +12,114 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.monitor.StatusCounter;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * A way to a table's rows: an index, what of it is read, in which direction and under which locks,
- * and the condition that remains for each row. {@code table} is the ordinal of {@link
- * Execution#table}; {@code keys} null reads the whole index; {@code point}: the keys are one whole
- * key of a unique index; {@code residual} (over the row with this table's columns filled in) may be
- * null. With {@code updates}, an UPDATE changes the rows while they are read: the scan is
- * semi-consistent and returns no row twice. {@code search} is null except for a FULLTEXT index.
+ * and the condition that remains for each row.
+ *
+ * @param table the ordinal of {@link Execution#table}
+ * @param keys null reads the whole index
+ * @param search null except for a FULLTEXT index
+ * @param union the branches of an index union, and otherwise empty
+ * @param updates whether an UPDATE changes the rows while they are read. The scan is then
+ *     semi-consistent and returns no row twice.
+ * @param residual a condition on the row with this table's columns filled in, or null
+ * @param impossible for EXPLAIN: whether no key matches the values that the plan was made for
  */
 public record TableAccess(
     int table,
     TableDef def,
     IndexDef index,
+    AccessType type,
     KeyPlan keys,
     FullTextScan search,
-    boolean point,
+    List<TableAccess> union,
     boolean reverse,
     boolean indexOnly,
     ReadMode mode,
     boolean updates,
     RowReader reader,
     Expr residual,
-    double estimatedRows) {
+    double estimatedRows,
+    boolean impossible) {
+
+  public boolean point() {
+    return type == AccessType.POINT;
+  }
+
+  /** The indexes that are read. */
+  public List<IndexDef> indexes() {
+    return union.isEmpty()
+        ? List.of(index)
+        : union.stream().map(TableAccess::index).distinct().toList();
+  }
+
+  /** Whether {@link #scan} can read the rows. */
+  boolean scansOneIndex() {
+    return type != AccessType.POINT && type != AccessType.UNION;
+  }
 
   /** Rows that match, for an outer row of a join; the outer row's values are kept in them. */
   RowSource open(Execution execution, Object[] outer) {
-    return point ? new Single(get(execution, outer)) : scan(execution, outer);
+    return switch (type) {
+      case POINT -> new Single(get(execution, outer));
+      case UNION -> new UnionScan(this, execution, outer);
+      default -> scan(execution, outer);
+    };
   }
 
   Scan scan(Execution execution, Object[] outer) {
-    if (keys == null) {
-      execution.count(StatusCounter.SELECT_SCAN);
-      return new Scan(execution, outer, KeyRanges.of(List.of(KeyRange.ALL)));
-    }
-    execution.count(StatusCounter.HANDLER_READ_KEY);
-    return new Scan(execution, outer, keys.open(outer, execution, reverse));
+    return scan(execution, outer, savepoint(execution));
+  }
+
+  /** An UPDATE skips the rows that it has written since {@code opened}. */
+  Scan scan(Execution execution, Object[] outer, Savepoint opened) {
+    execution.count(
+        type == AccessType.SCAN ? StatusCounter.SELECT_SCAN : StatusCounter.HANDLER_READ_KEY);
+    KeyRanges ranges =
+        keys == null
+            ? KeyRanges.of(List.of(KeyRange.ALL), false)
+            : keys.open(outer, execution, reverse, probe(execution));
+    return new Scan(execution, outer, ranges, reverse, opened);
+  }
+
+  Savepoint savepoint(Execution execution) {
+    return updates ? execution.transaction().savepoint() : null;
   }
 
   /** Reads a part that {@link Scan#splitOff} has returned. */
   RowSource part(Execution execution, RowCursor cursor) {
-    Scan scan = new Scan(execution, Execution.NO_ROW, KeyRanges.of(List.of()));
+    Scan scan = new Scan(execution, Execution.NO_ROW, () -> null, reverse, null);
     scan.cursor = cursor;
     return scan;
+  }
+
+  /** The first matching row of ranges that are in index order, or null. */
+  Object[] first(Execution execution, List<KeyRange> ranges, boolean backward) {
+    execution.count(StatusCounter.HANDLER_READ_KEY);
+    try (Scan scan =
+        new Scan(execution, Execution.NO_ROW, KeyRanges.of(ranges, backward), backward, null)) {
+      return scan.next();
+    }
+  }
+
+  KeyPlan.IndexProbe probe(Execution execution) {
+    return (range, backward) -> {
+      execution.tick();
+      execution.count(StatusCounter.HANDLER_READ_KEY);
+      Table source = execution.table(table);
+      try (RowCursor entries =
+          source.scan(execution.transaction(), index, range, backward, indexOnly, mode)) {
+        Row row = entries.next();
+        if (row != null) {
+          execution.count(StatusCounter.POLARJ_ROWS_EXAMINED);
+        }
+        return row;
+      }
+    };
   }
 
   /** The only row of a point access, or null. */
@@ -113,19 +177,22 @@ public record TableAccess(
 
   /** The text EXPLAIN prints. */
   String label() {
-    StringBuilder text = new StringBuilder();
-    if (point) {
-      text.append("Single-row index lookup on ");
-    } else if (search != null) {
-      text.append("Full-text index search on ");
-    } else if (keys == null) {
-      text.append(index.primary() ? "Table scan on " : "Index scan on ");
-    } else {
-      text.append(keys.bounded() ? "Index range scan on " : "Index lookup on ");
-    }
-    text.append(def.name());
-    if (keys != null || !index.primary()) {
-      text.append(" using ").append(index.name());
+    StringBuilder text =
+        new StringBuilder(
+            switch (type) {
+              case SCAN -> index.primary() ? "Table scan" : "Index scan";
+              case POINT -> "Single-row index lookup";
+              case LOOKUP -> "Index lookup";
+              case RANGE -> "Index range scan";
+              case SKIP_SCAN -> "Index skip scan";
+              case LOOSE_SCAN -> "Index skip scan for grouping";
+              case UNION -> "Deduplicate rows of index range scans";
+              case FULLTEXT -> "Full-text index search";
+            });
+    text.append(" on ").append(def.name());
+    if (type != AccessType.SCAN || !index.primary()) {
+      text.append(
+          indexes().stream().map(IndexDef::name).collect(Collectors.joining(", ", " using ", "")));
     }
     if (indexOnly && !index.primary()) {
       text.append(" (covering)");
@@ -164,17 +231,26 @@ public record TableAccess(
     private final Object[] outer;
     private final KeyRanges ranges;
     private final Table source;
+    private final boolean backward;
     private final Savepoint opened;
+    private Predicate<Row> wanted;
     private RowCursor cursor;
     private long pauseInterval = Long.MAX_VALUE;
     private long rowsSincePause;
 
-    Scan(Execution execution, Object[] outer, KeyRanges ranges) {
+    Scan(
+        Execution execution, Object[] outer, KeyRanges ranges, boolean backward, Savepoint opened) {
       this.execution = execution;
       this.outer = outer;
       this.ranges = ranges;
       this.source = execution.table(table);
-      this.opened = updates ? execution.transaction().savepoint() : null;
+      this.backward = backward;
+      this.opened = opened;
+    }
+
+    /** Drops the matching rows that fail this test, and keeps their locks. */
+    void returnOnly(Predicate<Row> test) {
+      wanted = test;
     }
 
     /** Makes {@link #next} also return null after this many stored rows of one range. */
@@ -195,7 +271,7 @@ public record TableAccess(
     private RowCursor open(KeyRange range) {
       return search != null
           ? search.open(execution, source, mode)
-          : source.scan(execution.transaction(), index, range, reverse, indexOnly, mode);
+          : source.scan(execution.transaction(), index, range, backward, indexOnly, mode);
     }
 
     @Override
@@ -226,11 +302,11 @@ public record TableAccess(
         }
         execution.tick();
         execution.count(
-            keys == null && index.primary()
+            type == AccessType.SCAN && index.primary()
                 ? StatusCounter.HANDLER_READ_RND_NEXT
                 : StatusCounter.HANDLER_READ_NEXT);
         Object[] values = read(row, outer, execution, locks);
-        if (values != null) {
+        if (values != null && (wanted == null || wanted.test(row))) {
           return values;
         }
       }

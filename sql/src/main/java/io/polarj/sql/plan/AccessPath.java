@@ -1,49 +1,48 @@
 package io.polarj.sql.plan;
 
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.sql.operator.AccessType;
 import java.util.List;
 import org.apache.calcite.rex.RexNode;
 
 /**
- * A way to read a table, with its cost for one outer row. {@code equalities} are conditions on the
- * index's first columns, {@code low}, {@code high} and {@code notNull} on the next (null, false:
- * none). {@code rest}: conditions still to be evaluated on each row. {@code scanned} rows are read
- * and {@code rows} of them remain. {@code match} is null except for a FULLTEXT index.
+ * A way to read a table, with its cost for one outer row.
+ *
+ * @param ranges null for a union and for a FULLTEXT index
+ * @param union the branches of an index union, and otherwise empty
+ * @param match null except for a FULLTEXT index
+ * @param rest the conditions still to be evaluated on each row
+ * @param size what is read, of which {@code rows} rows remain
  */
 record AccessPath(
     IndexDef index,
-    List<Sarg> equalities,
-    Sarg low,
-    Sarg high,
-    boolean notNull,
-    boolean point,
+    AccessType type,
+    IndexRanges ranges,
+    List<AccessPath> union,
+    MatchCondition match,
     boolean reverse,
     boolean indexOnly,
     boolean ordered,
     List<RexNode> rest,
-    double scanned,
+    RangeSize size,
     double rows,
-    double cost,
-    MatchCondition match) {
+    double cost) {
   boolean keyed() {
-    return !equalities.isEmpty() || low != null || high != null || notNull;
+    return type != AccessType.SCAN && type != AccessType.FULLTEXT;
   }
 
-  AccessPath asOrdered() {
+  boolean point() {
+    return type == AccessType.POINT;
+  }
+
+  double scanned() {
+    return size.rows();
+  }
+
+  /** The same ranges, read in another way or at another cost. */
+  AccessPath as(AccessType newType, List<RexNode> newRest, double newRows, double newCost) {
     return new AccessPath(
-        index,
-        equalities,
-        low,
-        high,
-        notNull,
-        point,
-        reverse,
-        indexOnly,
-        true,
-        rest,
-        scanned,
-        rows,
-        cost,
-        match);
+        index, newType, ranges, union, match, reverse, indexOnly, ordered, newRest, size, newRows,
+        newCost);
   }
 }

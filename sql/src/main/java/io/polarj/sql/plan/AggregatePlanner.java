@@ -36,8 +36,7 @@ final class AggregatePlanner {
     if (aggregate.getGroupType() != Aggregate.Group.SIMPLE) {
       return rollup(aggregate, groups, request);
     }
-    Planned extreme =
-        request.conditions().isEmpty() ? ExtremePlanner.plan(planner, aggregate) : null;
+    Planned extreme = ExtremePlanner.plan(planner, aggregate, request);
     if (extreme != null) {
       return extreme;
     }

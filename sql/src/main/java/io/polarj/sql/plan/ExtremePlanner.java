@@ -1,12 +1,21 @@
 package io.polarj.sql.plan;
 
-import io.polarj.sql.operator.LimitNode;
-import io.polarj.sql.operator.Limits;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.expr.Expr;
+import io.polarj.sql.operator.AggregateNode;
+import io.polarj.sql.operator.FirstRowsNode;
+import io.polarj.sql.operator.LooseScanNode;
+import io.polarj.sql.operator.OrderedAggregateNode;
 import io.polarj.sql.operator.PlanNode;
+import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.ScanNode;
+import io.polarj.sql.operator.TableAccess;
 import io.polarj.sql.validate.PolarTable;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AggregateCall;
@@ -16,90 +25,216 @@ import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.util.ImmutableBitSet;
 
-/** MIN or MAX of an indexed column is the first entry at one end of a range of the index. */
+/**
+ * Plans an aggregation of one table that needs only a few of its rows: the ends of index ranges for
+ * MIN and MAX, or a loose index scan for GROUP BY and DISTINCT. An ordinary aggregation of those
+ * rows computes the result.
+ */
 final class ExtremePlanner {
-  private ExtremePlanner() {}
+  private final QueryPlanner planner;
+  private final Aggregate aggregate;
+  private final TableScan scan;
+  private final TableDef def;
+  private final List<RexNode> conditions;
 
-  /** The plan, or null when the aggregate is not of that kind or no index helps. */
-  static Planned plan(QueryPlanner planner, Aggregate aggregate) {
-    if (!aggregate.getGroupSet().isEmpty() || aggregate.getAggCallList().size() != 1) {
+  /** The table's column for each field of the aggregation's input, or -1. */
+  private final int[] columns;
+
+  private final Needs needs;
+  private final AccessPaths paths;
+
+  private ExtremePlanner(
+      QueryPlanner planner,
+      Aggregate aggregate,
+      TableScan scan,
+      List<RexNode> conditions,
+      int[] columns) {
+    this.planner = planner;
+    this.aggregate = aggregate;
+    this.scan = scan;
+    this.def = scan.getTable().unwrap(PolarTable.class).def();
+    this.conditions = conditions;
+    this.columns = columns;
+    this.needs = Needs.evaluated(columnsOf(AggregatePlanner.aggregateNeeds(aggregate)));
+    this.paths = new AccessPaths(scan, 0, planner.context(), planner.compilation());
+  }
+
+  /** The plan, or null if the aggregation is not of that kind or reading all rows is cheaper. */
+  static Planned plan(QueryPlanner planner, Aggregate aggregate, Request request) {
+    if (!aggregate.getAggCallList().stream().allMatch(ExtremePlanner::ignoresDuplicates)) {
       return null;
     }
-    AggregateCall call = aggregate.getAggCallList().get(0);
-    boolean min = call.getAggregation().getKind() == SqlKind.MIN;
-    boolean max = call.getAggregation().getKind() == SqlKind.MAX;
-    if (!min && !max || call.filterArg >= 0 || call.getArgList().size() != 1) {
-      return null;
-    }
-    int field = call.getArgList().get(0);
     RelNode rel = aggregate.getInput();
-    Project project = null;
-    if (rel instanceof Project p) {
-      if (!(p.getProjects().get(field) instanceof RexInputRef)) {
+    int[] columns = IntStream.range(0, rel.getRowType().getFieldCount()).toArray();
+    while (rel instanceof Project project) {
+      if (project.getProjects().stream().anyMatch(References::assigns)) {
         return null;
       }
-      project = p;
-      rel = p.getInput();
+      Arrays.setAll(
+          columns,
+          i ->
+              columns[i] >= 0 && project.getProjects().get(columns[i]) instanceof RexInputRef field
+                  ? field.getIndex()
+                  : -1);
+      rel = project.getInput();
     }
     List<RexNode> conditions = new ArrayList<>();
     while (rel instanceof Filter filter) {
       conditions.addAll(Conditions.split(filter.getCondition()));
       rel = filter.getInput();
     }
-    if (!(rel instanceof TableScan scan) || scan.getTable().unwrap(PolarTable.class).virtual()) {
+    ImmutableBitSet read = AggregatePlanner.aggregateNeeds(aggregate);
+    if (!(rel instanceof TableScan scan)
+        || scan.getTable().unwrap(PolarTable.class).virtual()
+        || read.isEmpty()
+        || read.asList().stream().anyMatch(field -> columns[field] < 0)) {
       return null;
     }
-    int column =
-        project == null ? field : ((RexInputRef) project.getProjects().get(field)).getIndex();
-    return plan(planner, aggregate, scan, conditions, project, column, max);
+    Planned planned =
+        new ExtremePlanner(planner, aggregate, scan, conditions, columns).cheapest(request);
+    return planned == null ? null : planner.filtered(planned, request.conditions());
   }
 
-  private static Planned plan(
-      QueryPlanner planner,
-      Aggregate aggregate,
-      TableScan scan,
-      List<RexNode> conditions,
-      Project project,
-      int column,
-      boolean max) {
-    PolarTable table = scan.getTable().unwrap(PolarTable.class);
-    if (!table.def().columns().get(column).type().members().isEmpty()) {
-      return null; // MIN and MAX compare ENUM and SET by name, an index by position.
+  private static boolean ignoresDuplicates(AggregateCall call) {
+    return call.filterArg < 0
+        && call.getCollation().getFieldCollations().isEmpty()
+        && (isMinOrMax(call) || call.isDistinct());
+  }
+
+  private static boolean isMinOrMax(AggregateCall call) {
+    SqlKind kind = call.getAggregation().getKind();
+    return (kind == SqlKind.MIN || kind == SqlKind.MAX) && call.getArgList().size() == 1;
+  }
+
+  /** MIN and MAX compare ENUM and SET by name, and an index orders them by position. */
+  private boolean isEndOfIndex(AggregateCall call) {
+    return isMinOrMax(call) && def.columns().get(argument(call)).type().members().isEmpty();
+  }
+
+  private int argument(AggregateCall call) {
+    return columns[call.getArgList().getFirst()];
+  }
+
+  private ImmutableBitSet columnsOf(Iterable<Integer> fields) {
+    ImmutableBitSet.Builder result = ImmutableBitSet.builder();
+    fields.forEach(field -> result.set(columns[field]));
+    return result.build();
+  }
+
+  private Planned cheapest(Request request) {
+    Planned ends = ends();
+    if (ends != null || paths.locks() || !conditionsRepeatable()) {
+      return ends;
     }
-    AccessPaths paths = new AccessPaths(scan, 0, planner.context(), planner.compilation());
-    Needs needs = Needs.evaluated(ImmutableBitSet.of(column));
-    List<RexNode> withNotNull = new ArrayList<>(conditions);
-    RexNode argument =
-        new RexInputRef(column, scan.getRowType().getFieldList().get(column).getType());
-    if (argument.getType().isNullable()) {
-      withNotNull.add(
-          scan.getCluster()
-              .getRexBuilder()
-              .makeCall(org.apache.calcite.sql.fun.SqlStdOperatorTable.IS_NOT_NULL, argument));
-    }
-    AccessPath path =
-        paths.best(
-            withNotNull,
-            ImmutableBitSet.of(),
-            planner.neededColumns(needs, withNotNull, 0, table.def().columns().size()),
-            List.of(new Request.FieldOrder(column, max)),
-            1);
-    if (path == null || !path.ordered()) {
+    return looseScan(request);
+  }
+
+  /** Whether the conditions may be evaluated for a row any number of times. */
+  private boolean conditionsRepeatable() {
+    return conditions.stream().allMatch(LogicalRewrites::plain);
+  }
+
+  private ImmutableBitSet neededColumns() {
+    return planner.neededColumns(needs, conditions, 0, def.columns().size());
+  }
+
+  /** Without GROUP BY, each MIN and MAX reads the first matching row of an index. */
+  private Planned ends() {
+    List<AggregateCall> calls = aggregate.getAggCallList();
+    if (!aggregate.getGroupSet().isEmpty()
+        || !calls.stream().allMatch(this::isEndOfIndex)
+        || (calls.size() > 1 && !conditionsRepeatable())) {
       return null;
     }
-    int width = table.def().columns().size();
-    PlanNode node = new ScanNode(planner.access(table.def(), paths, path, 0, width, needs));
-    node = new LimitNode(node, new Limits((row, execution) -> 1L, null), 1);
-    if (project != null) {
-      int[] from = new int[project.getProjects().size()];
-      java.util.Arrays.fill(from, column);
-      node =
-          new io.polarj.sql.operator.ProjectNode(
-              node, from, new io.polarj.sql.expr.Expr[from.length]);
+    List<AccessPath> ends = new ArrayList<>();
+    double cost = 0;
+    for (AggregateCall call : calls) {
+      List<Request.FieldOrder> order =
+          List.of(
+              new Request.FieldOrder(
+                  argument(call), call.getAggregation().getKind() == SqlKind.MAX));
+      AccessPath path =
+          paths.best(withoutNulls(argument(call)), ImmutableBitSet.of(), neededColumns(), order, 1);
+      if (!path.ordered()) {
+        return null;
+      }
+      ends.add(path);
+      cost += AccessPaths.total(path, order, 1);
     }
-    PlanNode result = AggregatePlanner.aggregateNode(aggregate, ImmutableBitSet.of(), node, 1);
-    return new Planned(result, 1, 4, true);
+    List<PlanNode> scans =
+        ends.stream().<PlanNode>map(path -> new ScanNode(access(path))).toList();
+    PlanNode node =
+        AggregatePlanner.aggregateNode(
+            aggregate, ImmutableBitSet.of(), projected(new FirstRowsNode(scans)), 1);
+    return new Planned(node, 1, cost, true);
+  }
+
+  private List<RexNode> withoutNulls(int column) {
+    RexNode argument = RexInputRef.of(column, scan.getRowType());
+    RexNode notNull =
+        scan.getCluster().getRexBuilder().makeCall(SqlStdOperatorTable.IS_NOT_NULL, argument);
+    return argument.getType().isNullable()
+        ? Stream.concat(conditions.stream(), Stream.of(notNull)).toList()
+        : conditions;
+  }
+
+  private Planned looseScan(Request request) {
+    List<Request.FieldOrder> order = groupOrder(request.order());
+    LooseScans scans = new LooseScans(paths, planner.context(), planner.compilation());
+    ImmutableBitSet.Builder distinct = columnsOf(aggregate.getGroupSet()).rebuild();
+    ImmutableBitSet.Builder lowest = ImmutableBitSet.builder();
+    ImmutableBitSet.Builder highest = ImmutableBitSet.builder();
+    for (AggregateCall call : aggregate.getAggCallList()) {
+      boolean max = call.getAggregation().getKind() == SqlKind.MAX;
+      (!isEndOfIndex(call) ? distinct : max ? highest : lowest)
+          .addAll(columnsOf(call.getArgList()));
+    }
+    LooseScans.Scan loose =
+        scans.cheapest(
+            new LooseScans.Columns(distinct.build(), lowest.build(), highest.build()),
+            conditions,
+            neededColumns(),
+            order,
+            columnsOf(aggregate.getGroupSet()));
+    if (loose == null) {
+      return null;
+    }
+    AccessPath path = loose.path();
+    PlanNode input =
+        projected(
+            new LooseScanNode(access(path), loose.lowest(), loose.highest(), loose.descending()));
+    double rows = aggregate.getGroupSet().isEmpty() ? 1 : path.rows();
+    AggregateNode hashed =
+        AggregatePlanner.aggregateNode(aggregate, aggregate.getGroupSet(), input, rows);
+    PlanNode node =
+        loose.adjacentGroups()
+            ? new OrderedAggregateNode(
+                input, hashed.groupFields(), hashed.orders(), hashed.calls(), rows)
+            : hashed;
+    boolean ordered = loose.adjacentGroups() && path.ordered();
+    return new Planned(node, rows, path.cost(), ordered || aggregate.getGroupSet().isEmpty());
+  }
+
+  /** The wanted order of the groups as an order of the table; empty if it names an aggregate. */
+  private List<Request.FieldOrder> groupOrder(List<Request.FieldOrder> order) {
+    ImmutableBitSet groups = aggregate.getGroupSet();
+    return order.stream().allMatch(key -> key.field() < groups.cardinality())
+        ? order.stream()
+            .map(key -> new Request.FieldOrder(columns[groups.nth(key.field())], key.descending()))
+            .toList()
+        : List.of();
+  }
+
+  private TableAccess access(AccessPath path) {
+    return planner.access(def, paths, path, 0, def.columns().size(), needs);
+  }
+
+  /** Arranges the table's rows as the aggregation's input. Fields that it ignores get any value. */
+  private PlanNode projected(PlanNode rows) {
+    int[] from = Arrays.stream(columns).map(column -> Math.max(0, column)).toArray();
+    return new ProjectNode(rows, from, new Expr[from.length]);
   }
 }

@@ -35,6 +35,7 @@ public final class PlanContext {
   private final Map<Integer, TableEstimates> estimates = new HashMap<>();
   private final ScanLocking locking;
   private final Engine engine;
+  private final ValueEstimates.Recorder values;
   private boolean keysFirst;
   private boolean reusable = true;
   private final Map<ColumnOf, RexNode> generations = new HashMap<>();
@@ -51,6 +52,7 @@ public final class PlanContext {
       Function<TableDef, Table> opener,
       Function<TableDef, VirtualRows> virtualTables) {
     this.peek = peek;
+    this.values = new ValueEstimates.Recorder(peek);
     this.parametersKnown = parametersKnown;
     this.locking = locking;
     this.engine = engine;
@@ -83,6 +85,14 @@ public final class PlanContext {
 
   List<Row> sample(Table table) {
     return engine.statistics().sample(table);
+  }
+
+  ValueEstimates.Recorder values() {
+    return values;
+  }
+
+  public ValueEstimates valueEstimates() {
+    return values.finish();
   }
 
   public StatisticsUsed statisticsUsed() {

@@ -4,7 +4,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Expr;
-import io.polarj.sql.operator.Execution;
+import io.polarj.sql.operator.ConstantFilterNode;
 import io.polarj.sql.operator.FilterNode;
 import io.polarj.sql.operator.LimitNode;
 import io.polarj.sql.operator.Limits;
@@ -31,7 +31,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
@@ -163,9 +165,25 @@ public final class QueryPlanner {
     if (conditions.isEmpty()) {
       return planned;
     }
-    double rows = planned.rows() * Conditions.selectivity(conditions);
-    PlanNode node = new FilterNode(planned.node(), conjunction(conditions), rows);
+    Map<Boolean, List<RexNode>> byConstant =
+        conditions.stream().collect(Collectors.partitioningBy(this::readsNoRow));
+    List<RexNode> perRow = byConstant.get(false);
+    double rows = planned.rows() * Conditions.selectivity(perRow);
+    PlanNode node = planned.node();
+    if (!perRow.isEmpty()) {
+      node = new FilterNode(node, conjunction(perRow), rows);
+    }
+    if (!byConstant.get(true).isEmpty()) {
+      node = new ConstantFilterNode(node, conjunction(byConstant.get(true)));
+    }
     return new Planned(node, rows, planned.cost() + planned.rows() * 0.2, planned.ordered());
+  }
+
+  private boolean readsNoRow(RexNode condition) {
+    References references = compilation.references(condition);
+    return references.movable()
+        && references.fields().isEmpty()
+        && !references.callsStoredFunction();
   }
 
   /** One expression that holds when all do; null for none. Cheap ones come first. */
@@ -324,20 +342,7 @@ public final class QueryPlanner {
     RowReader reader =
         new RowReader(
             width + (handle ? 1 : 0), offset, decoded, raw, filtered.cardinality(), handle);
-    return new TableAccess(
-        context.ordinal(def),
-        def,
-        path.index(),
-        paths.keys(path),
-        path.match() == null ? null : path.match().compile(compilation),
-        path.point(),
-        path.reverse(),
-        path.indexOnly() && !path.index().primary() && !handle,
-        paths.mode(),
-        paths.updates(),
-        reader,
-        conjunction(path.rest()),
-        path.rows());
+    return paths.access(path, reader, conjunction(path.rest()), handle);
   }
 
   private static boolean rawText(ColumnType type) {
@@ -401,10 +406,7 @@ public final class QueryPlanner {
     if (!(node instanceof RexLiteral) && !context.parametersKnown()) {
       return 100;
     }
-    Object value = compilation.compile(node).eval(Execution.NO_ROW, context.peek());
-    return value instanceof Number number && number.longValue() >= 0
-        ? number.doubleValue()
-        : Double.POSITIVE_INFINITY;
+    return context.values().limit(node, compilation.compile(node));
   }
 
   private Expr constant(RexNode node) {

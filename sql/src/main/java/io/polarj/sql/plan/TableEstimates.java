@@ -9,6 +9,8 @@ import io.polarj.engine.api.TableStatistics;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
+import io.polarj.sql.range.KeyLayout;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +40,7 @@ final class TableEstimates {
   private final Map<Part, Double> rowsPerKey = new HashMap<>();
   private final TableStatistics stored;
   private RowSample sample;
+  private List<KeyLayout> layouts;
   private double rows = -1;
 
   /** {@code stored} is null if the table has no statistics. */
@@ -45,6 +48,22 @@ final class TableEstimates {
     this.context = context;
     this.table = table;
     this.stored = stored;
+  }
+
+  Table table() {
+    return table;
+  }
+
+  /** The layouts of the visible B-tree indexes, with the primary key first. */
+  List<KeyLayout> layouts() {
+    if (layouts == null) {
+      layouts =
+          table.def().indexes().stream()
+              .filter(index -> index.options().visible() && index.kind() == IndexKind.BTREE)
+              .map(index -> new KeyLayout(table.def(), index))
+              .toList();
+    }
+    return layouts;
   }
 
   StatisticsUsed.Entry basis() {
@@ -147,14 +166,6 @@ final class TableEstimates {
       }
     }
     return OptionalDouble.empty();
-  }
-
-  double rows(IndexDef index, List<KeyRange> ranges) {
-    double sum = 0;
-    for (KeyRange range : ranges) {
-      sum += table.rangeEstimate(index, range);
-    }
-    return sum;
   }
 
   /** The rows with the same values in the first columns of the index, on the average. */

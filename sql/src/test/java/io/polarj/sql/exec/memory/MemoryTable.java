@@ -6,27 +6,28 @@ import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.codec.KeyBounds;
+import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.error.EngineException;
-import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
-import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A table of the in-memory engine: a sorted map per index, row id last in every key. */
+/** A table of the in-memory engine: a sorted map per index, with the real engine's keys. */
 final class MemoryTable implements Table {
   private static final class Index {
     IndexDef def;
-    MemoryKey.Order order;
+    KeyCodec codec;
     int[] columns;
-    final TreeMap<MemoryKey, MemoryRow> rows = new TreeMap<>();
+    final TreeMap<byte[], MemoryRow> rows = new TreeMap<>(Arrays::compareUnsigned);
   }
 
   private TableDef def;
@@ -46,14 +47,7 @@ final class MemoryTable implements Table {
     Index index = new Index();
     index.def = indexDef;
     index.columns = indexDef.columns().stream().mapToInt(IndexColumn::column).toArray();
-    Collation[] collations = new Collation[index.columns.length + 1];
-    boolean[] unsigned = new boolean[index.columns.length + 1];
-    for (int i = 0; i < index.columns.length; i++) {
-      ColumnType type = def.columns().get(index.columns[i]).type();
-      collations[i] = type.collation();
-      unsigned[i] = type.unsigned();
-    }
-    index.order = new MemoryKey.Order(collations, unsigned);
+    index.codec = new KeyCodec(def, indexDef);
     indexes.add(index);
     return index;
   }
@@ -84,13 +78,8 @@ final class MemoryTable implements Table {
     nextAuto = 1;
   }
 
-  private static MemoryKey key(Index index, MemoryRow row) {
-    Object[] values = new Object[index.columns.length + 1];
-    for (int i = 0; i < index.columns.length; i++) {
-      values[i] = row.values()[index.columns[i]];
-    }
-    values[index.columns.length] = row.id();
-    return new MemoryKey(values, index.order, 0);
+  private static byte[] key(Index index, MemoryRow row) {
+    return index.codec.encode(row.values(), row.id());
   }
 
   private Index index(IndexDef indexDef) {
@@ -126,10 +115,10 @@ final class MemoryTable implements Table {
       boolean indexOnly,
       ReadMode mode) {
     Index index = index(indexDef);
-    NavigableMap<MemoryKey, MemoryRow> rows = sub(index, range);
-    NavigableMap<MemoryKey, MemoryRow> ordered = reverse ? rows.descendingMap() : rows;
+    NavigableMap<byte[], MemoryRow> rows = sub(index, range);
+    NavigableMap<byte[], MemoryRow> ordered = reverse ? rows.descendingMap() : rows;
     return new RowCursor() {
-      private Map.Entry<MemoryKey, MemoryRow> at;
+      private Map.Entry<byte[], MemoryRow> at;
       private boolean started;
 
       @Override
@@ -148,16 +137,14 @@ final class MemoryTable implements Table {
     };
   }
 
-  private static NavigableMap<MemoryKey, MemoryRow> sub(Index index, KeyRange range) {
-    MemoryKey low =
-        range.low() == null
-            ? new MemoryKey(new Object[0], index.order, -1)
-            : new MemoryKey(range.low(), index.order, range.lowInclusive() ? -1 : 1);
-    MemoryKey high =
-        range.high() == null
-            ? new MemoryKey(new Object[0], index.order, 1)
-            : new MemoryKey(range.high(), index.order, range.highInclusive() ? 1 : -1);
-    return low.compareTo(high) > 0 ? new TreeMap<>() : index.rows.subMap(low, true, high, true);
+  private static NavigableMap<byte[], MemoryRow> sub(Index index, KeyRange range) {
+    KeyBounds bounds = index.codec.bounds(range);
+    if (bounds.empty()) {
+      return new TreeMap<>(Arrays::compareUnsigned);
+    }
+    NavigableMap<byte[], MemoryRow> rows =
+        bounds.low() == null ? index.rows : index.rows.tailMap(bounds.low(), true);
+    return bounds.high() == null ? rows : rows.headMap(bounds.high(), false);
   }
 
   private void checkUnique(Index index, MemoryRow row) {

@@ -1,10 +1,14 @@
-package io.polarj.sql.operator;
+package io.polarj.sql.range;
 
+import io.polarj.engine.api.EncodedKey;
+import io.polarj.engine.codec.CollationOrder;
+import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.expr.ComparisonType;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Temporals;
+import io.polarj.sql.operator.ValueOrder;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.NumericTypes;
 import java.math.BigDecimal;
@@ -13,7 +17,8 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
-import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Turns the converted operands of a {@link ComparisonType} into bounds for an index on the column
@@ -21,16 +26,10 @@ import java.util.Arrays;
  * planner keeps the condition as a filter unless {@link #exact} holds.
  */
 public record KeyConversion(ColumnType column, ComparisonType comparison) {
-  /** Returned by {@link #equal} if no value of the column can be equal. */
-  static final Object NOTHING = new Object();
-
-  /** Returned by {@link #equal} if several values of the column can be equal. */
-  static final Object ANYTHING = new Object();
-
   record Limit(Object value, boolean inclusive) {}
 
-  static final Limit UNBOUNDED = new Limit(ANYTHING, true);
-  static final Limit NONE_MATCHES = new Limit(NOTHING, false);
+  static final Limit UNBOUNDED = new Limit(null, true);
+  static final Limit NONE_MATCHES = new Limit(null, false);
 
   /** Decimals of this many digits stay distinct as doubles. */
   private static final int DOUBLE_DIGITS = 15;
@@ -43,15 +42,33 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
           comparison.hashable() ? MySqlTypes.isNumeric(column) : NumericTypes.isApproximate(column);
       case STRING ->
           MySqlTypes.isString(column)
-              && column.members().isEmpty()
-              && comparison.collation() == column.collation();
+              && comparison.collation() == column.collation()
+              && (column.members().isEmpty() || hasDistinctNames());
       case DATETIME -> MySqlTypes.hasDate(column);
       case TIME -> true;
       case JSON -> false;
     };
   }
 
-  /** Whether the bounds include only matching rows. Then {@link #equal} finds at most one value. */
+  /** An ENUM is ordered by position, so its members are compared with a value one by one. */
+  private boolean hasDistinctNames() {
+    return column.kind() == TypeKind.ENUM
+        && column.collation() != Collation.BINARY
+        && names().stream()
+                .map(name -> new EncodedKey(CollationOrder.sortKey(column.collation(), name)))
+                .distinct()
+                .count()
+            == names().size();
+  }
+
+  /** The values of an ENUM in index order, with the empty string that stands for an invalid one. */
+  List<String> names() {
+    return column.members().contains("")
+        ? column.members()
+        : Stream.concat(Stream.of(""), column.members().stream()).toList();
+  }
+
+  /** Whether the bounds include only matching rows. */
   public boolean exact() {
     return switch (comparison.domain()) {
       case EXACT -> MySqlTypes.isNumeric(column);
@@ -63,33 +80,23 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
     };
   }
 
-  /** The only column value that can equal {@code value}, {@link #NOTHING} or {@link #ANYTHING}. */
-  Object equal(Object value, int prefixLength, EvalContext context) {
-    if (value instanceof Long number && holdsAsIs(number)) {
+  /** For an {@link #exact} conversion: the column value that equals {@code value}, or null. */
+  Object equal(Object value, EvalContext context) {
+    if (value == null || (value instanceof Long number && holdsAsIs(number))) {
       return value;
     }
+    if (column.kind() == TypeKind.ENUM) {
+      return names().stream()
+          .filter(name -> CollationOrder.equal(column.collation(), name, (String) value))
+          .findFirst()
+          .orElse(null);
+    }
     if (comparison.domain() == ComparisonType.Domain.STRING) {
-      return prefixLength == 0 ? value : prefix(value, prefixLength);
+      return value;
     }
-    Limit low = limit(value, true, true, context);
-    Limit high = limit(value, true, false, context);
-    if (low.value == NOTHING || high.value == NOTHING) {
-      return NOTHING;
-    }
-    if (low.value == ANYTHING || high.value == ANYTHING) {
-      return ANYTHING;
-    }
-    int order = ValueOrder.of(column).compare(low.value, high.value);
-    return order == 0 ? low.value : order > 0 ? NOTHING : ANYTHING;
-  }
-
-  private static Object prefix(Object value, int length) {
-    if (value instanceof String text) {
-      return text.substring(
-          0, text.offsetByCodePoints(0, Math.min(length, text.codePointCount(0, text.length()))));
-    }
-    byte[] bytes = (byte[]) value;
-    return Arrays.copyOf(bytes, Math.min(length, bytes.length));
+    Object low = limit(value, true, true, context).value;
+    Object high = limit(value, true, false, context).value;
+    return low != null && ValueOrder.of(column).compare(low, high) == 0 ? low : null;
   }
 
   /** A lower or upper bound, moved inward to the nearest value that the column can hold. */

@@ -1,0 +1,346 @@
+package io.polarj.sql.plan;
+
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.sql.expr.Expr;
+import io.polarj.sql.operator.AccessType;
+import io.polarj.sql.operator.KeyPlan;
+import io.polarj.sql.range.KeyColumn;
+import io.polarj.sql.range.KeyCondition;
+import io.polarj.sql.range.KeyConversion;
+import io.polarj.sql.range.KeyLayout;
+import io.polarj.sql.range.KeyLookup;
+import io.polarj.sql.range.KeyValue;
+import io.polarj.sql.range.RangePlan;
+import io.polarj.sql.range.SubQueryKeys;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.util.ImmutableBitSet;
+
+/**
+ * The conditions that give the ranges of one index. It determines from their shapes what holds for
+ * any values, such as which conditions need no filter, and compiles them to a {@link KeyPlan}.
+ */
+final class IndexRanges {
+  private final KeyLayout layout;
+  private final int skipped;
+
+  /** The number of leading key columns that the ranges can use. */
+  private final int used;
+
+  private final List<Term> terms = new ArrayList<>();
+  private final Restriction all;
+  private final int maxRanges;
+  private final Set<Term> exact = Collections.newSetFromMap(new IdentityHashMap<>());
+  private KeyPlan compiled;
+
+  /**
+   * @param conditions of which at most one is a {@link Restriction.InSubQuery}
+   * @param skipped the number of leading columns whose values are read from the index
+   */
+  IndexRanges(KeyLayout layout, List<Term> conditions, int skipped) {
+    this.layout = layout;
+    this.skipped = skipped;
+    this.used = usedColumns(Term.conjunction(conditions));
+    ImmutableBitSet columns = leadingColumns(used);
+    for (Term term : conditions) {
+      Restriction restriction = term.restriction().on(columns);
+      if (!(restriction instanceof Restriction.Unknown)) {
+        terms.add(new Term(term.origin(), restriction));
+      }
+    }
+    this.all = Term.conjunction(terms);
+    this.maxRanges = (int) Math.max(RangePlan.MAX_RANGES, all.leaves().count() + 1);
+    findExactTerms();
+  }
+
+  /** As in InnoDB, a unique index is searched without the primary key, and so locks no gaps. */
+  private int usedColumns(Restriction conditions) {
+    if (skipped == 0 && (layout.size() == 0 || !conditions.restricts(ordinal(0)))) {
+      return 0;
+    }
+    ImmutableBitSet mentioned = conditions.columns();
+    int limit = index().unique() ? index().columns().size() : layout.size();
+    int count = skipped;
+    while (count < limit && mentioned.get(ordinal(count))) {
+      count++;
+    }
+    return count;
+  }
+
+  private ImmutableBitSet leadingColumns(int count) {
+    ImmutableBitSet.Builder columns = ImmutableBitSet.builder();
+    for (int position = 0; position < count; position++) {
+      columns.set(ordinal(position));
+    }
+    return columns.build();
+  }
+
+  private int ordinal(int position) {
+    return layout.column(position).ordinal();
+  }
+
+  /** Each round takes the terms on one more column, if the earlier ones have lists of values. */
+  private void findExactTerms() {
+    double ranges = 1;
+    for (int fixed = skipped, before = -1; fixed > before; ) {
+      double added = 0;
+      for (Term term : terms) {
+        if (!exact.contains(term) && isExact(term.restriction(), fixed)) {
+          double more = term.restriction().ranges();
+          if (more == 1 || ranges * (added + more) <= maxRanges) {
+            exact.add(term);
+            added += more == 1 ? 0 : more;
+          }
+        }
+      }
+      ranges *= Math.max(1, added);
+      before = fixed;
+      if (fixed < used && listsValues(Term.conjunction(terms(true)), fixed, true)) {
+        fixed++;
+      }
+    }
+  }
+
+  private List<Term> terms(boolean exactOnes) {
+    return terms.stream().filter(term -> exact.contains(term) == exactOnes).toList();
+  }
+
+  /** Whether its ranges hold only matching rows, if {@code fixed} columns have single values. */
+  private boolean isExact(Restriction restriction, int fixed) {
+    return switch (restriction) {
+      case Restriction.Unknown _ -> false;
+      case Restriction.Constant _ -> true;
+      case Restriction.OnColumn predicate -> {
+        KeyColumn column = layout.find(predicate.column());
+        yield column.position() <= fixed && column.whole() && predicate.exact();
+      }
+      case Restriction.Or or -> or.branches().stream().allMatch(branch -> isExact(branch, fixed));
+      case Restriction.And and -> {
+        int inner = listedColumns(and, fixed, true);
+        yield and.parts().stream().allMatch(part -> isExact(part, inner));
+      }
+    };
+  }
+
+  private boolean listsValues(Restriction restriction, int position, boolean exactly) {
+    return (!exactly || layout.column(position).whole())
+        && Double.isFinite(restriction.values(ordinal(position), exactly));
+  }
+
+  /** The position of the first column, from {@code start} on, without a list of values. */
+  private int listedColumns(Restriction restriction, int start, boolean exactly) {
+    int position = start;
+    while (position < used && listsValues(restriction, position, exactly)) {
+      position++;
+    }
+    return position;
+  }
+
+  KeyLayout layout() {
+    return layout;
+  }
+
+  IndexDef index() {
+    return layout.index();
+  }
+
+  int skipped() {
+    return skipped;
+  }
+
+  ImmutableBitSet skippedColumns() {
+    return leadingColumns(skipped);
+  }
+
+  Restriction restriction() {
+    return all;
+  }
+
+  /** Whether the conditions can exclude values of a key column. */
+  boolean keyed() {
+    return used > 0;
+  }
+
+  /** The number of leading columns that are skipped or have a list of values. */
+  int listedColumns() {
+    return listedColumns(all, skipped, false);
+  }
+
+  /** The number of ranges for each skipped prefix and each row of a subquery. */
+  double dives() {
+    double combinations = 1;
+    for (int position = skipped, listed = listedColumns(); position < listed; position++) {
+      combinations *= all.values(ordinal(position), false);
+    }
+    return Math.clamp(combinations, 1, all.ranges());
+  }
+
+  /** The subquery whose rows are looked up, or null. */
+  Restriction.InSubQuery subQuery() {
+    for (Term term : terms) {
+      if (term.restriction() instanceof Restriction.InSubQuery in) {
+        return in;
+      }
+    }
+    return null;
+  }
+
+  /** Whether a subquery's values for the column, taken in order, give ranges in index order. */
+  boolean canLookUp(Restriction.InSubQuery in) {
+    KeyColumn column = layout.find(in.column());
+    return column != null
+        && column.whole()
+        && column.position() < (index().unique() ? index().columns().size() : layout.size())
+        && !Double.isFinite(all.values(in.column(), false))
+        && IntStream.range(0, column.position()).allMatch(position -> equality(position) != null);
+  }
+
+  /** The value that a term equates a whole key column with, exactly, or null. */
+  private Restriction.Operand equality(int position) {
+    for (Term term : terms) {
+      if (term.restriction() instanceof Restriction.Comparison comparison
+          && comparison.column() == ordinal(position)
+          && comparison.operator() == SqlKind.EQUALS
+          && exact.contains(term)) {
+        return comparison.value();
+      }
+    }
+    return null;
+  }
+
+  private boolean allEqualities() {
+    return used > 0 && IntStream.range(0, used).allMatch(position -> equality(position) != null);
+  }
+
+  AccessType type() {
+    if (skipped > 0) {
+      return AccessType.SKIP_SCAN;
+    }
+    if (!keyed()) {
+      return AccessType.SCAN;
+    }
+    if (index().unique() && used == index().columns().size() && allEqualities()) {
+      return AccessType.POINT;
+    }
+    return listedColumns() == used && dives() == 1 && subQuery() == null
+        ? AccessType.LOOKUP
+        : AccessType.RANGE;
+  }
+
+  /** The conditions that a filter must still check. */
+  List<RexNode> rest(List<RexNode> conditions) {
+    return without(conditions, terms(true));
+  }
+
+  /** The conditions that reject rows within the ranges, not counting those that gave the ranges. */
+  List<RexNode> filters(List<RexNode> conditions) {
+    int narrowed = Math.min(used, listedColumns() + 1);
+    return without(
+        conditions,
+        terms.stream()
+            .filter(term ->
+                exact.contains(term)
+                    || IntStream.range(0, narrowed)
+                        .anyMatch(position -> term.restriction().restricts(ordinal(position))))
+            .toList());
+  }
+
+  private static List<RexNode> without(List<RexNode> conditions, List<Term> removed) {
+    Set<RexNode> origins = Collections.newSetFromMap(new IdentityHashMap<>());
+    removed.forEach(term -> origins.add(term.origin()));
+    return conditions.stream().filter(condition -> !origins.contains(condition)).toList();
+  }
+
+  /**
+   * These ranges as far as they can be evaluated during planning: without the constant terms that
+   * need an outer row or a subquery. Returns null if a predicate on a column needs one.
+   */
+  IndexRanges peekable(Compilation compilation) {
+    List<Term> known = new ArrayList<>();
+    for (Term term : terms) {
+      if (term.restriction()
+          .leaves()
+          .flatMap(leaf -> leaf.operands().stream())
+          .allMatch(compilation::peekable)) {
+        known.add(term);
+      } else if (!(term.restriction() instanceof Restriction.Constant)) {
+        return null;
+      }
+    }
+    return known.size() == terms.size() ? this : new IndexRanges(layout, known, skipped);
+  }
+
+  /** Returns null if there are no conditions to evaluate. */
+  KeyPlan compile(PlanContext context, Compilation compilation) {
+    if (compiled == null && (skipped > 0 || !terms.isEmpty())) {
+      compiled = new Compiler(context, compilation).plan();
+    }
+    return compiled;
+  }
+
+  private final class Compiler {
+    private final PlanContext context;
+    private final Compilation compilation;
+
+    Compiler(PlanContext context, Compilation compilation) {
+      this.context = context;
+      this.compilation = compilation;
+    }
+
+    KeyPlan plan() {
+      if (skipped == 0 && terms.size() == used && allEqualities()) {
+        return new KeyLookup(
+            layout, IntStream.range(0, used).mapToObj(i -> value(equality(i))).toList());
+      }
+      RangePlan ranges =
+          new RangePlan(
+              layout,
+              condition(Term.conjunction(terms(true))),
+              condition(Term.conjunction(terms(false))),
+              maxRanges,
+              skipped);
+      Restriction.InSubQuery in = subQuery();
+      if (in == null) {
+        return ranges;
+      }
+      Expr rows =
+          new SubQueries(context, compilation.outer()).values((RexSubQuery) in.subQuery().node());
+      return new SubQueryKeys(
+          ranges, layout.find(in.column()), new KeyValue(rows, in.subQuery().conversion()));
+    }
+
+    private KeyCondition condition(Restriction restriction) {
+      return switch (restriction) {
+        case Restriction.Unknown _, Restriction.InSubQuery _ -> KeyCondition.ALWAYS;
+        case Restriction.Constant(RexNode condition) ->
+            KeyCondition.constant(compilation.compile(condition));
+        case Restriction.And(List<Restriction> parts) ->
+            KeyCondition.and(parts.stream().map(this::condition).toList());
+        case Restriction.Or(List<Restriction> branches) ->
+            KeyCondition.or(branches.stream().map(this::condition).toList());
+        case Restriction.Comparison(int column, SqlKind operator, Restriction.Operand operand) ->
+            KeyCondition.comparison(layout.find(column), operator, value(operand));
+        case Restriction.NullTest(int column, boolean isNull) ->
+            KeyCondition.nullTest(layout.find(column), isNull);
+        case Restriction.Like(int column, Restriction.Operand pattern, RexNode escape) ->
+            KeyCondition.like(
+                layout.find(column),
+                value(pattern).expr(),
+                escape == null ? (_, _) -> "\\" : compilation.compile(escape));
+      };
+    }
+
+    private KeyValue value(Restriction.Operand operand) {
+      KeyConversion conversion = operand.conversion();
+      return new KeyValue(
+          compilation.comparand(operand.node(), conversion.comparison().right()), conversion);
+    }
+  }
+}

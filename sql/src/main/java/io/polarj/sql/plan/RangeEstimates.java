@@ -1,0 +1,137 @@
+package io.polarj.sql.plan;
+
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.operator.AccessType;
+import io.polarj.sql.operator.KeyPlan;
+import java.util.OptionalDouble;
+import java.util.stream.IntStream;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.util.ImmutableBitSet;
+
+/**
+ * Estimates the size of index ranges: by dives if their values are known during planning, and
+ * otherwise from the shape of the conditions and the table's statistics.
+ */
+final class RangeEstimates {
+  /** The share of one value in a column without statistics. */
+  private static final double SHARE_OF_VALUE = 0.1;
+
+  private final TableDef def;
+  private final TableEstimates statistics;
+  private final PlanContext context;
+  private final Compilation compilation;
+  private final boolean locks;
+
+  RangeEstimates(TableDef def, PlanContext context, Compilation compilation, boolean locks) {
+    this.def = def;
+    this.statistics = context.estimates(def);
+    this.context = context;
+    this.compilation = compilation;
+    this.locks = locks;
+  }
+
+  /** For ranges that skip no columns. */
+  RangeSize of(IndexRanges ranges) {
+    if (!ranges.keyed()) {
+      return new RangeSize(statistics.rows(), 1, true);
+    }
+    if (ranges.type() == AccessType.POINT) {
+      return RangeSize.ONE_ROW;
+    }
+    IndexRanges known =
+        context.parametersKnown() && !listsUniqueKeys(ranges) ? ranges.peekable(compilation) : null;
+    if (known == null) {
+      return guessed(ranges);
+    }
+    return context
+        .values()
+        .size(
+            context.ordinal(def),
+            statistics.table(),
+            known,
+            () -> known.compile(context, compilation))
+        .map(size -> size.wholeIndex() ? new RangeSize(statistics.rows(), 1, true) : size)
+        .orElseGet(() -> guessed(ranges));
+  }
+
+  /** Each key of such a list finds at most one row, whatever its values are. */
+  private static boolean listsUniqueKeys(IndexRanges ranges) {
+    int columns = ranges.index().columns().size();
+    return ranges.index().unique()
+        && ranges.listedColumns() == columns
+        && IntStream.range(0, columns).noneMatch(i -> ranges.layout().column(i).nullable());
+  }
+
+  private RangeSize guessed(IndexRanges ranges) {
+    int listed = ranges.listedColumns();
+    double dives = ranges.dives() * subQueryRows(ranges.subQuery());
+    double rows =
+        listed == 0
+            ? statistics.rows()
+            : listed > ranges.index().columns().size() && listed == ranges.layout().size()
+                ? dives
+                : dives
+                    * statistics.rowsPerKey(
+                        ranges.index(), Math.min(listed, ranges.index().columns().size()));
+    return new RangeSize(
+        Math.max(1, Math.min(rows, statistics.rows()) * share(ranges, listed)), dives, false);
+  }
+
+  /** A locking read prefers lookups however many there are. */
+  private double subQueryRows(Restriction.InSubQuery in) {
+    return in == null || locks
+        ? 1
+        : Math.max(
+            1,
+            new SubQueries(context, compilation.outer())
+                .estimatedRows((RexSubQuery) in.subQuery().node()));
+  }
+
+  /** The share of the values of a key column that the conditions allow. */
+  private double share(IndexRanges ranges, int position) {
+    if (position == ranges.layout().size()) {
+      return 1;
+    }
+    int column = ranges.layout().column(position).ordinal();
+    if (!ranges.restriction().restricts(column)) {
+      return 1;
+    }
+    OptionalDouble values = statistics.distinct(ImmutableBitSet.of(column));
+    return ranges
+        .restriction()
+        .share(column, values.isPresent() ? 1 / values.getAsDouble() : SHARE_OF_VALUE);
+  }
+
+  /** The number of distinct values of the skipped columns within the plain ranges. */
+  double groups(IndexRanges skipping, RangeSize plain) {
+    double listed = 1;
+    for (int position = 0; position < skipping.skipped(); position++) {
+      listed *=
+          Math.max(
+              1, skipping.restriction().values(skipping.layout().column(position).ordinal(), true));
+    }
+    double rowsPerGroup = statistics.rowsPerKey(skipping.index(), skipping.skipped());
+    return Math.clamp(plain.rows() / rowsPerGroup, 1, listed);
+  }
+
+  /** {@code plain} is the size of the same index's ranges without skipping. */
+  RangeSize ofSkipScan(IndexRanges skipping, RangeSize plain) {
+    double rows = plain.rows();
+    for (int position = skipping.skipped(); position <= skipping.listedColumns(); position++) {
+      rows *= share(skipping, position);
+    }
+    return new RangeSize(rows, groups(skipping, plain) * (1 + skipping.dives()), false);
+  }
+
+  /** Whether the constant conditions of a scan without keys are false for the first execution. */
+  boolean isFalse(IndexRanges ranges) {
+    IndexRanges known =
+        ranges.keyed() || !context.parametersKnown() ? null : ranges.peekable(compilation);
+    KeyPlan keys = known == null ? null : known.compile(context, compilation);
+    RangeSize size =
+        keys == null
+            ? null
+            : RangeSize.measure(statistics.table(), ranges.index(), keys, context.peek());
+    return size != null && size.ranges() == 0;
+  }
+}

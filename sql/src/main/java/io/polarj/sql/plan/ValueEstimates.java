@@ -1,0 +1,132 @@
+package io.polarj.sql.plan;
+
+import io.polarj.engine.api.Table;
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.sql.expr.Expr;
+import io.polarj.sql.operator.Execution;
+import io.polarj.sql.operator.KeyPlan;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rex.RexLiteral;
+import org.apache.calcite.rex.RexNode;
+
+/**
+ * The estimates that depend on a statement's values and could have changed its plan. An execution
+ * of the cached plan repeats them, and needs another plan if one falls into another size class.
+ * Immutable.
+ */
+public final class ValueEstimates {
+  private static final double SMALLEST_CLASS_ROWS = 16;
+
+  /** The ratio between the limits of two successive classes. */
+  private static final double CLASS_RATIO = 4;
+
+  private static final char UNKNOWN = '?';
+  private static final char WHOLE_INDEX = '*';
+
+  private interface Probe {
+    char sizeClass(Execution execution);
+  }
+
+  private final List<Probe> probes;
+  private final String planned;
+
+  private ValueEstimates(List<Probe> probes, String planned) {
+    this.probes = probes;
+    this.planned = planned;
+  }
+
+  /** Returns null if the plan suits the execution's values, and otherwise their size classes. */
+  public String otherClasses(Execution execution) {
+    if (probes.isEmpty()) {
+      return null;
+    }
+    StringBuilder classes = new StringBuilder(probes.size());
+    probes.forEach(probe -> classes.append(probe.sizeClass(execution)));
+    return planned.contentEquals(classes) ? null : classes.toString();
+  }
+
+  private static char sizeClass(RangeSize size) {
+    return size == null ? UNKNOWN : size.wholeIndex() ? WHOLE_INDEX : sizeClass(size.rows());
+  }
+
+  private static char sizeClass(double rows) {
+    char sizeClass = 'A';
+    for (double limit = SMALLEST_CLASS_ROWS; rows > limit; limit *= CLASS_RATIO) {
+      sizeClass++;
+    }
+    return sizeClass;
+  }
+
+  /** Makes and records the estimates while a statement is planned. One thread, one statement. */
+  static final class Recorder {
+    private record Ranges(int table, long index, Restriction restriction) {}
+
+    private final Execution peek;
+    private final Map<Ranges, Optional<RangeSize>> sizes = new HashMap<>();
+    private final Set<RexNode> limits = new HashSet<>();
+    private final List<Probe> probes = new ArrayList<>();
+    private final StringBuilder planned = new StringBuilder();
+    private TableScan firstScan;
+    private boolean hasChoice;
+
+    Recorder(Execution peek) {
+      this.peek = peek;
+    }
+
+    /** Measures each set of ranges once, however many join orders ask for it. */
+    Optional<RangeSize> size(int ordinal, Table table, IndexRanges ranges, Supplier<KeyPlan> plan) {
+      IndexDef index = ranges.index();
+      return sizes.computeIfAbsent(
+          new Ranges(ordinal, index.id(), ranges.restriction()),
+          _ -> {
+            KeyPlan keys = plan.get();
+            RangeSize size = RangeSize.measure(table, index, keys, peek);
+            probes.add(run -> sizeClass(RangeSize.measure(run.table(ordinal), index, keys, run)));
+            planned.append(sizeClass(size));
+            return Optional.ofNullable(size);
+          });
+    }
+
+    /** The value of a LIMIT or OFFSET; infinite if it is not a row count. */
+    double limit(RexNode node, Expr value) {
+      double rows = rowCount(value, peek);
+      if (!(node instanceof RexLiteral) && limits.add(node)) {
+        probes.add(run -> sizeClass(Math.min(Long.MAX_VALUE, rowCount(value, run))));
+        planned.append(sizeClass(Math.min(Long.MAX_VALUE, rows)));
+      }
+      return rows;
+    }
+
+    private static double rowCount(Expr value, Execution execution) {
+      return value.eval(Execution.NO_ROW, execution) instanceof Number number
+              && number.longValue() >= 0
+          ? number.doubleValue()
+          : Double.POSITIVE_INFINITY;
+    }
+
+    /** Notes that the statement reads a table. With two, it has a choice of join plans. */
+    void reads(TableScan scan) {
+      firstScan = firstScan == null ? scan : firstScan;
+      hasChoice |= !scan.equals(firstScan);
+    }
+
+    /** Notes that other values could make another access path much cheaper than the chosen one. */
+    void hasRival() {
+      hasChoice = true;
+    }
+
+    ValueEstimates finish() {
+      return hasChoice
+          ? new ValueEstimates(List.copyOf(probes), planned.toString())
+          : new ValueEstimates(List.of(), "");
+    }
+  }
+}

@@ -1,0 +1,274 @@
+package io.polarj.sql.range;
+
+import io.polarj.engine.api.KeyRange;
+import io.polarj.engine.api.PartialValue;
+import io.polarj.engine.codec.CollationOrder;
+import io.polarj.engine.codec.KeyBounds;
+import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.IndexColumn;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.expr.EvalContext;
+import io.polarj.sql.expr.LikePattern;
+import io.polarj.sql.operator.ValueOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.calcite.sql.SqlKind;
+
+/**
+ * One column of a {@link KeyLayout}. It orders the column's {@link Cut}s and finds the keys that
+ * can satisfy a predicate on it. Immutable.
+ */
+public final class KeyColumn {
+  private final int position;
+  private final IndexColumn part;
+  private final ColumnDef def;
+  private final ValueOrder order;
+
+  KeyColumn(int position, IndexColumn part, ColumnDef def) {
+    this.position = position;
+    this.part = part;
+    this.def = def;
+    this.order = ValueOrder.of(def.type());
+  }
+
+  public int position() {
+    return position;
+  }
+
+  /** The column's ordinal in its table. */
+  public int ordinal() {
+    return part.column();
+  }
+
+  public boolean descending() {
+    return part.descending();
+  }
+
+  /** Whether the index holds the whole value, and not a prefix. */
+  public boolean whole() {
+    return part.prefixLength() == 0;
+  }
+
+  public boolean nullable() {
+    return def.nullable();
+  }
+
+  ValueOrder order() {
+    return order;
+  }
+
+  private Collation collation() {
+    return def.type().collation();
+  }
+
+  int compare(Cut a, Cut b) {
+    if (a.value() == null || b.value() == null) {
+      return a.value() != null ? 1 : b.value() != null ? -1 : Boolean.compare(a.above(), b.above());
+    }
+    if (!a.atValue() || !b.atValue()) {
+      return compareSortKeys(a, b);
+    }
+    int byValue = order.compare(a.value(), b.value());
+    return byValue != 0 ? byValue : Boolean.compare(a.above(), b.above());
+  }
+
+  private int compareSortKeys(Cut a, Cut b) {
+    byte[] first = sortKey(a);
+    byte[] second = sortKey(b);
+    boolean aSpansB = !a.atValue() && startsWith(second, first);
+    boolean bSpansA = !b.atValue() && startsWith(first, second);
+    if (aSpansB && bSpansA) {
+      return Boolean.compare(a.above(), b.above());
+    }
+    if (aSpansB || bSpansA) {
+      return (aSpansB ? a.above() : !b.above()) ? 1 : -1;
+    }
+    return Arrays.compareUnsigned(first, second);
+  }
+
+  private byte[] sortKey(Cut cut) {
+    return cut.value() instanceof PartialValue.StartingWith(String text)
+        ? CollationOrder.prefixKey(collation(), text)
+        : CollationOrder.sortKey(collation(), (String) cut.value());
+  }
+
+  private static boolean startsWith(byte[] key, byte[] prefix) {
+    return key.length >= prefix.length
+        && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
+  }
+
+  /** Whether a single value lies between two cuts. A null cut is the end of the column. */
+  boolean isPoint(Cut low, Cut high) {
+    if (high == null || !high.above() || !high.atValue()) {
+      return false;
+    }
+    return low == null
+        ? high.value() == null
+        : !low.above() && low.atValue() && order.compare(low.value(), high.value()) == 0;
+  }
+
+  /** The value as a part of a {@link KeyRange}'s bound. */
+  Object bound(Object value) {
+    return whole() || value == null || value instanceof PartialValue
+        ? value
+        : new PartialValue.Truncated(value);
+  }
+
+  KeyTree isNull() {
+    return nullable() ? KeyTree.between(this, null, Cut.ABOVE_NULL) : KeyTree.NONE;
+  }
+
+  KeyTree isNotNull() {
+    return between(null, null);
+  }
+
+  /** {@code value} is a value of the column, or null to match nothing. */
+  KeyTree point(Object value) {
+    return value == null ? KeyTree.NONE : between(Cut.below(value), Cut.above(value));
+  }
+
+  /** The values between two cuts, without NULL. */
+  private KeyTree between(Cut low, Cut high) {
+    return KeyTree.between(this, low == null && nullable() ? Cut.ABOVE_NULL : low, high);
+  }
+
+  /** The keys for which {@code column operator value} can be true. */
+  KeyTree compared(SqlKind operator, Object value, KeyConversion conversion, EvalContext context) {
+    if (value == null) {
+      return switch (operator) {
+        case IS_NOT_DISTINCT_FROM -> isNull();
+        case IS_DISTINCT_FROM -> isNotNull();
+        default -> KeyTree.NONE;
+      };
+    }
+    return switch (operator) {
+      case EQUALS, IS_NOT_DISTINCT_FROM -> equalTo(value, conversion, context);
+      case NOT_EQUALS ->
+          KeyTree.or(
+              beyond(value, false, false, conversion, context),
+              beyond(value, true, false, conversion, context));
+      case IS_DISTINCT_FROM ->
+          KeyTree.or(isNull(), compared(SqlKind.NOT_EQUALS, value, conversion, context));
+      case LESS_THAN -> beyond(value, false, false, conversion, context);
+      case LESS_THAN_OR_EQUAL -> beyond(value, false, true, conversion, context);
+      case GREATER_THAN -> beyond(value, true, false, conversion, context);
+      case GREATER_THAN_OR_EQUAL -> beyond(value, true, true, conversion, context);
+      default -> throw new IllegalArgumentException(operator + " is not a comparison");
+    };
+  }
+
+  private KeyTree equalTo(Object value, KeyConversion conversion, EvalContext context) {
+    if (!whole()) {
+      return equalToPrefix(value);
+    }
+    return conversion.exact()
+        ? point(conversion.equal(value, context))
+        : KeyTree.and(
+            beyond(value, true, true, conversion, context),
+            beyond(value, false, true, conversion, context));
+  }
+
+  /** The keys above or below a value. */
+  private KeyTree beyond(
+      Object value,
+      boolean above,
+      boolean inclusive,
+      KeyConversion conversion,
+      EvalContext context) {
+    if (def.type().kind() == TypeKind.ENUM) {
+      return members(conversion.names(), (String) value, above, inclusive);
+    }
+    if (!whole()) {
+      Object prefix = storedPrefix(value);
+      return above ? between(Cut.below(prefix), null) : between(null, Cut.above(prefix));
+    }
+    KeyConversion.Limit limit = conversion.limit(value, inclusive, above, context);
+    if (limit.value() == null) {
+      return limit.equals(KeyConversion.UNBOUNDED) ? isNotNull() : KeyTree.NONE;
+    }
+    Cut cut = new Cut(limit.value(), above != limit.inclusive());
+    return above ? between(cut, null) : between(null, cut);
+  }
+
+  private KeyTree members(List<String> names, String value, boolean above, boolean inclusive) {
+    List<Cut> cuts = new ArrayList<>();
+    for (String name : names) {
+      int sign = CollationOrder.compare(collation(), name, value);
+      if (sign == 0 ? inclusive : (sign > 0) == above) {
+        cuts.add(Cut.below(name));
+        cuts.add(Cut.above(name));
+      }
+    }
+    return KeyTree.intervals(this, cuts);
+  }
+
+  /** The stored prefix of an equal text is as long as the value's, or it has more letters. */
+  private KeyTree equalToPrefix(Object value) {
+    Object prefix = storedPrefix(value);
+    return prefix instanceof PartialValue.StartingWith(String text)
+            && characters(text) == part.prefixLength()
+        ? between(Cut.below(text), Cut.above(prefix))
+        : between(Cut.below(prefix), Cut.above(prefix));
+  }
+
+  /**
+   * The prefix that the index stores for any value equal to this one. It is only known how that
+   * prefix starts if one character can equal several, as ß equals ss.
+   */
+  private Object storedPrefix(Object value) {
+    if (value instanceof byte[] bytes) {
+      return Arrays.copyOf(bytes, Math.min(bytes.length, part.prefixLength()));
+    }
+    String text = (String) value;
+    int end = 0;
+    int letters = 0;
+    while (end < text.length()) {
+      int character = text.codePointAt(end);
+      letters += CollationOrder.letterCount(collation(), character);
+      if (letters > part.prefixLength()) {
+        break;
+      }
+      end += Character.charCount(character);
+    }
+    return letters < part.prefixLength() || collation().isBin()
+        ? text.substring(0, end)
+        : new PartialValue.StartingWith(text.substring(0, end));
+  }
+
+  private static int characters(String text) {
+    return text.codePointCount(0, text.length());
+  }
+
+  /** The keys that can match a LIKE pattern. {@code escape} is -1 for none. */
+  KeyTree like(Object pattern, int escape) {
+    if (pattern == null) {
+      return KeyTree.NONE;
+    }
+    boolean binary = pattern instanceof byte[];
+    LikePattern.Prefix prefix =
+        LikePattern.prefix(
+            binary ? new String((byte[]) pattern, StandardCharsets.ISO_8859_1) : (String) pattern,
+            escape);
+    String text = prefix.text();
+    boolean truncated = !whole() && characters(text) >= part.prefixLength();
+    if (truncated) {
+      text = text.substring(0, text.offsetByCodePoints(0, part.prefixLength()));
+    }
+    Object value = binary ? text.getBytes(StandardCharsets.ISO_8859_1) : text;
+    if (truncated || prefix.complete()) {
+      return point(value);
+    }
+    if (text.isEmpty()) {
+      return KeyTree.ALL;
+    }
+    if (value instanceof byte[] bytes) {
+      byte[] after = KeyBounds.after(bytes);
+      return between(Cut.below(bytes), after == null ? null : Cut.below(after));
+    }
+    PartialValue start = new PartialValue.StartingWith(text);
+    return between(Cut.below(start), Cut.above(start));
+  }
+}
