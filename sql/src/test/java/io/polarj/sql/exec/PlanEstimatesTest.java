@@ -108,7 +108,7 @@ class PlanEstimatesTest {
             plan(
                 "SELECT * FROM item x, item y WHERE (y.id = x.twin AND x.id = 1 AND y.kind = 0)"
                     + " OR (x.twin = y.id AND x.id = 2 AND y.kind = 1)"))
-        .contains("Single-row index lookup on item", "Index lookup on item using PRIMARY")
+        .contains("Single-row index lookup on item", "Index range scan on item using PRIMARY")
         .doesNotContain("Table scan");
   }
 
@@ -119,13 +119,13 @@ class PlanEstimatesTest {
     assertThat(plan("SELECT * FROM item WHERE (id < 9 AND kind = 5) OR (id < 9 AND name = '')"))
         .contains("Index range scan on item using PRIMARY");
     assertThat(plan("SELECT * FROM item WHERE (id, kind) IN ((1, 1), (2, 2))"))
-        .contains("Index lookup on item using PRIMARY");
+        .contains("Index range scan on item using PRIMARY");
   }
 
   @Test
   void subqueryBecomesIndexLookupsOnlyIfItHasFewRows() {
     String few = "SELECT SUM(kind) FROM item WHERE id IN (SELECT b FROM small WHERE id < 5)";
-    assertThat(plan(few)).contains("Index lookup on item using PRIMARY");
+    assertThat(plan(few)).contains("Index range scan on item using PRIMARY");
     assertThat(db.query(few)).isEqualTo("8");
     assertThat(plan("SELECT SUM(b) FROM small WHERE id IN (SELECT kind FROM item)"))
         .doesNotContain("lookup");
