@@ -2,7 +2,6 @@ package io.polarj.bench.differential;
 
 import io.polarj.bench.history.HistoryOptions;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,6 +14,7 @@ import picocli.CommandLine.Option;
     showDefaultValues = true,
     description = {
       "Check a server's answers to random queries against each other and against MySQL.",
+      "With --ranges, compare the access paths for random conditions with table scans.",
       "With --histories, compare whole sequences of DDL, DML, transactions and grants.",
       "Works in a temporary database on each server. Exits with 1 if answers differ."
     })
@@ -36,6 +36,14 @@ public final class DifferentialCommand implements Callable<Integer> {
       description = "Also use operands of unsuitable types and extreme values.")
   private boolean anyTypes;
 
+  @Option(
+      names = "--ranges",
+      description = {
+        "Make each round one statement with a random condition on indexed columns. With",
+        "--reference, also report those that examine ten times as many rows as MySQL."
+      })
+  private boolean ranges;
+
   @Mixin private HistoryOptions histories = new HistoryOptions();
 
   @Override
@@ -50,22 +58,37 @@ public final class DifferentialCommand implements Callable<Integer> {
     try (ScratchDatabase subject = new ScratchDatabase(url);
         ScratchDatabase reference =
             referenceUrl == null ? null : new ScratchDatabase(referenceUrl)) {
-      DifferentialTester tester =
-          new DifferentialTester(subject, reference, new QueryGenerator(seed, anyTypes));
-      tester.createTables();
-      List<DifferentialTester.Finding> findings = tester.run(rounds);
-      for (DifferentialTester.Finding finding : findings) {
+      Findings findings =
+          ranges ? testRanges(subject, reference) : testExpressions(subject, reference);
+      for (Findings.Finding finding : findings.all()) {
         System.out.printf(
             "%s: %s%n  expected %s%n  actual   %s%n",
             finding.check(), finding.sql(), finding.expected(), finding.actual());
       }
       System.out.printf(
-          "Seed %d: %d comparisons, %d differences%n", seed, tester.comparisons(), findings.size());
-      return findings.isEmpty() ? 0 : 1;
+          "Seed %d: %d comparisons, %d differences%n",
+          seed, findings.comparisons(), findings.all().size());
+      return findings.all().isEmpty() ? 0 : 1;
     } catch (SQLException e) {
       System.err.println(
           "Cannot run the test: " + e.getMessage() + ". Check --url and --reference.");
       return 2;
     }
+  }
+
+  private Findings testExpressions(ScratchDatabase subject, ScratchDatabase reference)
+      throws SQLException {
+    DifferentialTester tester =
+        new DifferentialTester(subject, reference, new QueryGenerator(seed, anyTypes));
+    tester.createTables();
+    return tester.run(rounds);
+  }
+
+  private Findings testRanges(ScratchDatabase subject, ScratchDatabase reference)
+      throws SQLException {
+    RangeTester tester = new RangeTester(subject, reference, seed);
+    Findings findings = tester.run(rounds);
+    System.out.println("Access paths: " + tester.paths());
+    return findings;
   }
 }

@@ -1,10 +1,9 @@
 package io.polarj.bench.differential;
 
+import io.polarj.bench.differential.Findings.Check;
 import io.polarj.bench.differential.ScratchDatabase.Answer;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -13,30 +12,14 @@ import java.util.stream.IntStream;
  * that disagree with each other or with a reference server.
  */
 final class DifferentialTester {
-  enum Check {
-    INTERNAL_ERROR,
-    INDEX,
-    PREPARED,
-    PARTITION,
-    HASH_JOIN,
-    REFERENCE
-  }
-
-  record Finding(Check check, String sql, String expected, String actual) {}
-
   static final String PLAIN = "plain";
   static final String INDEXED = "indexed";
   private static final int ROWS = 24;
-  private static final int INTERNAL_ERROR = 1815;
-
-  /** Errors about one value. Whether they occur depends on which rows a plan evaluates. */
-  private static final Set<Integer> VALUE_ERRORS = Set.of(1525, 1690, 3141, 3144, 3146, 3513, 3854);
 
   private final ScratchDatabase subject;
   private final ScratchDatabase reference;
   private final QueryGenerator generator;
-  private final List<Finding> findings = new ArrayList<>();
-  private int comparisons;
+  private final Findings findings = new Findings();
 
   /** {@code reference} is null for a run that checks the subject only against itself. */
   DifferentialTester(ScratchDatabase subject, ScratchDatabase reference, QueryGenerator generator) {
@@ -67,19 +50,14 @@ final class DifferentialTester {
     }
   }
 
-  List<Finding> run(int rounds) throws SQLException {
+  Findings run(int rounds) throws SQLException {
     for (int round = 0; round < rounds; round++) {
       Query query = generator.query();
       checkReference(query, checkPlans(query));
       checkPredicate(generator.predicate(2));
       checkJoin(generator.joinCondition());
     }
-    return List.copyOf(findings);
-  }
-
-  /** The number of pairs of successful answers that have been compared. */
-  int comparisons() {
-    return comparisons;
+    return findings;
   }
 
   private Answer checkPlans(Query query) throws SQLException {
@@ -122,27 +100,7 @@ final class DifferentialTester {
   }
 
   private void compare(Check check, Query query, Answer expected, Answer actual) {
-    comparisons += expected.failed() || actual.failed() ? 0 : 1;
-    boolean internal = expected.error() == INTERNAL_ERROR || actual.error() == INTERNAL_ERROR;
-    boolean same = expected.error() == actual.error() && expected.rows().equals(actual.rows());
-    boolean planDependent =
-        check != Check.REFERENCE
-            && (VALUE_ERRORS.contains(expected.error()) || VALUE_ERRORS.contains(actual.error()));
-    if (internal || !(same || planDependent)) {
-      findings.add(
-          new Finding(
-              internal ? Check.INTERNAL_ERROR : check,
-              query.text(check == Check.INDEX || check == Check.PREPARED ? INDEXED : PLAIN),
-              difference(expected, actual),
-              difference(actual, expected)));
-    }
-  }
-
-  private static String difference(Answer answer, Answer other) {
-    return answer.failed()
-        ? "error " + answer.error() + " " + answer.message()
-        : answer.rows().size()
-            + " rows "
-            + answer.rows().stream().filter(row -> !other.rows().contains(row)).limit(2).toList();
+    String table = check == Check.INDEX || check == Check.PREPARED ? INDEXED : PLAIN;
+    findings.compare(check, query.text(table), expected, actual);
   }
 }

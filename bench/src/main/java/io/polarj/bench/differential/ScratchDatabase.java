@@ -23,6 +23,7 @@ final class ScratchDatabase implements AutoCloseable {
 
   private final Connection connection;
   private final String name = "differential_" + UUID.randomUUID().toString().replace('-', '_');
+  private String examinedCounters;
 
   ScratchDatabase(String url) throws SQLException {
     Properties options = new Properties();
@@ -52,6 +53,38 @@ final class ScratchDatabase implements AutoCloseable {
       return rows(statement.executeQuery(query.text(table)));
     } catch (SQLException e) {
       return error(e);
+    }
+  }
+
+  Answer update(Query query, String table) throws SQLException {
+    try {
+      execute(query.text(table));
+      return new Answer(List.of(), 0, "");
+    } catch (SQLException e) {
+      return error(e);
+    }
+  }
+
+  /**
+   * The session's count of rows examined. For MySQL, this is the number of handler reads without
+   * index condition pushdown, which would hide the entries that it rejects.
+   */
+  long rowsExamined() throws SQLException {
+    if (examinedCounters == null) {
+      boolean polarj = !status("Polarj_rows_examined").isEmpty();
+      examinedCounters = polarj ? "Polarj_rows_examined" : "Handler_read%";
+      if (!polarj) {
+        execute("SET optimizer_switch = 'index_condition_pushdown=off'");
+      }
+    }
+    return status(examinedCounters).stream()
+        .mapToLong(row -> Long.parseLong(row.substring(row.indexOf('|') + 1)))
+        .sum();
+  }
+
+  private List<String> status(String pattern) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      return rows(statement.executeQuery("SHOW SESSION STATUS LIKE '" + pattern + "'")).rows();
     }
   }
 

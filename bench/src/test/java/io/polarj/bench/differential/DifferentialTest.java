@@ -3,8 +3,8 @@ package io.polarj.bench.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.bench.TestServer;
-import io.polarj.bench.differential.DifferentialTester.Check;
-import io.polarj.bench.differential.DifferentialTester.Finding;
+import io.polarj.bench.differential.Findings.Check;
+import io.polarj.bench.differential.Findings.Finding;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -50,8 +50,27 @@ class DifferentialTest {
       DifferentialTester tester =
           new DifferentialTester(subject, null, new QueryGenerator(SEED, anyTypes));
       tester.createTables();
-      assertThat(tester.run(ROUNDS)).as("seed %d", SEED).isEmpty();
-      assertThat(tester.comparisons()).isGreaterThan(6 * ROUNDS);
+      Findings findings = tester.run(ROUNDS);
+      assertThat(findings.all()).as("seed %d", SEED).isEmpty();
+      assertThat(findings.comparisons()).isGreaterThan(6 * ROUNDS);
+    }
+  }
+
+  @Test
+  void everyAccessPathAgreesWithATableScan() throws SQLException {
+    try (ScratchDatabase subject = database()) {
+      RangeTester tester = new RangeTester(subject, null, SEED);
+      Findings findings = tester.run(6 * ROUNDS);
+      assertThat(findings.all()).as("seed %d", SEED).isEmpty();
+      assertThat(findings.comparisons()).isGreaterThan(12 * ROUNDS);
+      assertThat(tester.paths())
+          .containsKeys(
+              "range",
+              "index_merge",
+              "Using index for skip scan",
+              "Using index for group-by",
+              "Select tables optimized away",
+              "Impossible WHERE");
     }
   }
 
@@ -64,7 +83,7 @@ class DifferentialTest {
       tester.createTables();
       subject.execute("DELETE FROM " + DifferentialTester.INDEXED + " WHERE id = 1");
       reference.execute("DELETE FROM " + DifferentialTester.PLAIN + " WHERE id = 2");
-      assertThat(tester.run(10))
+      assertThat(tester.run(10).all())
           .extracting(Finding::check)
           .containsOnly(Check.INDEX, Check.REFERENCE);
     }

@@ -1,9 +1,9 @@
 package io.polarj.engine.table;
 
-import io.polarj.engine.api.PartialValue;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LockMode;
+import io.polarj.engine.api.PartialValue;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.lock.RowLockMode;
 import io.polarj.engine.schema.IndexDef;

@@ -9,11 +9,7 @@ import java.util.Arrays;
  * {@code sizeClasses} is empty for a statement's first plan, and otherwise names the values that
  * the first plan does not suit; see {@link io.polarj.sql.plan.ValueEstimates}.
  */
-record PlanKey(
-    String session,
-    String text,
-    ParameterType[] parameterTypes,
-    String sizeClasses) {
+record PlanKey(String session, String text, ParameterType[] parameterTypes, String sizeClasses) {
   private static final ParameterType[] NONE = new ParameterType[0];
 
   static ParameterType[] types(Object[] parameters) {

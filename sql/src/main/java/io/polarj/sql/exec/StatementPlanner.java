@@ -278,8 +278,8 @@ final class StatementPlanner {
     Set<Integer> changed = Arrays.stream(ordinals).boxed().collect(Collectors.toSet());
     return !limited(source)
         && accesses(source).stream()
-            .anyMatch(access ->
-access.type() == AccessType.SCAN && changed.contains(access.table()));
+            .anyMatch(
+                access -> access.type() == AccessType.SCAN && changed.contains(access.table()));
   }
 
   private static boolean limited(PlanNode node) {

@@ -20,17 +20,16 @@ public record LooseScanNode(TableAccess access, boolean lowest, boolean highest,
         ((GroupedKeyPlan) access.keys())
             .groups(Execution.NO_ROW, execution, access.reverse(), access.probe(execution));
     Deque<Object[]> rows = new ArrayDeque<>();
-    return RowSource.of(
-        () -> {
-          while (rows.isEmpty()) {
-            GroupedKeyPlan.Group group = groups.get();
-            if (group == null) {
-              return null;
-            }
-            read(group, execution, rows);
-          }
-          return rows.poll();
-        });
+    return RowSource.of(() -> {
+      while (rows.isEmpty()) {
+        GroupedKeyPlan.Group group = groups.get();
+        if (group == null) {
+          return null;
+        }
+        read(group, execution, rows);
+      }
+      return rows.poll();
+    });
   }
 
   private void read(GroupedKeyPlan.Group group, Execution execution, Deque<Object[]> rows) {

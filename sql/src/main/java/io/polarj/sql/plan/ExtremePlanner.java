@@ -164,8 +164,7 @@ final class ExtremePlanner {
       ends.add(path);
       cost += AccessPaths.total(path, order, 1);
     }
-    List<PlanNode> scans =
-        ends.stream().<PlanNode>map(path -> new ScanNode(access(path))).toList();
+    List<PlanNode> scans = ends.stream().<PlanNode>map(path -> new ScanNode(access(path))).toList();
     PlanNode node =
         AggregatePlanner.aggregateNode(
             aggregate, ImmutableBitSet.of(), projected(new FirstRowsNode(scans)), 1);

@@ -54,9 +54,8 @@ final class IndexUnions {
   private List<AccessPath> branches(RexNode origin, Restriction.Or or, List<Term> shared) {
     Map<ImmutableBitSet, List<Restriction>> byColumns = new LinkedHashMap<>();
     or.branches()
-        .forEach(
-            branch ->
-                byColumns.computeIfAbsent(branch.columns(), _ -> new ArrayList<>()).add(branch));
+        .forEach(branch ->
+            byColumns.computeIfAbsent(branch.columns(), _ -> new ArrayList<>()).add(branch));
     List<Restriction> constants = byColumns.remove(ImmutableBitSet.of());
     if (byColumns.isEmpty()) {
       return null;

@@ -51,7 +51,8 @@ final class LooseScans {
       if (skipped > 0
           && paths.statistics().rowsPerKey(layout.index(), skipped) > AccessPaths.PROBE_COST) {
         AccessPaths.Goal goal = paths.goal(conditions, ImmutableBitSet.of(), needed, order);
-        Scan scan = scan(new IndexRanges(layout, goal.plainTerms(), skipped), columns, goal, groupBy);
+        Scan scan =
+            scan(new IndexRanges(layout, goal.plainTerms(), skipped), columns, goal, groupBy);
         best = best == null || scan.path.cost() < best.path.cost() ? scan : best;
       }
     }

@@ -85,12 +85,11 @@ public final class KeyCondition {
     }
     KeyCondition left = combined(operands.subList(0, operands.size() / 2), dominant);
     KeyCondition right = combined(operands.subList(operands.size() / 2, operands.size()), dominant);
-    return new KeyCondition(
-        analysis -> {
-          KeyTree first = left.keys(analysis);
-          return first == dominant
-              ? first
-              : KeyTree.combine(first, right.keys(analysis), dominant, analysis.limit);
-        });
+    return new KeyCondition(analysis -> {
+      KeyTree first = left.keys(analysis);
+      return first == dominant
+          ? first
+          : KeyTree.combine(first, right.keys(analysis), dominant, analysis.limit);
+    });
   }
 }

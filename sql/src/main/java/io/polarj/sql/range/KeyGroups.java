@@ -32,7 +32,8 @@ final class KeyGroups implements Supplier<GroupedKeyPlan.Group> {
   private final Deque<Level> levels = new ArrayDeque<>();
 
   /** There is at least one column, and the index holds their whole values. */
-  KeyGroups(KeyLayout layout, KeyTree keys, int columns, boolean reverse, KeyPlan.IndexProbe probe) {
+  KeyGroups(
+      KeyLayout layout, KeyTree keys, int columns, boolean reverse, KeyPlan.IndexProbe probe) {
     this.layout = layout;
     this.columns = columns;
     this.reverse = reverse;

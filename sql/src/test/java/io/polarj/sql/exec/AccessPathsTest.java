@@ -167,7 +167,8 @@ class AccessPathsTest {
   void keysetPageReadsOnePage(String condition, String order) throws SQLException {
     assertThat(
             examinedBy(
-                "SELECT note FROM ticket WHERE %s ORDER BY %s LIMIT 20".formatted(condition, order)))
+                "SELECT note FROM ticket WHERE %s ORDER BY %s LIMIT 20"
+                    .formatted(condition, order)))
         .isEqualTo(20);
   }
 
@@ -208,7 +209,8 @@ class AccessPathsTest {
       assertThat(examinedBy(query.formatted("2020-04-14", 0))).isEqualTo(7);
       assertThat(examinedBy(query.formatted("2000-01-01", ROWS - 10))).isEqualTo(10);
     }
-    String optional = "SELECT note FROM ticket WHERE (%d = 0 OR team = %1$d) AND (%d = 0 OR id = %2$d)";
+    String optional =
+        "SELECT note FROM ticket WHERE (%d = 0 OR team = %1$d) AND (%d = 0 OR id = %2$d)";
     assertThat(examinedBy(optional.formatted(0, 0))).isEqualTo(ROWS);
     assertThat(examinedBy(optional.formatted(7, 0))).isEqualTo(100);
     assertThat(examinedBy(optional.formatted(0, 7))).isEqualTo(1);
@@ -268,7 +270,8 @@ class AccessPathsTest {
       client.run("DELETE FROM ticket WHERE " + condition);
       List<String> ids = new ArrayList<>(client.rows("SELECT id FROM plain"));
       ids.removeAll(
-          Set.copyOf(other.rows("SELECT id FROM ticket FORCE INDEX (PRIMARY) FOR UPDATE SKIP LOCKED")));
+          Set.copyOf(
+              other.rows("SELECT id FROM ticket FORCE INDEX (PRIMARY) FOR UPDATE SKIP LOCKED")));
       assertThat(String.join(" ", ids)).isEqualTo(locked.replace("''", ""));
     } finally {
       client.run("ROLLBACK");

@@ -80,7 +80,8 @@ class TextRangesTest {
       Condition b = condition(layout.column(0), type, text(collation, part));
       boolean and = random.nextBoolean();
       KeyTree tree = and ? KeyTree.and(a.keys, b.keys) : KeyTree.or(a.keys, b.keys);
-      List<KeyBounds> ranges = tree.ranges(layout, new Object[0]).stream().map(codec::bounds).toList();
+      List<KeyBounds> ranges =
+          tree.ranges(layout, new Object[0]).stream().map(codec::bounds).toList();
       keys.forEach((text, key) -> {
         long found = ranges.stream().filter(range -> range.contains(key)).count();
         boolean matches = (and ? a.holds.and(b.holds) : a.holds.or(b.holds)).test(text);
@@ -120,7 +121,11 @@ class TextRangesTest {
         new KeyConversion(
             type,
             new ComparisonType(
-                ComparisonType.Domain.STRING, collation, 0, Converter.IDENTITY, Converter.IDENTITY));
+                ComparisonType.Domain.STRING,
+                collation,
+                0,
+                Converter.IDENTITY,
+                Converter.IDENTITY));
     return new Condition(
         operator.sql + " '" + value + "'",
         column.compared(operator, value, conversion, null),
