@@ -310,7 +310,8 @@ SqlNode PostfixExpression(ExprContext exprContext) :
     SqlNode right;
 }
 {
-    e = Expression3(exprContext) { e = variables().resolve(e); } { e = OverOpt(e); }
+    ( LOOKAHEAD({ getToken(1).kind == CASE && getToken(2).kind != WHEN }) e = SimpleCase() | e = Expression3(exprContext) )
+    { e = variables().resolve(e); } { e = OverOpt(e); }
     (
         LOOKAHEAD(1)
         <COLLATE> ( <MYSQL_STRING> | <IDENTIFIER> | <BINARY> )
@@ -568,4 +569,28 @@ SqlNode GroupConcat() :
     [ <SEPARATOR> <MYSQL_STRING> { args.add(SqlInternalOperators.SEPARATOR.createCall(getPos(), text(token.image))); } ]
     <RPAREN>
     { return SqlLibraryOperators.GROUP_CONCAT.createCall(quantifier, s.end(this), args); }
+}
+
+/** CASE with an operand. Calcite's production would turn each WHEN into an ordinary comparison. */
+SqlNode SimpleCase() :
+{
+    final Span s;
+    final SqlNode operand;
+    final List<SqlNode> whens = new ArrayList<SqlNode>();
+    final List<SqlNode> thens = new ArrayList<SqlNode>();
+    SqlNode e;
+    SqlNode otherwise = null;
+}
+{
+    <CASE> { s = span(); } operand = Expression(ExprContext.ACCEPT_SUB_QUERY)
+    (
+        <WHEN> e = Expression(ExprContext.ACCEPT_SUB_QUERY) { whens.add(call(MySqlOperators.CASE_MATCH, SqlNode.clone(operand), e)); }
+        <THEN> e = Expression(ExprContext.ACCEPT_SUB_QUERY) { thens.add(e); }
+    )+
+    [ <ELSE> otherwise = Expression(ExprContext.ACCEPT_SUB_QUERY) ]
+    <END>
+    {
+        final SqlParserPos pos = s.end(this);
+        return SqlCase.createSwitched(pos, null, new SqlNodeList(whens, pos), new SqlNodeList(thens, pos), otherwise);
+    }
 }

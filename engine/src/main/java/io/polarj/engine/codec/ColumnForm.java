@@ -2,6 +2,7 @@ package io.polarj.engine.codec;
 
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.SetValues;
 import io.polarj.engine.schema.TypeKind;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -51,6 +52,11 @@ final class ColumnForm {
   /** Bytes of a fixed-width value, 0 for others. */
   int width() {
     return width;
+  }
+
+  /** The text that zero bytes stand for. Releases up to 0.2 stored an implicit JSON null so. */
+  String emptyText() {
+    return type.kind() == TypeKind.JSON ? "null" : "";
   }
 
   private static Shape shapeOf(TypeKind kind) {
@@ -215,7 +221,7 @@ final class ColumnForm {
       }
       names.add(type.members().get(index));
     }
-    return String.join(",", names);
+    return SetValues.join(names);
   }
 
   /** Two's complement of the unscaled value with the sign bit flipped, big-endian, fixed width. */

@@ -268,7 +268,10 @@ public final class RowCodec {
         case BYTES -> variable(column);
         case CHARACTERS -> {
           int from = start(column);
-          yield new String(bytes, from, end(column) - from, StandardCharsets.UTF_8);
+          int length = end(column) - from;
+          yield length == 0
+              ? form.emptyText()
+              : new String(bytes, from, length, StandardCharsets.UTF_8);
         }
       };
     }
@@ -289,7 +292,10 @@ public final class RowCodec {
         return null;
       }
       if (codec.forms[column].width() == 0) {
-        return variable(column);
+        byte[] stored = variable(column);
+        return stored.length > 0
+            ? stored
+            : codec.forms[column].emptyText().getBytes(StandardCharsets.UTF_8);
       }
       return get(column).toString().getBytes(StandardCharsets.UTF_8);
     }

@@ -111,4 +111,25 @@ class RowCodecTest {
       assertThat(updated.length == stored.length).isEqualTo(Long.valueOf(7).equals(value));
     }
   }
+
+  @Test
+  void emptyJsonOfEarlierReleasesIsReadAsJsonNull() {
+    List<ColumnDef> before =
+        List.of(
+            ColumnDef.of("text", ColumnType.varchar(9), false),
+            ColumnDef.of("stored", ColumnType.of(TypeKind.JSON), false));
+    List<ColumnDef> after = new ArrayList<>(before);
+    after.add(ColumnDef.of("added", ColumnType.of(TypeKind.JSON), false));
+    RowLayout layout =
+        RowLayout.initial(before)
+            .evolve(before, after, List.of(0, 1, RowLayout.NONE), Map.of(2, ""));
+    byte[] stored = new RowCodec(before).encode(new Object[] {"", ""}, 0);
+
+    Row row = new RowCodec(after, layout).row(stored, 0);
+
+    assertThat(row.toArray()).containsExactly("", "null", "null");
+    assertThat(row.getBytes(0)).isEmpty();
+    assertThat(row.getBytes(1)).asString(StandardCharsets.UTF_8).isEqualTo("null");
+    assertThat(row.getBytes(2)).asString(StandardCharsets.UTF_8).isEqualTo("null");
+  }
 }

@@ -35,6 +35,9 @@ public final class MySqlOperators {
   public static final SqlBinaryOperator JSON_ARROW = binary("->");
   public static final SqlBinaryOperator JSON_UNQUOTE_ARROW = binary("->>");
 
+  /** The operand of a simple CASE and the value of one WHEN. Unlike {@code =}, it knows no JSON. */
+  public static final SqlBinaryOperator CASE_MATCH = binary("WHEN");
+
   /** Value and unit. */
   public static final SqlOperator INTERVAL = special("INTERVAL");
 

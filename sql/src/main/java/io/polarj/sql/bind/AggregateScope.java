@@ -1,5 +1,7 @@
 package io.polarj.sql.bind;
 
+import io.polarj.engine.schema.CharacterSet;
+import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.MySqlAggregate;
 import io.polarj.sql.expr.MySqlFunction;
@@ -160,12 +162,27 @@ final class AggregateScope implements ExpressionBinder.Hook {
               : arguments;
       case "STDDEV_POP", "STDDEV_SAMP", "VAR_POP", "VAR_SAMP" ->
           List.of(rex.cast(arguments.getFirst(), MySqlTypes.DOUBLE));
+      case "GROUP_CONCAT" ->
+          arguments.stream()
+              .map(part -> inCharacterSet(rex, part, MySqlTypes.columnType(type)))
+              .toList();
       case "JSON_ARRAYAGG" ->
           List.of(rex.makeCall(type, MySqlFunction.find("JSON_ARRAY"), arguments));
       case "JSON_OBJECTAGG" ->
           List.of(rex.makeCall(type, MySqlFunction.find("JSON_OBJECT"), arguments));
       default -> arguments;
     };
+  }
+
+  private static RexNode inCharacterSet(MySqlRexBuilder rex, RexNode value, ColumnType result) {
+    ColumnType type = MySqlTypes.columnType(value.getType());
+    CharacterSet target = result.collation().characterSet();
+    boolean narrows =
+        MySqlTypes.isText(type.kind())
+            && MySqlTypes.isText(result.kind())
+            && target != CharacterSet.UTF8MB4
+            && target != type.collation().characterSet();
+    return narrows ? rex.coerce(value, result) : value;
   }
 
   static String canonical(String name) {

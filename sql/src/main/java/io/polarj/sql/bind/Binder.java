@@ -106,6 +106,7 @@ public final class Binder {
         List.copyOf(columns),
         calcFoundRows(query),
         statement.targets(),
+        bind.rex.narrowedConstants(),
         bind.parameterCount(),
         bind.tables(),
         bind.cacheable());

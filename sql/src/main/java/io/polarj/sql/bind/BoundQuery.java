@@ -5,6 +5,7 @@ import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.validate.PolarTable;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rex.RexNode;
 
 /**
  * A query. {@code rel}'s first {@code columns.size()} fields are the result; more may follow that
@@ -18,6 +19,7 @@ public record BoundQuery(
     List<ResultColumn> columns,
     boolean calcFoundRows,
     List<VariableTarget> targets,
+    List<RexNode> narrowedConstants,
     int parameterCount,
     List<PolarTable> tables,
     boolean cacheable)

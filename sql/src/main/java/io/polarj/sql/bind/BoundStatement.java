@@ -5,6 +5,7 @@ import io.polarj.sql.validate.PolarTable;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.calcite.rex.RexNode;
 
 /**
  * A statement whose names are resolved and whose expressions are typed. Immutable; can be cached.
@@ -18,6 +19,11 @@ public sealed interface BoundStatement
 
   /** False when the plan depends on values of the session, such as types of user variables. */
   boolean cacheable();
+
+  /** Conversions of constants that must succeed even if no row needs them. */
+  default List<RexNode> narrowedConstants() {
+    return List.of();
+  }
 
   default boolean hasLockingClause() {
     return tables().stream().anyMatch(table -> table.lockingClause() != null);

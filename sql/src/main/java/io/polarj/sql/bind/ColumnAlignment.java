@@ -1,6 +1,7 @@
 package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.SetValues;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.type.MySqlTypes;
 
@@ -15,6 +16,7 @@ final class ColumnAlignment {
     }
     if (MySqlTypes.isString(to)) {
       return MySqlTypes.isString(from)
+          && (to.kind() == TypeKind.SET || !SetValues.hasEmptyMember(from))
           && MySqlTypes.isBinary(from) == MySqlTypes.isBinary(to)
           && from.collation().characterSet() == to.collation().characterSet();
     }

@@ -1,6 +1,7 @@
 package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.Coercibility;
+import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
@@ -44,6 +45,27 @@ final class ComparisonBinder {
 
   RexNode comparison(SqlKind kind, SqlNode left, SqlNode right) {
     return compare(kind, operand(left), operand(right));
+  }
+
+  /** A WHEN of a simple CASE, which compares JSON as a number with a number, and else as text. */
+  RexNode caseMatch(SqlNode left, SqlNode right) {
+    Operand a = operand(left);
+    Operand b = operand(right);
+    return a.scalar == null || b.scalar == null
+        ? compare(SqlKind.EQUALS, a, b)
+        : compare(SqlKind.EQUALS, withoutJson(a.scalar, b.scalar), withoutJson(b.scalar, a.scalar));
+  }
+
+  private RexNode withoutJson(RexNode value, RexNode other) {
+    ColumnType type = MySqlTypes.columnType(value.getType());
+    if (type.kind() != TypeKind.JSON) {
+      return value;
+    }
+    return rex.coerce(
+        value,
+        MySqlTypes.isNumeric(MySqlTypes.columnType(other.getType()))
+            ? MySqlTypes.DOUBLE
+            : MySqlTypes.string(MySqlTypes.length(type), Collation.UTF8MB4_BIN));
   }
 
   RexNode between(SqlCall call) {

@@ -99,6 +99,8 @@ final class ExpressionBinder {
       case OuterExpression e -> scope.resolve(e);
       case SqlCase e ->
           functions.caseOf(e, e.getWhenOperands(), e.getThenOperands(), e.getElseOperand());
+      case SqlCall e when e.getOperator().equals(MySqlOperators.CASE_MATCH) ->
+          comparisons.caseMatch(e.operand(0), e.operand(1));
       case SqlCall e when MatchBinder.accepts(e) -> new MatchBinder(bind, scope, this).match(e);
       case SqlCall e when e.getOperator() instanceof ProgramOperator operator ->
           bind.rex.makeCall(operator, bindAll(e.getOperandList()));

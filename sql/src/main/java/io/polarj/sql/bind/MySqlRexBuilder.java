@@ -1,16 +1,20 @@
 package io.polarj.sql.bind;
 
+import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.expr.MySqlFunction;
 import io.polarj.sql.type.MySqlType;
 import io.polarj.sql.type.MySqlTypes;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.avatica.util.ByteString;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexDynamicParam;
+import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
@@ -21,6 +25,8 @@ import org.apache.calcite.util.NlsString;
 
 /** Makes literals and calls with MySQL types. */
 final class MySqlRexBuilder extends RexBuilder {
+  private final List<RexNode> narrowedConstants = new ArrayList<>();
+
   MySqlRexBuilder(RelDataTypeFactory types) {
     super(types);
   }
@@ -65,11 +71,33 @@ final class MySqlRexBuilder extends RexBuilder {
   /** An implicit conversion to a type that several expressions share. */
   RexNode coerce(RexNode value, ColumnType type) {
     if (MySqlTypes.isText(type.kind())) {
+      noteConversion(value, type);
       return call(type, MySqlFunction.COLLATE, value);
     }
     return type.kind() == TypeKind.DECIMAL
         ? call(type, MySqlFunction.AS_DECIMAL, value)
         : cast(value, type.kind() == TypeKind.FLOAT ? MySqlTypes.DOUBLE : type);
+  }
+
+  /** Like {@link #cast}, except that text must convert without loss. */
+  RexNode align(RexNode value, ColumnType type) {
+    boolean text = MySqlTypes.isText(MySqlTypes.columnType(value.getType()).kind());
+    return text && MySqlTypes.isText(type.kind()) ? coerce(value, type) : cast(value, type);
+  }
+
+  /** Adds an implicit conversion to the {@link #narrowedConstants} if it is one. */
+  void noteConversion(RexNode value, ColumnType type) {
+    if ((value instanceof RexLiteral || value instanceof RexDynamicParam)
+        && MySqlTypes.isText(MySqlTypes.columnType(value.getType()).kind())
+        && MySqlTypes.isText(type.kind())
+        && type.collation().characterSet() != CharacterSet.UTF8MB4) {
+      narrowedConstants.add(call(type, MySqlFunction.COLLATE, value));
+    }
+  }
+
+  /** The conversions of constants so far whose character set may lack one of the characters. */
+  List<RexNode> narrowedConstants() {
+    return List.copyOf(narrowedConstants);
   }
 
   RexNode cast(RexNode value, ColumnType type) {

@@ -10,6 +10,7 @@ import java.util.List;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.SetOp;
 import org.apache.calcite.rel.logical.LogicalIntersect;
 import org.apache.calcite.rel.logical.LogicalMinus;
@@ -129,8 +130,14 @@ final class QueryBinder {
               MySqlTypes.columnType(reference.getType()),
               MySqlTypes.columnType(fields.get(i).type()));
       same &= fits;
+      if (!fits && branch.rel() instanceof Project select) {
+        bind.rex.noteConversion(
+            select.getProjects().get(i), MySqlTypes.columnType(fields.get(i).type()));
+      }
       expressions.add(
-          fits ? reference : bind.rex.cast(reference, MySqlTypes.columnType(fields.get(i).type())));
+          fits
+              ? reference
+              : bind.rex.align(reference, MySqlTypes.columnType(fields.get(i).type())));
     }
     return same ? branch.rel() : project(branch.rel(), expressions, names(fields));
   }

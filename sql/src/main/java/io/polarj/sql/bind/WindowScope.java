@@ -115,7 +115,7 @@ final class WindowScope implements ExpressionBinder.Hook {
     return MySqlTypes.isNull(value.getType())
             || ColumnAlignment.sameClass(MySqlTypes.columnType(value.getType()), type)
         ? value
-        : bind.rex.cast(value, type);
+        : bind.rex.align(value, type);
   }
 
   private List<Key> keys(List<SqlNode> written) {

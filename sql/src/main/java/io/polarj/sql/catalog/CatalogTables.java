@@ -1,6 +1,7 @@
 package io.polarj.sql.catalog;
 
 import io.polarj.engine.api.Catalog;
+import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.Program;
 import io.polarj.sql.parse.Programs;
@@ -75,6 +76,8 @@ public final class CatalogTables implements TableLookup {
     }
     Program program = Programs.of(function);
     return new ProgramOperator.FunctionCall(
-        function, program.parameters().size(), program.result().type());
+        function,
+        program.parameters().size(),
+        program.result().type().withCoercibility(Coercibility.COERCIBLE));
   }
 }

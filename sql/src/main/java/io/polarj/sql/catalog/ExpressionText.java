@@ -5,6 +5,7 @@ import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.CastType;
+import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.ast.WindowCall;
 import io.polarj.sql.ast.WindowFrame;
 import io.polarj.sql.error.SqlError;
@@ -130,8 +131,13 @@ final class ExpressionText {
   private String choice(SqlCase choice) {
     StringBuilder text = new StringBuilder("(case");
     for (int i = 0; i < choice.getWhenOperands().size(); i++) {
+      SqlNode when = choice.getWhenOperands().get(i);
+      if (when instanceof SqlCall match && match.getOperator().equals(MySqlOperators.CASE_MATCH)) {
+        text.append(i == 0 ? " " + operand(match, 0) : "");
+        when = match.operand(1);
+      }
       text.append(" when ")
-          .append(of(choice.getWhenOperands().get(i)))
+          .append(of(when))
           .append(" then ")
           .append(of(choice.getThenOperands().get(i)));
     }

@@ -80,6 +80,8 @@ public enum SqlError {
       "You are using safe update mode and you tried to update a table without a WHERE that uses a KEY column."),
   UNRESOLVED_TABLE_LOCK(3568, "HY000", "Unresolved table name `%s` in locking clause."),
   DUPLICATE_TABLE_LOCK(3569, "HY000", "Table `%s` appears in multiple locking clauses."),
+  CONFLICTING_DECLARATIONS(
+      1302, "HY000", "Conflicting declarations: 'CHARACTER SET %s' and 'CHARACTER SET %s'"),
   WRONG_NAME_FOR_INDEX(1280, "42000", "Incorrect index name '%s'"),
   KEY_DOES_NOT_EXIST(1176, "42000", "Key '%s' doesn't exist in table '%s'"),
   UNKNOWN_SYSTEM_VARIABLE(1193, "HY000", "Unknown system variable '%s'"),

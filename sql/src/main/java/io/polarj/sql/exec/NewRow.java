@@ -114,8 +114,7 @@ final class NewRow {
     } else if (value == null && hasBeforeTrigger) {
       row[column] = null;
     } else if (ZERO.equals(value)) {
-      row[column] =
-          definition.type().kind() == TypeKind.ENUM ? "" : ImplicitDefault.of(definition.type());
+      row[column] = ImplicitDefault.ofNull(definition.type());
     } else if (!DEFAULT.equals(value)) {
       row[column] = converted(column, value);
     } else if (definition.hasExpressionDefault()) {
@@ -189,7 +188,9 @@ final class NewRow {
 
   private Object withoutDefault(int column, boolean warns) {
     ColumnDef definition = columns.get(column);
-    if (session.strictMode() && !target.ignore()) {
+    boolean hasNoImplicitDefault =
+        definition.type().kind() == TypeKind.GEOMETRY && !definition.nullable();
+    if (hasNoImplicitDefault || (session.strictMode() && !target.ignore())) {
       throw SqlError.NO_DEFAULT_FOR_FIELD.with(definition.name());
     }
     if (warns) {

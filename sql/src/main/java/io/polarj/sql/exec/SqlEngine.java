@@ -24,6 +24,7 @@ import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.ddl.DdlExecutor;
+import io.polarj.sql.expr.Expr;
 import io.polarj.sql.lex.Digest;
 import io.polarj.sql.lex.DigestedStatement;
 import io.polarj.sql.lex.StatementLimits;
@@ -372,6 +373,9 @@ public final class SqlEngine {
       execution.memory(kept);
       execution.strict(plan.stores());
       execution.ignore(!plan.reads() && !plan.stores());
+      for (Expr conversion : plan.basis().narrowedConstants()) {
+        conversion.eval(Execution.NO_ROW, execution);
+      }
       plan.run(execution, sink);
     } finally {
       if (programs != null) {

@@ -1,6 +1,7 @@
 package io.polarj.sql.exec;
 
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.plan.StatisticsUsed;
 import io.polarj.sql.plan.ValueEstimates;
@@ -19,6 +20,7 @@ interface StatementPlan {
       List<TableDef> tables,
       Set<Long> tablesForUpdate,
       boolean locksReads,
+      List<Expr> narrowedConstants,
       boolean cacheable) {
     /** Whether the definitions and statistics are still those that the plan was made for. */
     boolean current() {

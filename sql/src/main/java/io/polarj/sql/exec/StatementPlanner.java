@@ -115,6 +115,7 @@ final class StatementPlanner {
         context.tables(),
         bound.tablesForUpdate(),
         context.locking().locksReads(),
+        bound.narrowedConstants().stream().map(node -> expression(node, context)).toList(),
         bound.cacheable() && context.reusable());
   }
 

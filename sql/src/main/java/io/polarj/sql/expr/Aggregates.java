@@ -98,7 +98,11 @@ public final class Aggregates {
 
   /** The same where order matters: a JSON document is what it holds, not its text. */
   static Object compared(Object value, ColumnType type) {
-    return type.kind() == TypeKind.JSON ? JsonValues.of(value, type) : operand(value, type);
+    return switch (type.kind()) {
+      case JSON -> JsonValues.of(value, type);
+      case SET -> ValueText.of(value, type);
+      default -> operand(value, type);
+    };
   }
 
   private static final class Count implements Accumulator {

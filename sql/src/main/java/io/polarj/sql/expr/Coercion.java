@@ -1,6 +1,7 @@
 package io.polarj.sql.expr;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.SetValues;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.temporal.TemporalParser;
@@ -92,7 +93,7 @@ enum Coercion {
           numeric(type)
               .andThen((value, context) -> Values.toDouble(checked(value, "DOUBLE", context)));
       case STRING ->
-          MySqlTypes.isString(type)
+          MySqlTypes.isString(type) && !SetValues.hasEmptyMember(type)
               ? Converter.IDENTITY
               : (value, context) -> ValueText.string(value, type);
       case BYTES -> StringConversion.toBytes(type);

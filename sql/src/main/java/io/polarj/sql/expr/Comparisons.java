@@ -127,11 +127,18 @@ public final class Comparisons {
       Arrays.setAll(
           arguments,
           i ->
-              Casts.converter(call.getOperands().get(i), result)
+              toExtremeType(call.getOperands().get(i), result)
                   .andThen(normalize)
                   .applyTo(operands.get(i)));
       return (row, context) -> extreme(arguments, sign, result.collation(), row, context);
     };
+  }
+
+  private static Converter toExtremeType(RexNode argument, ColumnType result) {
+    ColumnType type = MySqlTypes.columnType(argument.getType());
+    return MySqlTypes.isText(type.kind()) && MySqlTypes.isText(result.kind())
+        ? StringConversion.implicit(type, result.collation(), "least or greatest")
+        : Casts.converter(argument, result);
   }
 
   /** The type of the date that a LEAST or GREATEST returns as a string; null for other nodes. */

@@ -124,7 +124,7 @@ final class GroupConcat implements Accumulator {
             ? Temporals.local((LocalDateTime) value, context.settings().timeZone())
             : value;
     Object string =
-        MySqlTypes.isString(type)
+        MySqlTypes.isString(type) && type.kind() != TypeKind.SET
             ? value
             : type.kind() == TypeKind.BIT
                 ? ValueText.string(value, type)

@@ -1,6 +1,7 @@
 package io.polarj.sql.expr;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -8,6 +9,11 @@ import java.time.Duration;
 /** The value of a NOT NULL column that has no default and gets no valid value. */
 public final class ImplicitDefault {
   private ImplicitDefault() {}
+
+  /** The replacement of an explicit NULL, which for an ENUM is the error value. */
+  public static Object ofNull(ColumnType type) {
+    return type.kind() == TypeKind.ENUM ? "" : of(type);
+  }
 
   public static Object of(ColumnType type) {
     return switch (type.kind()) {

@@ -23,6 +23,7 @@ final class JsonValues {
       case JSON -> JsonText.parsePrinted((String) value);
       case DECIMAL -> NODES.numberNode(Values.toDecimal(value));
       case TIME, DATETIME, TIMESTAMP -> NODES.textNode(Temporals.format(value, 6));
+      case SET -> NODES.textNode(ValueText.of(value, type));
       case BIT -> opaque((byte[]) ValueText.string(value, type), type);
       default ->
           switch (value) {

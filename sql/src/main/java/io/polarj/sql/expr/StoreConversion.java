@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.SetValues;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
@@ -25,6 +26,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
@@ -111,6 +113,7 @@ public final class StoreConversion {
       case byte[] text when !MySqlTypes.isBinary(type) -> new String(text, StandardCharsets.UTF_8);
       case Long bits when MySqlTypes.isUnsigned64(type) -> Values.unsigned(bits);
       case Float number -> number.doubleValue();
+      case String members when type.kind() == TypeKind.SET -> SetValues.text(members);
       case LocalDate _, LocalDateTime _, Duration _ -> ValueText.of(value, type);
       case null, default -> value;
     };
@@ -163,7 +166,7 @@ public final class StoreConversion {
     if (type.kind() == TypeKind.GEOMETRY) {
       throw SqlError.BAD_NULL.with(column.name());
     }
-    return ImplicitDefault.of(type);
+    return ImplicitDefault.ofNull(type);
   }
 
   private Object failed(SqlError error, Object nearest, Object... arguments) {
@@ -427,15 +430,14 @@ public final class StoreConversion {
         bits |= index < 0 ? 0 : 1L << index;
       }
     }
-    StringBuilder chosen = new StringBuilder();
+    List<String> chosen = new ArrayList<>();
     for (int i = 0; i < type.members().size(); i++) {
       if ((bits >> i & 1) != 0) {
-        chosen.append(chosen.isEmpty() ? "" : ",").append(type.members().get(i));
+        chosen.add(type.members().get(i));
       }
     }
-    return all
-        ? chosen.toString()
-        : failed(SqlError.WARN_DATA_TRUNCATED, chosen.toString(), column.name(), rowNumber);
+    String joined = SetValues.join(chosen);
+    return all ? joined : failed(SqlError.WARN_DATA_TRUNCATED, joined, column.name(), rowNumber);
   }
 
   private int member(String item) {

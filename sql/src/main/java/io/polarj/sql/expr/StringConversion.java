@@ -56,7 +56,7 @@ final class StringConversion {
     CharacterSet to = target.characterSet();
     if (MySqlTypes.isText(source.kind())
         && (to == CharacterSet.UTF8MB4 || to == source.collation().characterSet())) {
-      return Converter.IDENTITY;
+      return Coercion.STRING.from(source);
     }
     TextCodec codec = TextCodec.of(to);
     return Coercion.STRING

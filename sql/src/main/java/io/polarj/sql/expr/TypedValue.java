@@ -68,7 +68,7 @@ record TypedValue(Object value, ColumnType type, boolean hexLiteral) implements 
     if (!type.members().isEmpty()) {
       return MySqlTypes.isNumeric(column)
           ? Values.unsigned(MySqlTypes.memberNumber(Values.toText(value), type))
-          : value;
+          : column.equals(type) ? value : ValueText.of(value, type);
     }
     if (!MySqlTypes.isString(column)
         || column.kind() == TypeKind.JSON

@@ -1,6 +1,7 @@
 package io.polarj.sql.expr;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.SetValues;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.NumericTypes;
@@ -27,6 +28,7 @@ public final class ValueText {
           case Number number when NumericTypes.isApproximate(type) -> approximate(number, type);
           case Long bits when MySqlTypes.isUnsigned64(type) -> Long.toUnsignedString(bits);
           case LocalDateTime _, Duration _ -> Temporals.format(value, type.scale());
+          case String members when type.kind() == TypeKind.SET -> SetValues.text(members);
           default -> Values.toText(value);
         };
     return isZeroPadded(type)

@@ -240,7 +240,10 @@ final class BodyParser {
     List<String> arms = new ArrayList<>();
     List<Instruction> branches = new ArrayList<>();
     do {
-      arms.add(" WHEN " + ProgramExpressions.before("THEN", tokens) + " THEN " + branches.size());
+      String test = ProgramExpressions.before("THEN", tokens);
+      // Unlike the expression, the CASE statement compares as = does.
+      String condition = operand == null ? test : "`case`.` operand` = (" + test + ")";
+      arms.add(" WHEN " + condition + " THEN " + branches.size());
       tokens.expect("THEN");
       branches.add(sequence());
     } while (tokens.accept(branchWord));
@@ -255,7 +258,7 @@ final class BodyParser {
         operand == null
             ? arms.stream().map(arm -> "CASE" + arm + " END")
             : Stream.of(
-                "SELECT CASE `case`.` operand`"
+                "SELECT CASE"
                     + String.join("", arms)
                     + " END FROM (SELECT "
                     + operand

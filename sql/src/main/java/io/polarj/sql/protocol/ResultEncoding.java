@@ -4,6 +4,7 @@ import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.charset.TextCodec;
+import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.CharsetVariables;
@@ -52,7 +53,7 @@ record ResultEncoding(CharacterSet results) {
         encoded[i] =
             switch (values[i]) {
               case byte[] utf8 -> codec.fromUtf8(utf8);
-              case String text -> codec.encode(text);
+              case String text -> codec.encode(ValueText.of(text, type));
               case null, default -> values[i];
             };
       }

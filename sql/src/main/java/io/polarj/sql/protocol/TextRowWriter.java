@@ -19,7 +19,7 @@ final class TextRowWriter implements RowWriter {
       switch (value) {
         case null -> out.writeByte(NULL_MARK);
         case byte[] bytes -> out.writeLengthEncoded(bytes);
-        case String text -> out.writeLengthEncoded(text);
+        case String text when type.kind() != TypeKind.SET -> out.writeLengthEncoded(text);
         case Boolean truth -> out.writeLengthEncoded(truth ? "1" : "0");
         case Long bits when type.kind() == TypeKind.BIT ->
             out.writeLengthEncoded(ValueText.bitBytes(bits, type.length()));

@@ -117,7 +117,7 @@ final class ExpressionTypes {
   private RelDataType operator(SqlCall call) {
     String name = call.getOperator().getName();
     return switch (name) {
-      case "XOR", "REGEXP", "NOT REGEXP" -> MySqlType.truth(true);
+      case "XOR", "REGEXP", "NOT REGEXP", "WHEN" -> MySqlType.truth(true);
       case "DIV" ->
           computed(
               NumericTypes.bigint(

@@ -31,8 +31,8 @@ final class AlterPlan {
     VERIFY_FOREIGN_KEY(
         Algorithm.COPY, Lock.SHARED, "Adding foreign keys needs foreign_key_checks=OFF"),
     VERIFY_CHECK(Algorithm.COPY, Lock.SHARED, null),
-    /** MySQL copies the table for this, and the statement reports its rows accordingly. */
-    COMPUTE_STORED_COLUMN(Algorithm.INPLACE, Lock.NONE, null),
+    /** Stored generated values, or replacements of NULL. MySQL copies the table for these. */
+    COMPUTE_VALUES(Algorithm.INPLACE, Lock.NONE, null),
     REBUILD(Algorithm.INPLACE, Lock.NONE, null),
     CHANGE_INDEXES(Algorithm.INPLACE, Lock.NONE, null),
     RESET_ROW_VERSIONS(Algorithm.INPLACE, Lock.NONE, null);
@@ -129,7 +129,7 @@ final class AlterPlan {
   boolean reportsRows() {
     return rebuilds()
         && (method.algorithm() == Algorithm.COPY
-            || work.contains(Work.COMPUTE_STORED_COLUMN)
+            || work.contains(Work.COMPUTE_VALUES)
             || first(kind -> kind.algorithm == Algorithm.COPY) != null);
   }
 }

@@ -118,7 +118,8 @@ final class AlterTableRun {
             case EVALUATE_DEFAULT -> columns.addsExpressionDefault();
             case VERIFY_FOREIGN_KEY -> verified.stream().anyMatch(ForeignKey.class::isInstance);
             case VERIFY_CHECK -> verified.stream().anyMatch(CheckConstraint.class::isInstance);
-            case COMPUTE_STORED_COLUMN -> columns.computesStoredColumn();
+            case COMPUTE_VALUES ->
+                columns.computesStoredColumn() || (columns.forbidsNull() && !session.strictMode());
             case REBUILD ->
                 old.temporary()
                     || alteration.rebuildRequested()

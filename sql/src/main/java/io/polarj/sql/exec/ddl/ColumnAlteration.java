@@ -101,10 +101,9 @@ final class ColumnAlteration {
   }
 
   private static ColumnDef withDefault(ColumnDef column, String sql) {
-    if (sql != null && column.generated()) {
-      throw SqlError.WRONG_USAGE.with("DEFAULT", "generated column");
-    }
-    boolean none = column.autoIncrement() || (column.nullable() && "NULL".equalsIgnoreCase(sql));
+    boolean none =
+        column.autoIncrement()
+            || (column.nullable() && !column.generated() && "NULL".equalsIgnoreCase(sql));
     return column.withDefault(none ? null : sql);
   }
 
@@ -146,7 +145,9 @@ final class ColumnAlteration {
     int source = old.column(oldColumn.name());
     return columns.stream()
         .anyMatch(column ->
-            column.source() == source && column.def().name().equalsIgnoreCase(oldColumn.name()));
+            column.source() == source
+                && !(column.clause() instanceof AlterAction.RenameColumn)
+                && column.def().name().equalsIgnoreCase(oldColumn.name()));
   }
 
   private Column defined(AlterAction.PutColumn put, int source) {

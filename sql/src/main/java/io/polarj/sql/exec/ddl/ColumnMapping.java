@@ -141,6 +141,13 @@ record ColumnMapping(
     return recomputed.stream().anyMatch(i -> !after.columns().get(i).virtual());
   }
 
+  /** Whether a nullable column becomes NOT NULL. */
+  boolean forbidsNull() {
+    return ordinals()
+        .anyMatch(
+            i -> sources.get(i) >= 0 && !keepsNullability(i) && !after.columns().get(i).nullable());
+  }
+
   boolean isIndexed(int ordinal) {
     return after.indexes().stream()
         .flatMap(index -> index.columns().stream())

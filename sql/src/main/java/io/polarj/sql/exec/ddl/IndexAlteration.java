@@ -5,6 +5,7 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexOptions;
 import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.Statement.AlterAction;
 import io.polarj.sql.ast.Statement.IndexPart;
 import io.polarj.sql.ast.Statement.IndexSpec;
@@ -112,10 +113,26 @@ final class IndexAlteration {
   }
 
   /** A prefix that the changed column cannot have becomes the whole column. */
-  private static int prefix(IndexPart part, Column column) {
+  private int prefix(IndexPart part, Column column) {
     ColumnType type = column.def().type();
+    if (column.source() < 0) {
+      return inheritedPrefix(part, type);
+    }
     boolean fits = TableDefinition.allowsPrefix(type) && MySqlTypes.length(type) >= part.length();
-    return fits || column.source() < 0 ? part.length() : 0;
+    return fits ? part.length() : 0;
+  }
+
+  /** An added column also inherits the length of the key part, which its type may not allow. */
+  private int inheritedPrefix(IndexPart part, ColumnType type) {
+    ColumnType before = old.columns().get(old.column(part.column())).type();
+    int length =
+        part.length() > 0
+            ? part.length()
+            : (int) (StorageSizes.keyBytes(before, 0) / StorageSizes.characterBytes(before));
+    boolean whole =
+        type.kind() == TypeKind.GEOMETRY
+            || (!TableDefinition.allowsPrefix(type) && length == StorageSizes.keyBytes(type, 0));
+    return whole ? 0 : length;
   }
 
   List<IndexSpec> indexes() {

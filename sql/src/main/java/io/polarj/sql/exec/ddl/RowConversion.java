@@ -3,6 +3,7 @@ package io.polarj.sql.exec.ddl;
 import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.bind.TableExpressions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.write.GeneratedIds;
@@ -13,6 +14,7 @@ import io.polarj.sql.expr.RexCompiler;
 import io.polarj.sql.expr.StoreConversion;
 import io.polarj.sql.expr.TypeChange;
 import io.polarj.sql.session.SessionContext;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -130,13 +132,23 @@ final class RowConversion implements UnaryOperator<Object[]> {
   }
 
   private Object replacementOfNull(ColumnDef column) {
+    TypeKind kind = column.type().kind();
+    if (validatesAll && kind == TypeKind.TIMESTAMP) {
+      return StoreConversion.toColumn(
+          session.statementTime().truncatedTo(ChronoUnit.SECONDS),
+          column,
+          session,
+          rowNumber,
+          false);
+    }
+    if (kind == TypeKind.GEOMETRY || (session.strictMode() && !validatesAll)) {
+      throw SqlError.INVALID_USE_OF_NULL.with();
+    }
     if (session.strictMode()) {
-      throw validatesAll
-          ? SqlError.WARN_DATA_TRUNCATED.with(column.name(), rowNumber)
-          : SqlError.INVALID_USE_OF_NULL.with();
+      throw SqlError.WARN_DATA_TRUNCATED.with(column.name(), rowNumber);
     }
     session.warn(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
-    return ImplicitDefault.of(column.type());
+    return ImplicitDefault.ofNull(column.type());
   }
 
   private GeneratedIds newIds() {

@@ -40,7 +40,7 @@ final class StorageSizes {
     return type.kind() == TypeKind.VARCHAR || type.kind() == TypeKind.VARBINARY;
   }
 
-  private static long characterBytes(ColumnType type) {
+  static long characterBytes(ColumnType type) {
     return type.collation().characterSet().maxBytes();
   }
 

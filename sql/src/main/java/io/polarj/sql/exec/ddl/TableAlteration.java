@@ -1,5 +1,6 @@
 package io.polarj.sql.exec.ddl;
 
+import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.IndexDef;
@@ -47,6 +48,13 @@ final class TableAlteration {
     Clauses.of(actions, AlterAction.Options.class)
         .forEach(given -> writtenOptions.putAll(given.options()));
     List<AlterAction.Convert> conversions = Clauses.of(actions, AlterAction.Convert.class);
+    for (AlterAction.Convert convert : conversions) {
+      CharacterSet first = conversions.getFirst().collation().characterSet();
+      CharacterSet other = convert.collation().characterSet();
+      if (other != first) {
+        throw SqlError.CONFLICTING_DECLARATIONS.with(first.sqlName(), other.sqlName());
+      }
+    }
     collation =
         Collations.of(
             writtenOptions,
