@@ -2,6 +2,7 @@ package io.polarj.sim;
 
 import io.polarj.platform.loop.Probe;
 import io.polarj.sim.cluster.ClusterScenario;
+import io.polarj.sim.cluster.MinorityScenario;
 import io.polarj.sim.fault.Ambush;
 import io.polarj.sim.fault.FaultKind;
 import io.polarj.storage.chunkserver.ServerProbe;
@@ -19,6 +20,7 @@ final class Coverage {
           FaultKind.values(),
           Ambush.kinds(),
           ClusterScenario.faults(),
+          MinorityScenario.Impairment.values(),
           RaftProbe.values(),
           StoreProbe.values(),
           RepairProbe.values(),

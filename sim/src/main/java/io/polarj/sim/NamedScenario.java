@@ -5,6 +5,7 @@ import io.polarj.sim.cluster.ClusterOptions;
 import io.polarj.sim.cluster.ClusterOptions.Trait;
 import io.polarj.sim.cluster.ClusterReport;
 import io.polarj.sim.cluster.ClusterScenario;
+import io.polarj.sim.cluster.MinorityScenario;
 import io.polarj.sim.fault.RunTrace;
 import io.polarj.sim.paxos.PaxosOptions;
 import io.polarj.sim.paxos.PaxosReport;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
 
 /** The scenarios that know seeds, and their shares of a campaign, in thousandths. */
 enum NamedScenario {
-  RAFT("raft", 319, Options.DEFAULT),
+  RAFT("raft", 309, Options.DEFAULT),
   ELECTIONS("elections", 50, Options.DEFAULT.ambushing()),
   MEMBERS("members", 220, Options.DEFAULT.reconfiguring()),
   REPLACED_DISK("replaced-disk", 220, Options.DEFAULT.replacingDisks()),
@@ -36,6 +37,8 @@ enum NamedScenario {
       "discards",
       20,
       ClusterOptions.DEFAULT.with(Trait.SNAPSHOTS).with(Trait.DISCARDS).writtenByOne()),
+  /** One impaired ChunkServer under sustained writes; its one fault cannot be left out. */
+  MINORITY("minority", 10),
   /** Hosts that fight for a volume; its faults are its own, and can only be left out together. */
   PAXOS("paxos", 30);
 
@@ -108,6 +111,9 @@ enum NamedScenario {
     if (raft != null) {
       return raft.chaosMillis();
     }
+    if (this == MINORITY) {
+      return MinorityScenario.CHAOS_MILLIS;
+    }
     return cluster != null ? cluster.chaosMillis() : PaxosOptions.DEFAULT.chaosMillis();
   }
 
@@ -133,6 +139,11 @@ enum NamedScenario {
               .planting(trial.planted());
       Report report = Scenario.run(seed, options);
       return new Run(report.violation(), report.traceHash(), report.toString(), report.trace());
+    }
+    if (this == MINORITY) {
+      MinorityScenario.Report report =
+          MinorityScenario.run(seed, trial.chaosMillis(), trial.planted());
+      return new Run(report.violation(), report.traceHash(), report.line(), report.trace());
     }
     if (cluster == null) {
       boolean strikes = !trial.faults().isEmpty();

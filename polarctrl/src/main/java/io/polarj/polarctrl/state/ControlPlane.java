@@ -286,6 +286,7 @@ public final class ControlPlane {
   private List<NodeStatus> nodeStatus(long nowNanos) {
     TreeMap<Integer, Integer> replicas = volumes.replicasOfNodes();
     TreeMap<Integer, Integer> led = reports.ledBy();
+    TreeMap<Integer, Integer> behind = reports.behindByNode();
     List<NodeStatus> status = new ArrayList<>();
     for (NodeTable.Node node : nodes.all()) {
       NodeHeartbeat beat = node.beat();
@@ -297,7 +298,7 @@ public final class ControlPlane {
               nodes.heard(node, nowNanos),
               beat == null ? -1 : (nowNanos - node.heardNanos()) / 1_000_000,
               beat == null ? DiskState.RECOVERING : beat.disk(),
-              beat == null ? "" : beat.diskMessage(),
+              Views.nodeMessage(beat, behind.getOrDefault(node.number(), 0)),
               beat == null ? 0 : beat.totalBlocks(),
               beat == null ? 0 : beat.freeBlocks(),
               replicas.getOrDefault(node.number(), 0),

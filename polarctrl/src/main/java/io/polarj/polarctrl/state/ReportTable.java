@@ -12,11 +12,15 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** What the nodes last said about their replicas, and who leads which chunk by that. */
 final class ReportTable {
   /** Complete rounds of a node's reports that must not name a replica until it counts as gone. */
   private static final int ROUNDS_TO_MISS = 2;
+
+  /** One late report may only have been delayed. */
+  private static final int REPORTS_TO_BE_BEHIND = 2;
 
   private static final long UNKNOWN = -1;
 
@@ -25,6 +29,9 @@ final class ReportTable {
     private ChunkReport report;
     private long failedNanos;
     private int missed;
+
+    /** Consecutive reports in which it had not caught up. */
+    private int lateReports;
 
     ChunkReport report() {
       return report;
@@ -114,6 +121,10 @@ final class ReportTable {
     replica.missed = 0;
     if (replica.failed() && !failedBefore) {
       replica.failedNanos = nowNanos;
+    }
+    if (chunk.leader != null && chunk.leader.previousCommit != UNKNOWN) {
+      boolean late = report.appliedIndex() < chunk.leader.previousCommit;
+      replica.lateReports = late ? replica.lateReports + 1 : 0;
     }
     learnNames(chunk.names, report);
     return lead(chunk, node, report);
@@ -246,6 +257,26 @@ final class ReportTable {
         && replica != null
         && !replica.failed()
         && replica.report.appliedIndex() >= leader.previousCommit;
+  }
+
+  /** Whether the replica on that node persistently lacks what its leader has committed. */
+  boolean behind(ChunkId id, int node) {
+    Replica replica = replica(id, node);
+    return replica != null && !replica.failed() && replica.lateReports >= REPORTS_TO_BE_BEHIND;
+  }
+
+  /** How many member replicas of each node are {@link #behind}. */
+  TreeMap<Integer, Integer> behindByNode() {
+    TreeMap<Integer, Integer> counts = new TreeMap<>();
+    chunks.forEach((id, chunk) -> {
+      if (chunk.leader != null) {
+        ChunkReport led = chunk.leader.report;
+        Stream.concat(led.voters().stream(), led.learners().stream())
+            .filter(node -> behind(id, node))
+            .forEach(node -> counts.merge(node, 1, Integer::sum));
+      }
+    });
+    return counts;
   }
 
   /** Every chunk that some node reports. */

@@ -61,7 +61,7 @@ final class Views {
     int differing = 0;
     for (ChunkId chunk : made) {
       ChunkHealth.Assessment found = parts.volumes().assess(chunk, nowNanos);
-      chunks.merge(found.state(), 1, Integer::sum);
+      chunks.merge(state(found), 1, Integer::sum);
       boolean differs = found.leader() != null && found.leader().report().health().divergent() > 0;
       differing += differs ? 1 : 0;
     }
@@ -99,6 +99,7 @@ final class Views {
     TreeMap<Integer, Long> promised = parts.volumes().promisedBytes();
     TreeMap<Integer, Integer> led = parts.reports().ledBy();
     TreeMap<Integer, Integer> deleting = orders.toDelete();
+    TreeMap<Integer, Integer> behind = parts.reports().behindByNode();
     List<NodeView> views = new ArrayList<>();
     for (NodeTable.Node node : parts.nodes().all()) {
       int number = node.number();
@@ -112,7 +113,7 @@ final class Views {
               node.stored().admin().name(),
               beat == null ? -1 : (nowNanos - node.heardNanos()) / 1_000_000,
               beat == null ? "UNKNOWN" : beat.disk().name(),
-              beat == null ? "" : beat.diskMessage(),
+              nodeMessage(beat, behind.getOrDefault(number, 0)),
               beat == null ? 0 : beat.totalBlocks() << 16,
               beat == null ? 0 : beat.freeBlocks() << 16,
               promised.getOrDefault(number, 0L),
@@ -136,7 +137,7 @@ final class Views {
       for (int index = 0; index < volume.info.chunks(); index++) {
         ChunkId chunk = new ChunkId(volume.info.id(), index);
         ChunkHealth.Assessment found = parts.volumes().assess(chunk, nowNanos);
-        states.merge(found.state(), 1, Integer::sum);
+        states.merge(state(found), 1, Integer::sum);
         rates.add(io.of(chunk, nowNanos));
         allocated += found.leader() == null ? 0 : found.leader().report().allocatedBlocks() << 16;
       }
@@ -165,6 +166,23 @@ final class Views {
               rates.view()));
     }
     return views;
+  }
+
+  /** A voter that is behind protects no recent write, although it needs no repair. */
+  private ChunkState state(ChunkHealth.Assessment chunk) {
+    boolean behind =
+        chunk.voters().stream().anyMatch(node -> parts.reports().behind(chunk.chunk(), node));
+    return behind && chunk.state() == ChunkState.HEALTHY ? ChunkState.DEGRADED : chunk.state();
+  }
+
+  /** The disk's own message, and how many of the node's replicas are behind. */
+  static String nodeMessage(NodeHeartbeat beat, int behind) {
+    String disk = beat == null ? "" : beat.diskMessage();
+    if (behind == 0) {
+      return disk;
+    }
+    String lag = behind == 1 ? "1 replica is behind" : behind + " replicas are behind";
+    return disk.isEmpty() ? lag : disk + "; " + lag;
   }
 
   private String parentOf(Volume volume) {
@@ -200,7 +218,7 @@ final class Views {
     boolean made = index < volume.info.chunks();
     return new ChunkView(
         id.toString(),
-        made ? found.state() : ChunkState.CREATING,
+        made ? state(found) : ChunkState.CREATING,
         found.leader() == null ? 0 : found.leader().node(),
         found.leader() == null ? 0 : found.leader().report().term(),
         found.leader() == null ? 0 : found.leader().report().epoch(),
@@ -219,6 +237,7 @@ final class Views {
         parts.nodes().state(node, nowNanos),
         chunk.lost().contains(node),
         parts.reports().caughtUp(id, node),
+        parts.reports().behind(id, node),
         report == null ? 0 : report.appliedIndex(),
         report == null ? 0 : report.allocatedBlocks() << 16,
         health.open(),

@@ -3,7 +3,7 @@ package io.polarj.polarctrl.view;
 /** How well a chunk is protected, best first. */
 public enum ChunkState {
   HEALTHY,
-  /** A replica's node is silent; it is waited for. */
+  /** A replica is behind, or its node is silent; it is waited for. */
   DEGRADED,
   /** Replicas are lost and are to be made anew. */
   UNDER_REPLICATED,

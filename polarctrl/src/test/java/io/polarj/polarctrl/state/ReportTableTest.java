@@ -22,9 +22,15 @@ final class ReportTableTest {
   private long beat;
 
   private List<ChunkId> hear(int node, ChunkRole role, long term, List<Integer> voters) {
+    return hear(node, role, term, voters, 9);
+  }
+
+  private List<ChunkId> hear(
+      int node, ChunkRole role, long term, List<Integer> voters, long index) {
     beat++;
     ChunkReport report =
-        new ChunkReport(CHUNK, 1 << 20, role, term, 0, 1, 9, 9, 9, 1, 0, voters, List.of());
+        new ChunkReport(
+            CHUNK, 1 << 20, role, term, 0, 1, index, index, index, 1, 0, voters, List.of());
     return reports.heard(
         new NodeHeartbeat(
             1,
@@ -40,6 +46,23 @@ final class ReportTableTest {
             1,
             List.of(report)),
         beat);
+  }
+
+  @Test
+  void followerIsBehindFromItsSecondLateReportUntilItCatchesUp() {
+    List<Integer> voters = List.of(1, 2, 3);
+    hear(1, ChunkRole.LEADER, OLD, voters, 100);
+    hear(1, ChunkRole.LEADER, OLD, voters, 200);
+    hear(2, ChunkRole.FOLLOWER, OLD, voters, 150);
+    hear(3, ChunkRole.FOLLOWER, OLD, voters, 50);
+    assertThat(reports.behindByNode()).isEmpty();
+
+    hear(2, ChunkRole.FOLLOWER, OLD, voters, 160);
+    hear(3, ChunkRole.FOLLOWER, OLD, voters, 60);
+    assertThat(reports.behindByNode()).containsOnlyKeys(3);
+
+    hear(3, ChunkRole.FOLLOWER, OLD, voters, 100);
+    assertThat(reports.behindByNode()).isEmpty();
   }
 
   @Test

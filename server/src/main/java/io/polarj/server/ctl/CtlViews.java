@@ -295,7 +295,8 @@ final class CtlViews {
                 : r.path("nodeState").asText().equals("UP") ? "" : "(silent)";
         String learner = r.path("role").asText().equals("LEARNER") ? "(learner)" : mark;
         String damaged = r.path("damagedSectors").asLong() > 0 ? "(damaged)" : "";
-        replicas.add(r.path("node").asInt() + learner + damaged);
+        String behind = r.path("behind").asBoolean() ? "(behind)" : "";
+        replicas.add(r.path("node").asInt() + learner + behind + damaged);
       }
       long plan = c.path("plan").asLong();
       table.row(

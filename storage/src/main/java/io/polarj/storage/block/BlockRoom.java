@@ -13,11 +13,22 @@ import java.util.function.BooleanSupplier;
 public final class BlockRoom {
   private static final long LOOK_NANOS = 20_000_000L;
 
+  /**
+   * Blocks that followers still accept once the disk reports no free space, because leaders learn
+   * of that late: half of the margin that a disk leaves on its host file system.
+   */
+  private static final int OVERDRAFT_BLOCKS = 512;
+
   private final EventLoop loop;
   private final BlockTable table;
   private final Runnable reclaim;
   private final BooleanSupplier over;
   private List<Runnable> waiting = new ArrayList<>();
+
+  /** So many of the table's free blocks have no space on the host or no memory. */
+  private long unusable;
+
+  private boolean exhausted;
 
   /**
    * @param reclaim begins to make discarded blocks free; cheap when there are none
@@ -28,6 +39,19 @@ public final class BlockRoom {
     this.table = table;
     this.reclaim = reclaim;
     this.over = over;
+  }
+
+  /** Tells whether the disk has no free space, whatever the table says. */
+  public void exhausted(boolean now) {
+    if (now != exhausted) {
+      exhausted = now;
+      unusable = now ? Math.max(0, table.free() - OVERDRAFT_BLOCKS) : 0;
+    }
+  }
+
+  /** The blocks that new entries and full copies may allocate. */
+  long available() {
+    return Math.max(0, table.free() - unusable);
   }
 
   /** Runs the change, later, when a block may be free; it waits again when there is none. */

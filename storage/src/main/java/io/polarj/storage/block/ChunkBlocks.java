@@ -189,7 +189,7 @@ public final class ChunkBlocks implements ChunkStore {
   /** Blocks beyond the chunk's last one do not count. */
   @Override
   public boolean fits(BitSet blocks, int era) {
-    long free = disk.table().free();
+    long free = disk.room().available();
     return blocks.stream()
             .takeWhile(block -> block < versions.blockCount())
             .filter(block -> map.lacksPlace(block, era))
@@ -216,6 +216,13 @@ public final class ChunkBlocks implements ChunkStore {
   @Override
   public boolean reserve(EntryHeader entry) {
     return entry.kind() != EntryKind.WRITE || reserve(entry.offset(), entry.length(), entry.era());
+  }
+
+  @Override
+  public boolean admit(EntryHeader entry) {
+    boolean allocates = entry.kind() == EntryKind.WRITE;
+    int missing = allocates ? missingBlocks(entry.offset(), entry.length(), entry.era()) : 0;
+    return missing <= disk.room().available() && reserve(entry);
   }
 
   @Override

@@ -6,15 +6,21 @@ import java.util.ArrayDeque;
 import java.util.Iterator;
 
 /**
- * Makes clients' writes and discards wait while the log or the memory for writes is full, here or
- * at a member that is alive, and lets them on in order as soon as a checkpoint has given room:
- * writers slow down to what the disks can do, and nobody is told to come again later unless it
- * takes long.
+ * Queues clients' writes and discards while the log or the memory for writes is full, on this node
+ * or on a follower that the majority needs. They proceed in order as soon as a checkpoint has freed
+ * space, and get BUSY only after a long wait. A minority is waited for only briefly, and then falls
+ * behind.
  *
- * <p>What was let on and is not answered yet is bounded too, so that what followers still have to
- * take in fits into the room they reported. One loop only.
+ * <p>The bytes in flight are bounded too, so that they fit into the space that followers reported.
+ * One loop only.
  */
 final class Backlog {
+  /**
+   * For so long a follower that the majority does not need may be short of log space, or keep this
+   * node's log nearly full. That is enough for a checkpoint on a healthy disk.
+   */
+  static final long GRACE_NANOS = 150_000_000L;
+
   /** Below the time after which a PolarSwitch sends a request again. */
   private static final long MOST_WAIT_NANOS = 300_000_000L;
 
@@ -25,7 +31,6 @@ final class Backlog {
   private final ChunkServerConfig config;
   private final Disk disk;
   private final Peers peers;
-  private final long silenceNanos;
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
   private long waitingBytes;
   private long underWay;
@@ -40,7 +45,6 @@ final class Backlog {
     this.config = config;
     this.disk = disk;
     this.peers = peers;
-    this.silenceNanos = 3_000_000L * config.raft().heartbeatMillis();
   }
 
   /** Whether a write must wait its turn. */
@@ -56,6 +60,11 @@ final class Backlog {
     waitingBytes += write.length;
     waiting.addLast(write);
     return true;
+  }
+
+  /** The log space that the oldest queued write needs, or 0. */
+  long neededBytes() {
+    return waiting.isEmpty() ? 0 : cost(waiting.getFirst().length);
   }
 
   /** A write goes into the group. */
@@ -81,7 +90,7 @@ final class Backlog {
         if (!roomHere(one.length)) {
           return;
         }
-        continue; // a member has no room; another group may have other members
+        continue; // its followers have no space; another group may have other members
       }
       it.remove();
       waitingBytes -= one.length;
@@ -97,14 +106,14 @@ final class Backlog {
     if (!roomHere(length)) {
       return false;
     }
-    long cost = cost(length);
+    long needed = underWay + cost(length);
     for (GroupMember member : group.replica().members().all()) {
-      if (member.node() != config.node()
-          && peers.logRoom(member.node(), silenceNanos) < underWay + cost) {
+      if (peers.logRoom(member.node()) < needed
+          && peers.brieflyShortOfLog(member.node(), GRACE_NANOS)) {
         return false;
       }
     }
-    return true;
+    return group.replica().hasQuorum(node -> peers.logRoom(node) >= needed);
   }
 
   private boolean roomHere(int length) {
@@ -114,7 +123,8 @@ final class Backlog {
         && (underWay == 0 || underWay + cost <= disk.walBytes() / 8);
   }
 
-  private static long cost(int length) {
+  /** The log space that a write of this length needs. */
+  static long cost(int length) {
     return (long) length + RECORD_BYTES;
   }
 }

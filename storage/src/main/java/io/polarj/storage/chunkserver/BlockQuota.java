@@ -1,14 +1,16 @@
 package io.polarj.storage.chunkserver;
 
 import io.polarj.storage.protocol.GroupMember;
+import io.polarj.storage.raft.Membership;
+import io.polarj.storage.raft.RaftReplica;
 import io.polarj.storage.store.Disk;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Whether a write may have new blocks allocated, here and at every member that is alive, each of
- * which keeps its reserve.
+ * Decides whether a write may allocate blocks: this node and a majority must keep their reserve. A
+ * minority without space falls behind.
  *
  * <p>What members report lags behind, and other leaders write to the same disks. So this node has
  * at most a part of what a member has free under way to it; the reserve is for what goes beyond. A
@@ -20,6 +22,8 @@ final class BlockQuota {
     FREE,
     /** There will be room, or a refusal, when writes that are under way have ended. */
     LATER,
+    /** This disk is full, but a majority without it has the blocks. */
+    ELSEWHERE,
     FULL
   }
 
@@ -29,35 +33,40 @@ final class BlockQuota {
   private final ChunkServerConfig config;
   private final Disk disk;
   private final Peers peers;
-  private final long silenceNanos;
   private final Map<Integer, Integer> underWay = new HashMap<>();
 
   BlockQuota(ChunkServerConfig config, Disk disk, Peers peers) {
     this.config = config;
     this.disk = disk;
     this.peers = peers;
-    this.silenceNanos = 3_000_000L * config.raft().heartbeatMillis();
   }
 
-  Answer ask(List<GroupMember> members, int blocks) {
+  Answer ask(RaftReplica replica, int blocks) {
+    Membership members = replica.members();
     if (disk.freeBlocks() - blocks < config.reserveBlocks()) {
-      return Answer.FULL;
+      return members.majority(node -> hasPlenty(node, blocks)) ? Answer.ELSEWHERE : Answer.FULL;
     }
-    Answer answer = Answer.FREE;
-    for (GroupMember member : members) {
-      if (member.node() == config.node()) {
-        continue;
-      }
-      long free = peers.freeBlocks(member.node(), silenceNanos) - config.reserveBlocks();
-      int before = underWay.getOrDefault(member.node(), 0);
-      if (free < blocks) {
-        return Answer.FULL;
-      }
-      if (before > 0 && before + blocks > free / SHARES) {
-        answer = Answer.LATER;
-      }
+    if (replica.hasQuorum(node -> admits(node, blocks))) {
+      return Answer.FREE;
     }
-    return answer;
+    boolean possible =
+        members.majority(
+            node -> node == config.node() || !peers.silent(node) && available(node) >= blocks);
+    return possible ? Answer.LATER : Answer.FULL;
+  }
+
+  /** Whether the node is another one, is alive, and has a second reserve beyond these blocks. */
+  boolean hasPlenty(int node, int blocks) {
+    return !peers.silent(node) && available(node) >= (long) blocks + config.reserveBlocks();
+  }
+
+  private boolean admits(int node, int blocks) {
+    int before = underWay.getOrDefault(node, 0);
+    return before == 0 ? available(node) >= blocks : before + blocks <= available(node) / SHARES;
+  }
+
+  private long available(int node) {
+    return peers.freeBlocks(node) - config.reserveBlocks();
   }
 
   /** A write that allocates blocks goes into its group. */

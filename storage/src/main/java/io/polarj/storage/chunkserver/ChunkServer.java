@@ -14,7 +14,6 @@ import io.polarj.storage.disk.Outcome;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.ChunkReport;
 import io.polarj.storage.protocol.DiskState;
-import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.protocol.NodeHeartbeat;
 import io.polarj.storage.protocol.NodeHeartbeatReply;
 import io.polarj.storage.protocol.NodeMetrics;
@@ -37,7 +36,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,10 +68,11 @@ public final class ChunkServer {
   private Scrubber scrubber;
   private ClientCalls clients;
   private ControlCalls controls;
-  private final TreeSet<ChunkId> handedOver = new TreeSet<>();
+  private LeadershipTransfers transfers;
   private Timer upkeep;
   private Timer reporting;
   private long startNanos;
+  private long unpinnedNanos;
   private Rejoining rejoining;
   private long beat;
   private ChunkId reportFrom;
@@ -140,12 +139,14 @@ public final class ChunkServer {
             network,
             this::onMessage,
             patience,
+            3_000_000L * config.raft().heartbeatMillis(),
             () -> disk.freeBlocks(),
             this::logRoom);
     disk.onCheckpoint(this::relieved);
     repairs = new Repairs(config.node(), loop, disk, peers::post, config.disk().planted());
     scrubber = new Scrubber(config.scrub(), loop, repairs);
-    clients = new ClientCalls(config, loop, disk, peers, groups, repairs);
+    transfers = new LeadershipTransfers(config, loop, disk, peers, this::logRoom);
+    clients = new ClientCalls(config, loop, disk, peers, groups, repairs, transfers);
     controls = new ControlCalls(config.node(), disk, groups, this::serve, repairs::remove);
     for (DiskReplica replica : disk.replicas()) {
       serve(replica);
@@ -324,7 +325,11 @@ public final class ChunkServer {
   }
 
   private void onBundle(PeerBundle bundle) {
-    peers.heard(bundle.node(), bundle.freeBlocks(), bundle.logRoom());
+    peers.heard(
+        bundle.node(),
+        bundle.freeBlocks(),
+        bundle.logRoom(),
+        bundle.logRoom() >= disk.walBytes() / 8);
     boolean flooded = disk.dirtyBytes() > 2 * config.mostDirtyBytes();
     for (RaftMessage message : bundle.messages()) {
       Group group = groups.get(message.group());
@@ -368,6 +373,7 @@ public final class ChunkServer {
     disk.lookAtHost();
     tellWhenFull();
     tellWhenBack();
+    transfers.check(groups.values(), meter.slow());
     disk.checkpointIfDue();
     if (disk.freeBlocks() < 2L * config.reserveBlocks()) {
       disk.reclaim();
@@ -404,9 +410,14 @@ public final class ChunkServer {
 
   /** Trims when entries crowd the log, and has it cut. */
   private void keepLogShort() {
+    long now = loop.clock().nanoTime();
+    if (!disk.logPinned(clients.neededLogBytes())) {
+      unpinnedNanos = now;
+    }
     if (disk.logCrowded()) {
+      boolean urgent = now - unpinnedNanos >= Backlog.GRACE_NANOS;
       for (Group group : groups.values()) {
-        group.replica().trimUpTo(group.stored().trimmableForRoom());
+        group.replica().trimUpTo(group.stored().trimmableForRoom(), urgent);
       }
       disk.relieveLog();
     }
@@ -416,36 +427,11 @@ public final class ChunkServer {
     if (closed) {
       return;
     }
-    leadLessWhenSlow();
     if (!controllers.isEmpty()) {
       NodeHeartbeat heartbeat = heartbeat();
       controllers.forEach(link -> link.send(heartbeat));
     }
     reporting = loop.schedule(config.heartbeatMillis() * 1_000_000L, this::report);
-  }
-
-  /**
-   * A slow disk slows every write of the groups it leads: each is handed to another voter, once
-   * until the disk is well again, so that slow disks do not pass groups round for ever.
-   */
-  private void leadLessWhenSlow() {
-    if (diskState() != DiskState.SLOW) {
-      handedOver.clear();
-      return;
-    }
-    for (Group group : groups.values()) {
-      RaftReplica replica = group.replica();
-      if (replica.status().serving() && handedOver.add(group.stored().info().chunk())) {
-        replica.members().voters().stream()
-            .mapToInt(GroupMember::node)
-            .filter(node -> node != config.node())
-            .findFirst()
-            .ifPresent(node -> {
-              loop.reached(ServerProbe.SLOW_DISK_HANDED_OVER);
-              replica.transfer(node, outcome -> {});
-            });
-      }
-    }
   }
 
   private NodeHeartbeat heartbeat() {

@@ -24,7 +24,7 @@ import java.util.SortedMap;
 
 /**
  * Reads and writes of clients. Whatever can be refused is refused before the group hears of it: a
- * write whose new blocks some member has no room for. One that the log has no room for waits in the
+ * write whose new blocks a majority has no space for. One that the log has no room for waits in the
  * {@link Backlog}. One loop only.
  */
 final class ClientCalls {
@@ -44,6 +44,7 @@ final class ClientCalls {
   private final SortedMap<ChunkId, Group> groups;
   private final Repairs repairs;
   private final BlockQuota quota;
+  private final LeadershipTransfers transfers;
 
   ClientCalls(
       ChunkServerConfig config,
@@ -51,13 +52,15 @@ final class ClientCalls {
       Disk disk,
       Peers peers,
       SortedMap<ChunkId, Group> groups,
-      Repairs repairs) {
+      Repairs repairs,
+      LeadershipTransfers transfers) {
     this.config = config;
     this.loop = loop;
     this.backlog = new Backlog(config, disk, peers);
     this.disk = disk;
     this.groups = groups;
     this.repairs = repairs;
+    this.transfers = transfers;
     this.quota = new BlockQuota(config, disk, peers);
   }
 
@@ -77,6 +80,11 @@ final class ClientCalls {
   /** Goes on with writes that waited for room; cheap when there are none. */
   void resume() {
     backlog.resume(loop.clock().nanoTime());
+  }
+
+  /** The log space that the oldest queued write needs, or 0. */
+  long neededLogBytes() {
+    return backlog.neededBytes();
   }
 
   private void write(Link from, WriteRequest request, boolean mayWait) {
@@ -117,6 +125,7 @@ final class ClientCalls {
     Runnable busy =
         () -> {
           loop.reached(ServerProbe.BUSY);
+          transfers.writeTimedOut(group, Backlog.cost(length));
           refuse.run();
         };
     long now = loop.clock().nanoTime();
@@ -132,14 +141,20 @@ final class ClientCalls {
     int era = Math.max(group.replica().newestSnapshot(), request.snapshot()) + 1;
     int missing = group.leads() ? blocks.missingBlocks(request.offset(), length, era) : 0;
     if (missing > 0) {
-      BlockQuota.Answer room = quota.ask(members, missing);
+      BlockQuota.Answer room = quota.ask(group.replica(), missing);
       if (room == BlockQuota.Answer.LATER) {
         busy(from, request, "the members' disks are nearly full; retry");
         return;
       }
+      if (room == BlockQuota.Answer.ELSEWHERE) {
+        transfers.transfer(
+            group, node -> quota.hasPlenty(node, missing), ServerProbe.FULL_DISK_HANDED_OVER);
+        busy(from, request, "the leader's disk is full, and another member takes over; retry");
+        return;
+      }
       if (room == BlockQuota.Answer.FULL || !blocks.reserve(request.offset(), length, era)) {
         loop.reached(ServerProbe.NO_SPACE);
-        refuse(from, request, Status.NO_SPACE, "no free block on a member's disk");
+        refuse(from, request, Status.NO_SPACE, "no free block on a majority of the disks");
         return;
       }
       quota.began(members, missing);
@@ -222,7 +237,7 @@ final class ClientCalls {
     int hidden = group.stored().blocks().borrowedBlocks(request.offset(), request.length());
     return hidden == 0
         || disk.freeBlocks() > disk.totalBlocks() / 4
-            && quota.ask(group.replica().members().all(), hidden) == BlockQuota.Answer.FREE;
+            && quota.ask(group.replica(), hidden) == BlockQuota.Answer.FREE;
   }
 
   private static void answer(

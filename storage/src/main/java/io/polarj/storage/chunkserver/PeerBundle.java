@@ -10,10 +10,9 @@ import java.util.Objects;
  * many idle groups cost a few messages and not thousands.
  *
  * @param node the sender
- * @param freeBlocks of the sender's disk: a leader takes no write that needs a new block while a
- *     member is short of them
- * @param logRoom bytes that clients may still bring to the sender's log and memory: leaders hold
- *     clients' writes back while a member has none
+ * @param freeBlocks of the sender's disk: a write that needs a new block needs one on a majority
+ * @param logRoom bytes that clients may still bring to the sender's log and memory: a write waits
+ *     until a majority has space for it
  */
 public record PeerBundle(int node, long freeBlocks, long logRoom, List<RaftMessage> messages)
     implements Message {

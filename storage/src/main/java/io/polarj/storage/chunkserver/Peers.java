@@ -31,6 +31,7 @@ final class Peers {
   private final Network network;
   private final MessageHandler handler;
   private final long patienceNanos;
+  private final long silenceNanos;
   private final LongSupplier freeBlocks;
   private final LongSupplier logRoom;
   private final TreeMap<Integer, Peer> peers = new TreeMap<>();
@@ -43,6 +44,7 @@ final class Peers {
       Network network,
       MessageHandler handler,
       long patienceNanos,
+      long silenceNanos,
       LongSupplier freeBlocks,
       LongSupplier logRoom) {
     this.self = self;
@@ -50,6 +52,7 @@ final class Peers {
     this.network = network;
     this.handler = handler;
     this.patienceNanos = patienceNanos;
+    this.silenceNanos = silenceNanos;
     this.freeBlocks = freeBlocks;
     this.logRoom = logRoom;
   }
@@ -72,26 +75,40 @@ final class Peers {
     }
   }
 
-  void heard(int node, long free, long room) {
+  /**
+   * @param ample whether that much log space lets writes proceed at full speed
+   */
+  void heard(int node, long free, long room, boolean ample) {
     Peer peer = peers.get(node);
     if (peer != null) {
       peer.freeBlocks = free;
       peer.logRoom = room;
       peer.heardNanos = loop.clock().nanoTime();
+      if (!ample && peer.ample) {
+        peer.shortSinceNanos = peer.heardNanos;
+      }
+      peer.ample = ample;
     }
   }
 
-  /** Free blocks of the node as last heard; many when it was silent for longer than given. */
-  long freeBlocks(int node, long silenceNanos) {
-    return silent(node, silenceNanos) ? Long.MAX_VALUE : peers.get(node).freeBlocks;
+  /** The node's free blocks as last reported; unlimited if it is silent. */
+  long freeBlocks(int node) {
+    return silent(node) ? Long.MAX_VALUE : peers.get(node).freeBlocks;
   }
 
-  /** Room in the node's log as last heard; much when it was silent for longer than given. */
-  long logRoom(int node, long silenceNanos) {
-    return silent(node, silenceNanos) ? Long.MAX_VALUE : peers.get(node).logRoom;
+  /** The free space of the node's log as last reported; unlimited if it is silent. */
+  long logRoom(int node) {
+    return silent(node) ? Long.MAX_VALUE : peers.get(node).logRoom;
   }
 
-  private boolean silent(int node, long silenceNanos) {
+  /** Whether the node is short of log space, and has been for less than that long. */
+  boolean brieflyShortOfLog(int node, long nanos) {
+    Peer peer = peers.get(node);
+    return !silent(node) && !peer.ample && loop.clock().nanoTime() - peer.shortSinceNanos < nanos;
+  }
+
+  /** Whether nothing was heard from the node lately; true for this node itself. */
+  boolean silent(int node) {
     Peer peer = peers.get(node);
     return peer == null || loop.clock().nanoTime() - peer.heardNanos > silenceNanos;
   }
@@ -219,6 +236,8 @@ final class Peers {
     long freeBlocks = Long.MAX_VALUE;
     long logRoom = Long.MAX_VALUE;
     long heardNanos;
+    boolean ample = true;
+    long shortSinceNanos;
     long toldRoom = Long.MAX_VALUE;
 
     Peer(Address address) {

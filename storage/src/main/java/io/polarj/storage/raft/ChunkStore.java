@@ -24,6 +24,13 @@ public interface ChunkStore {
     return true;
   }
 
+  /**
+   * As {@link #reserve}, for a follower's new entry: false also when the host has long been full.
+   */
+  default boolean admit(EntryHeader entry) {
+    return reserve(entry);
+  }
+
   /** Gives back what was set aside in other blocks of 64 KiB than these, and is not written. */
   default void unreserve(BitSet kept) {}
 

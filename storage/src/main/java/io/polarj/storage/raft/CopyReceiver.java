@@ -1,8 +1,10 @@
 package io.polarj.storage.raft;
 
 import io.polarj.storage.protocol.StorageLimits;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 
 /**
  * Takes a full copy. Every byte of it is the effect of decided entries, so a copy that breaks off
@@ -18,7 +20,7 @@ import java.util.BitSet;
  * <p>A copy comes in rounds: one that builds on the round before is taken only when all of that is
  * here. Where something is written already, the sender is asked for its checksum first, and what is
  * the same counts as received. So that a restart finds most of it, blocks are made durable now and
- * then.
+ * then. Between pieces, a {@link CopyReplay} applies the entries that the leader commits meanwhile.
  */
 final class CopyReceiver {
   private static final int BLOCK_BYTES = StorageLimits.BLOCK_BYTES;
@@ -38,6 +40,12 @@ final class CopyReceiver {
   private final Core core;
   private final int leader;
   private final Runnable installed;
+  private final CopyReplay replay;
+  private boolean replaying;
+
+  /** The piece that arrived while entries were being replayed, or null. */
+  private RaftMessage.CopyPiece deferred;
+
   private boolean active;
   private boolean busy;
   private boolean holding;
@@ -73,6 +81,7 @@ final class CopyReceiver {
     this.core = core;
     this.leader = leader;
     this.installed = installed;
+    this.replay = new CopyReplay(core, leader);
   }
 
   boolean active() {
@@ -90,11 +99,16 @@ final class CopyReceiver {
       return; // a late piece of a copy that was given up
     }
     if (busy && active) {
-      return; // it is sent again
+      deferred = replaying ? piece : null; // otherwise it is sent again
+      return;
     }
     if (active && piece.snapshot() > snapshot && piece.since() == snapshot && roundEnded(piece)) {
       snapshot = piece.snapshot();
-      since = piece.since();
+      since = Math.min(replay.replayed(), snapshot);
+      if (since > piece.since()) {
+        core.loop.reached(RaftProbe.COPY_BUILT_ON_REPLAY);
+      }
+      replay.restart(snapshot);
       cleared = 0;
       place(piece.era(), 0);
     } else if (!active || piece.snapshot() > snapshot || piece.since() == 0 && since != 0) {
@@ -119,6 +133,45 @@ final class CopyReceiver {
         take(piece);
       }
     }
+  }
+
+  /** Takes the entries of an Append for replay. */
+  void onEntries(RaftMessage.Append append) {
+    if (active) {
+      for (LogEntry entry : append.entries()) {
+        if (entry.header().segment() == append.term() || entry.index() <= append.decided()) {
+          replay.offer(entry);
+        }
+      }
+      replay.committed(append.decided());
+      replayNext();
+    }
+  }
+
+  /** Entries received during the copy that the leader has not committed. */
+  List<LogEntry> uncommitted() {
+    return replay.uncommitted();
+  }
+
+  private void replayNext() {
+    if (active && !busy) {
+      replaying = replay.applyNext(this::replayed);
+      busy = replaying;
+    }
+  }
+
+  private void replayed(IOException error) {
+    RaftMessage.CopyPiece piece = deferred;
+    deferred = null;
+    replaying = false;
+    ended(
+        error,
+        () -> {
+          if (piece != null) {
+            onPiece(piece);
+          }
+          replayNext();
+        });
   }
 
   private void take(RaftMessage.CopyPiece piece) {
@@ -147,6 +200,7 @@ final class CopyReceiver {
         ended(null, () -> {});
       } else if (core.store.fits(stays, piece.era())) {
         cleared = piece.era();
+        replay.open(eraOf(piece));
         take(piece);
       } else {
         rest();
@@ -222,12 +276,15 @@ final class CopyReceiver {
   }
 
   /** Called with every heartbeat: once the log has overtaken the copy, the leader sends no more. */
-  void tick() {
+  void tick(long committed) {
     boolean overtaken = needless(snapshot);
     if (active && !busy && (overtaken || ++silentBeats > PATIENCE)) {
       core.loop.reached(overtaken ? RaftProbe.COPY_OVERTAKEN : RaftProbe.COPY_ABANDONED);
       stop();
     }
+    replay.committed(committed);
+    replay.tick();
+    replayNext();
   }
 
   void abandon() {
@@ -238,6 +295,7 @@ final class CopyReceiver {
     active = true;
     snapshot = piece.snapshot();
     since = piece.since() == 0 ? 0 : core.applies.applied(); // stays, for nothing is applied now
+    replay.restart(snapshot);
     filled = -1;
     cleared = 0;
     place(core.applies.eraLacking(), 0);
@@ -251,6 +309,8 @@ final class CopyReceiver {
 
   private void stop() {
     active = false;
+    deferred = null;
+    replay.clear();
     release();
   }
 
@@ -290,7 +350,7 @@ final class CopyReceiver {
     busy = true;
     long gap = piece.last() || piece.same() ? 0 : piece.offset() - piece.start();
     if (gap > 0 && core.store.nextWritten(piece.era(), piece.start()) < piece.offset()) {
-      core.store.discard(
+      replay.discard(
           piece.start(),
           gap,
           eraOf(piece),
@@ -319,7 +379,7 @@ final class CopyReceiver {
     } else if (!core.store.fits(blocksOf(piece), piece.era())) {
       rest();
     } else {
-      core.store.write(
+      replay.write(
           piece.offset(), piece.bytes(), eraOf(piece), error -> ended(error, () -> advance(piece)));
     }
   }
@@ -334,7 +394,7 @@ final class CopyReceiver {
     return new Era(piece.era(), piece.before());
   }
 
-  private void ended(java.io.IOException error, Runnable then) {
+  private void ended(IOException error, Runnable then) {
     if (!core.roles.alive()) {
       return;
     }
@@ -362,6 +422,7 @@ final class CopyReceiver {
         });
       }
       acknowledge(snapshot, false);
+      replayNext();
     }
   }
 

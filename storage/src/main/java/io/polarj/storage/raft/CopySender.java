@@ -8,14 +8,15 @@ import java.util.List;
 
 /**
  * Sends the chunk to a follower whose missing entries are trimmed, piece by piece, the next only
- * when the one before is written there and the pace allows it: slow on purpose, clients come first.
- * The copy stands for the index applied when it began; pieces read later may be newer, which the
- * replay of the log above that index evens out.
+ * when the one before is written there and the pace allows it: slow on purpose, clients come first,
+ * unless they are waiting for this follower to complete a majority. The copy stands for the index
+ * applied when it began; pieces read later may be newer, which the replay of the log above that
+ * index evens out.
  *
  * <p>The log need not be kept for as long as all that takes. If it was trimmed above that index
- * meanwhile, another round follows, which stands for the index applied then and brings only the
- * blocks that were changed since the round before began. Such a round is short, so the log is kept
- * for it.
+ * meanwhile, another round follows, which stands for the index applied then. It brings only the
+ * blocks changed by entries that the follower has not replayed ({@link CopyReplay}). Such a round
+ * is short, so it is not paced, and the log is kept for it while there is space.
  *
  * <p>The follower says first up to which index it has applied everything. Blocks that were not
  * changed since are passed over, if {@link LastChanges} knows them here; else all are gone through.
@@ -35,10 +36,8 @@ final class CopySender {
   /** A round of no more blocks (16 MiB) has the log kept for it. */
   private static final int SHORT_ROUND = 256;
 
-  /** Under writes that change more in every round, the last one has the log kept all the same. */
-  private static final int MOST_ROUNDS = 4;
-
   private final Core core;
+  private final Quorum quorum;
   private final int to;
   private long snapshot;
   private SnapshotSet snapshots;
@@ -52,6 +51,7 @@ final class CopySender {
   /** What is to be sent of the era in which the follower was by then; null for all. */
   private BitSet wanted;
 
+  private int wantedBlocks;
   private int wantedEra;
   private int layer;
   private long offset;
@@ -67,7 +67,8 @@ final class CopySender {
   private boolean finished;
   private boolean broken;
 
-  CopySender(Core core, int to) {
+  CopySender(Core core, Quorum quorum, int to) {
+    this.quorum = quorum;
     this.core = core;
     this.to = to;
     begin();
@@ -87,8 +88,16 @@ final class CopySender {
 
   /** The log above this index must stay for now. */
   long keepsLogAbove() {
-    boolean small = wanted != null && wanted.cardinality() <= SHORT_ROUND;
-    return small || round >= MOST_ROUNDS || layer == eras.size() ? snapshot : Long.MAX_VALUE;
+    return isShort() || layer == eras.size() ? snapshot : Long.MAX_VALUE;
+  }
+
+  private boolean isShort() {
+    return wanted != null && wantedBlocks <= SHORT_ROUND;
+  }
+
+  private void want(BitSet blocks) {
+    wanted = blocks;
+    wantedBlocks = blocks == null ? 0 : blocks.cardinality();
   }
 
   boolean finished() {
@@ -170,7 +179,7 @@ final class CopySender {
 
   /** Brings what was changed since what the follower has, or everything if that is not known. */
   private void buildOn(RaftMessage.CopyAck ack) {
-    wanted = ack.since() == 0 ? null : core.applies.changes().above(ack.since());
+    want(ack.since() == 0 ? null : core.applies.changes().above(ack.since()));
     since = wanted == null ? 0 : ack.since();
     seek(ack.era(), ack.next());
     wantedEra = layer == eras.size() ? 0 : eras.get(layer);
@@ -181,7 +190,8 @@ final class CopySender {
 
   private void goOn(RaftMessage.CopyAck ack) {
     boolean compared = outstanding.compares();
-    long rest = core.pace.rest(core.now(), sentNanos, outstanding.length(), compared);
+    boolean paced = (round == 0 || !isShort()) && quorum.majority(quorum::active);
+    long rest = !paced ? 0 : core.pace.rest(core.now(), sentNanos, outstanding.length(), compared);
     if (compared) {
       core.loop.reached(RaftProbe.COPY_FOUND_THE_SAME);
     }
@@ -263,7 +273,7 @@ final class CopySender {
     core.loop.reached(RaftProbe.COPY_ROUND_AGAIN);
     wantedEra = eras.getLast();
     since = snapshot;
-    wanted = core.applies.changes().above(since);
+    want(core.applies.changes().above(since));
     held = false; // what was changed just now is hardly there
     begin();
     if (!eras.contains(wantedEra)) {

@@ -8,9 +8,6 @@ import java.util.List;
  * where these are trimmed, a copy of the whole chunk.
  */
 final class Feed {
-  /** A follower that was silent for so many heartbeats keeps nothing in the log any more. */
-  private static final long SILENT_BEATS = 3;
-
   private final Core core;
   private final Quorum quorum;
   private final List<LogEntry> unsent = new ArrayList<>();
@@ -48,7 +45,7 @@ final class Feed {
     unsent.clear();
     unsentBytes = 0;
     for (Progress peer : quorum.peers()) {
-      if (peer.barrierTerm == core.term()) {
+      if (peer.barrierTerm == core.term() || peer.copying()) {
         send(peer.replica, entries);
       }
     }
@@ -86,7 +83,7 @@ final class Feed {
     List<Long> wanted = new ArrayList<>();
     for (long index : indices) {
       if (index <= core.journal.snapshot().index()) {
-        peer.stuck = index <= peer.decided;
+        peer.stuck = index <= peer.decided || peer.stuck && peer.copying();
         startCopy(peer);
         return;
       }
@@ -112,9 +109,9 @@ final class Feed {
   // ---- copies of the whole chunk
 
   private void startCopy(Progress peer) {
-    if (peer.copy == null || peer.copy.finished()) {
+    if (!peer.copying()) {
       core.loop.reached(RaftProbe.COPY_BEGUN);
-      peer.copy = new CopySender(core, peer.replica);
+      peer.copy = new CopySender(core, quorum, peer.replica);
       peer.copy.tick();
     }
   }
@@ -123,7 +120,7 @@ final class Feed {
   void tick() {
     for (Progress peer : quorum.peers()) {
       if (peer.copy != null && peer.copy.broken()) {
-        peer.copy = new CopySender(core, peer.replica);
+        peer.copy = new CopySender(core, quorum, peer.replica);
       }
       if (peer.copy != null) {
         peer.copy.tick();
@@ -149,18 +146,30 @@ final class Feed {
     }
   }
 
-  /** The log above this must not be trimmed: a member that keeps up needs it. */
-  long trimLimit() {
+  /**
+   * The log above this index must not be trimmed, because a member that keeps up needs it.
+   *
+   * @param urgent the log is nearly full: only the most advanced majority counts, if there is one
+   */
+  long trimLimit(boolean urgent) {
+    if (urgent && quorum.majority(quorum::active)) {
+      int needed = quorum.neededFollowers();
+      return needed == 0
+          ? Long.MAX_VALUE
+          : quorum.reachedBy(needed, peer -> quorum.active(peer) ? neededAbove(peer) : 0);
+    }
     long limit = Long.MAX_VALUE;
-    long silence = SILENT_BEATS * core.settings.heartbeatMillis() * 1_000_000L;
     for (Progress peer : quorum.peers()) {
-      if (!peer.keepsUp(core.now(), silence)) {
-        continue;
-      }
-      boolean copying = peer.copy != null && !peer.copy.finished();
-      limit = Math.min(limit, copying ? peer.copy.keepsLogAbove() : peer.decided);
+      limit = Math.min(limit, neededAbove(peer));
     }
     return limit;
+  }
+
+  private long neededAbove(Progress peer) {
+    if (!peer.keepsUp(core.now(), quorum.silenceNanos())) {
+      return Long.MAX_VALUE;
+    }
+    return peer.copying() ? peer.copy.keepsLogAbove() : peer.decided;
   }
 
   /** Leadership is over. */

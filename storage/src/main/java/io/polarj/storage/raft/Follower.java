@@ -22,6 +22,11 @@ final class Follower {
    */
   private static final int STUCK_BEATS = 10;
 
+  /**
+   * For so many heartbeats after the leader has missed its acknowledgement, a copy logs entries.
+   */
+  private static final int NEEDED_BEATS = 20;
+
   private final Core core;
   private final int leader;
   private final long term;
@@ -50,13 +55,14 @@ final class Follower {
   private long dropped;
 
   private int stuckBeats;
+  private int neededBeats;
 
   Follower(Core core, int leader) {
     this.core = core;
     this.leader = leader;
     this.term = core.term();
     this.acknowledgements = new Acknowledgements(core, leader);
-    this.copies = new CopyReceiver(core, leader, this::report);
+    this.copies = new CopyReceiver(core, leader, this::copyInstalled);
   }
 
   int leader() {
@@ -71,7 +77,8 @@ final class Follower {
     }
     learn(beat.decided(), beat.decidedBits());
     asked.clear();
-    copies.tick();
+    copies.tick(beat.decided());
+    helpIfNeeded(beat);
     askForCopyIfStuck();
     sync();
     if (synced()) {
@@ -84,6 +91,34 @@ final class Follower {
     knownLast = Math.max(knownLast, beat.last());
     core.journal.record(1);
     sendStatus(beat.awaited());
+  }
+
+  /**
+   * During a copy, entries cannot be applied from the log or trimmed. They would fill the WAL that
+   * other groups share, so they are logged only while the leader has no majority without them.
+   */
+  private boolean bypassesLog() {
+    return copies.active() && neededBeats == 0;
+  }
+
+  private void helpIfNeeded(RaftMessage.Heartbeat beat) {
+    boolean needed = copies.active() && synced() && beat.decided() < previousLast;
+    neededBeats = needed ? NEEDED_BEATS : Math.max(0, neededBeats - 1);
+    if (needed) {
+      copies.uncommitted().forEach(entry -> take(entry, beat.decided()));
+    }
+  }
+
+  /** Requests the entries above the copy at once, before the leader trims them. */
+  private void copyInstalled() {
+    report();
+    if (core.term() == term && core.roles.follower() == this) {
+      asked.clear();
+      sync();
+      if (synced()) {
+        requestHoles(knownLast, NEED_LIMIT);
+      }
+    }
   }
 
   /**
@@ -108,6 +143,7 @@ final class Follower {
     for (LogEntry entry : append.entries()) {
       take(entry, append.decided());
     }
+    copies.onEntries(append);
     learn(append.decided(), append.decidedBits());
     core.journal.record(Leader.RECORD_EVERY);
     if (core.journal.decided() - reported >= STATUS_EVERY) {
@@ -149,7 +185,10 @@ final class Follower {
     }
     if (synced() && header.segment() == term) {
       takeNew(entry);
-    } else if (synced() || index <= journal.decided() || !journal.admits(header, true)) {
+    } else if (synced()
+        || header.segment() == term
+        || index <= journal.decided()
+        || !journal.admits(header, true)) {
       return;
     } else if (index == journal.decided() + 1 && index <= decidedByLeader) {
       journal.append(entry, () -> {});
@@ -186,13 +225,13 @@ final class Follower {
     } else if (index > journal.decided() + core.settings.acceptWindow()) {
       core.loop.reached(RaftProbe.ENTRY_TOO_EARLY);
       dropped = Math.max(dropped, index);
-    } else if (index > journal.decided()) {
+    } else if (index > journal.decided() && !bypassesLog()) {
       boolean lowest = lacking(index);
       if (!journal.admits(entry.header(), lowest)) {
         core.loop.reached(RaftProbe.ENTRY_REFUSED);
         refused = true;
         crowded |= lowest;
-      } else if (!core.store.reserve(entry.header())) {
+      } else if (!core.store.admit(entry.header())) {
         core.loop.reached(RaftProbe.NO_ROOM_FOR_ENTRY);
         full = true;
       } else {
@@ -374,6 +413,9 @@ final class Follower {
   }
 
   private void requestHoles(long upTo, int count) {
+    if (bypassesLog()) {
+      return;
+    }
     List<Long> missing = new ArrayList<>();
     long most = Math.min(upTo, core.journal.decided() + core.settings.acceptWindow());
     for (long i = core.journal.decided() + 1; i <= most && missing.size() < count; i++) {

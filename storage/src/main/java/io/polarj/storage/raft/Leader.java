@@ -2,6 +2,7 @@ package io.polarj.storage.raft;
 
 import io.polarj.platform.loop.Timer;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -86,6 +87,10 @@ final class Leader {
     return quorum.members();
   }
 
+  Quorum quorum() {
+    return quorum;
+  }
+
   boolean serving() {
     return phase == Phase.SERVING;
   }
@@ -96,8 +101,8 @@ final class Leader {
   }
 
   /** The log above this must not be trimmed. */
-  long trimLimit() {
-    return feed.trimLimit();
+  long trimLimit(boolean urgent) {
+    return feed.trimLimit(urgent);
   }
 
   // ---- clients
@@ -134,8 +139,8 @@ final class Leader {
   }
 
   /** A voter fit to lead in place of this replica, or 0. */
-  int successor() {
-    return succession.successor();
+  int successor(IntPredicate suitable) {
+    return succession.successor(peer -> quorum.active(peer) && suitable.test(peer.replica));
   }
 
   // ---- heartbeats

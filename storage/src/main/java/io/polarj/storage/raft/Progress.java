@@ -49,6 +49,10 @@ final class Progress {
     advancedNanos = nowNanos;
   }
 
+  boolean copying() {
+    return copy != null && !copy.finished();
+  }
+
   /** Whether it is there and makes progress, so that what it lacks must stay in the log. */
   boolean keepsUp(long nowNanos, long silenceNanos) {
     return nowNanos - heardNanos < silenceNanos && nowNanos - advancedNanos < PATIENCE_NANOS;

@@ -27,6 +27,12 @@ public enum RaftProbe implements Probe {
   COPY_RESUMED,
   /** The log did not reach back to where a copy began: what was changed since follows. */
   COPY_ROUND_AGAIN,
+  /** A receiver applied new entries during a copy. */
+  COPY_REPLAYED_ENTRIES,
+  /** A piece left out sectors that such entries had changed. */
+  COPY_SKIPPED_REPLAYED,
+  /** A round builds on the entries that were applied during the round before. */
+  COPY_BUILT_ON_REPLAY,
   /** A receiver had a piece of a copy already. */
   COPY_FOUND_THE_SAME,
   /** A receiver had something else where a piece of a copy goes. */

@@ -5,6 +5,7 @@ import io.polarj.storage.protocol.StorageLimits;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
 /**
  * One replica of one chunk, as the rest of the server sees it: checks what clients and PolarCtrl
@@ -193,9 +194,9 @@ public final class RaftReplica {
       return;
     }
     roles.leader().change(Reconfiguration.of(wanted, basis, done));
-    Leader leader = roles.leader();
-    if (leader != null && !wanted.votes(core.self) && leader.successor() != 0) {
-      transfer(leader.successor(), outcome -> {});
+    int successor = wanted.votes(core.self) ? 0 : successor(node -> true);
+    if (successor != 0) {
+      transfer(successor, outcome -> {});
     }
   }
 
@@ -225,6 +226,31 @@ public final class RaftReplica {
   /** The newest members known to be final; {@link Membership#NONE} when none are yet. */
   public Membership finalMembers() {
     return roles.finalMembers();
+  }
+
+  // ---- the followers, as their leader sees them
+
+  /**
+   * Whether this leader and the active followers that are {@code ready} form a majority. While too
+   * few are active for any majority, all other voters must be ready. True on a follower.
+   */
+  public boolean hasQuorum(IntPredicate ready) {
+    return roles.leader() == null || roles.leader().quorum().hasQuorum(ready);
+  }
+
+  /** Whether the active followers that are {@code ready} form a majority without this leader. */
+  public boolean othersFormMajority(IntPredicate ready) {
+    return roles.leader() != null && roles.leader().quorum().othersFormMajority(ready);
+  }
+
+  /** The highest index that an active voter other than this leader has applied, or 0. */
+  public long appliedByOthers() {
+    return roles.leader() == null ? 0 : roles.leader().quorum().appliedByOthers();
+  }
+
+  /** The most advanced active voter that is {@code suitable} and could take over now, or 0. */
+  public int successor(IntPredicate suitable) {
+    return roles.leader() == null ? 0 : roles.leader().successor(suitable);
   }
 
   // ---- state, for reports and checks
@@ -287,6 +313,13 @@ public final class RaftReplica {
    * still needs it. Returns at once; nothing happens while a trim is under way.
    */
   public void trimUpTo(long wanted) {
-    roles.trimmer().trimUpTo(wanted);
+    trimUpTo(wanted, false);
+  }
+
+  /**
+   * @param urgent retain entries only for followers that the majority needs; the others get a copy
+   */
+  public void trimUpTo(long wanted, boolean urgent) {
+    roles.trimmer().trimUpTo(wanted, urgent);
   }
 }

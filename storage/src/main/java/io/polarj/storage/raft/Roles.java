@@ -135,8 +135,8 @@ final class Roles {
   }
 
   /** The log above this must not be trimmed. */
-  long trimLimit() {
-    return leader == null ? Long.MAX_VALUE : leader.trimLimit();
+  long trimLimit(boolean urgent) {
+    return leader == null ? Long.MAX_VALUE : leader.trimLimit(urgent);
   }
 
   /** The newest members known to be final; {@link Membership#NONE} when none are yet. */

@@ -1,6 +1,6 @@
 package io.polarj.storage.raft;
 
-import io.polarj.storage.protocol.GroupMember;
+import java.util.Comparator;
 import java.util.function.Predicate;
 
 /**
@@ -15,6 +15,7 @@ final class Succession {
   private final Quorum quorum;
   private Reconfiguration asked;
   private long askedRound;
+  private long askedApplied;
   private long askedNanos;
   private Reconfiguration change;
   private boolean ended;
@@ -53,6 +54,8 @@ final class Succession {
       return Outcome.OK;
     } else if (!members.votes(rising)) {
       return Outcome.INVALID;
+    } else if (!quorum.is(rising, peer -> !peer.copying() && peer.applied >= askedApplied)) {
+      return Outcome.BUSY; // it would lose the election, or be slow to serve
     }
     return rising == 0 || caughtUp(rising) ? null : Outcome.BUSY;
   }
@@ -61,6 +64,7 @@ final class Succession {
   void ask(Reconfiguration wanted, long round) {
     asked = wanted;
     askedRound = round;
+    askedApplied = core.applies.applied();
     askedNanos = core.now();
   }
 
@@ -78,6 +82,7 @@ final class Succession {
       return null;
     }
     askedRound = 0;
+    askedApplied = 0;
     if (refusal != null) {
       wanted.end(refusal);
       return null;
@@ -94,24 +99,18 @@ final class Succession {
             peer.barrierTerm == core.term() && peer.decided >= least && peer.round >= askedRound);
   }
 
-  /** A voter fit to lead in place of this replica, or 0. */
-  int successor() {
-    return successor(peer -> true);
-  }
-
   /** One that has applied what this replica can not, or 0. */
   int successorFurtherOn() {
     return successor(peer -> peer.applied > core.applies.applied());
   }
 
-  private int successor(Predicate<Progress> such) {
-    for (GroupMember voter : quorum.members().voters()) {
-      int node = voter.node();
-      if (node != core.self && caughtUp(node) && quorum.is(node, such)) {
-        return node;
-      }
-    }
-    return 0;
+  /** The voter that has applied most among those that are such and fit to lead, or 0. */
+  int successor(Predicate<Progress> such) {
+    return quorum.otherVoters().stream()
+        .filter(peer -> caughtUp(peer.replica) && such.test(peer))
+        .max(Comparator.comparingLong(peer -> peer.applied))
+        .map(peer -> peer.replica)
+        .orElse(0);
   }
 
   /** Nothing more goes into the log: the term ends when all that is there is decided. */

@@ -27,12 +27,12 @@ final class Trimmer {
     long excess =
         core.applies.applied() - core.journal.snapshot().index() - core.settings.retainedEntries();
     if (excess >= core.settings.trimBatch()) {
-      trimUpTo(core.applies.applied() - core.settings.retainedEntries());
+      trimUpTo(core.applies.applied() - core.settings.retainedEntries(), false);
     }
   }
 
-  void trimUpTo(long wanted) {
-    long upTo = Math.min(Math.min(core.applies.applied(), wanted), core.roles.trimLimit());
+  void trimUpTo(long wanted, boolean urgent) {
+    long upTo = Math.min(Math.min(core.applies.applied(), wanted), core.roles.trimLimit(urgent));
     if (trimming || !mayTrim() || upTo <= core.journal.snapshot().index()) {
       return;
     }
@@ -50,7 +50,7 @@ final class Trimmer {
         core.roles.fail(error);
         return;
       }
-      long index = Math.min(upTo, core.roles.trimLimit());
+      long index = Math.min(upTo, core.roles.trimLimit(urgent));
       if (!mayTrim() || index <= core.journal.snapshot().index()) {
         trimming = false;
         return;

@@ -135,6 +135,7 @@ public final class Disk {
       table.reuseFirst();
     }
     dirty.retry();
+    shared.room().exhausted(freeBlocks() == 0);
     if (host.sparse()) {
       idle.goOn();
     }
@@ -361,6 +362,11 @@ public final class Disk {
   /** Whether replicas should trim their logs up to {@link DiskReplica#trimmableForRoom}. */
   public boolean logCrowded() {
     return space.crowded();
+  }
+
+  /** Whether retained entries are about to block clients, or block a write of this size. */
+  public boolean logPinned(long neededBytes) {
+    return space.pinned(neededBytes);
   }
 
   /** Told after every checkpoint. */

@@ -58,6 +58,11 @@ final class LogSpace {
     return wal.used() > sixteenths(8) || live > sixteenths(6);
   }
 
+  /** Whether live entries are about to block clients, or block a write of this size. */
+  boolean pinned(long neededBytes) {
+    return live + Math.max(neededBytes, sixteenths(2)) > sixteenths(10);
+  }
+
   /** Whether a checkpoint would give much free. */
   boolean worthCutting() {
     return wal.used() > sixteenths(8) && wal.used() - live > sixteenths(2);

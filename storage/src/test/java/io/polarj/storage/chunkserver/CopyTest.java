@@ -181,6 +181,25 @@ class CopyTest {
     assertThat(cluster.servers[leader].reports().getFirst().health().divergent()).isZero();
   }
 
+  /** Every block changes during the first round, behind the copy and ahead of it. */
+  @Test
+  void writesDuringACopyAreReplayedAndNotCopiedAgain() {
+    int away = behind();
+    restartAllBut(away);
+    cluster.copies.reset();
+    cluster.start(away);
+    cluster.loop.advance(SECOND / 4);
+    for (int i = 0; i < 12 * BLOCKS; i++) {
+      long offset = (long) (i * 7 % BLOCKS) * BLOCK + i / BLOCKS * 4096L;
+      cluster.writeSlowly(offset, page(200 + i, 4096), SECOND / 100);
+    }
+    assertThat(cluster.loop.reachedSince(RaftProbe.COPY_INSTALLED)).as("under writes").isOne();
+    assertThat(cluster.loop.reachedSince(RaftProbe.COPY_BUILT_ON_REPLAY)).isPositive();
+    assertThat(cluster.loop.reachedSince(RaftProbe.COPY_SKIPPED_REPLAYED)).isPositive();
+    assertThat(cluster.copies.sentBytes).isLessThan(CHUNK_BYTES * 3 / 2);
+    assertSame(away);
+  }
+
   // ---- what a copy brings to a member that has most of it
 
   /** A member that lacks some writes to two blocks, which the others have no more in the log. */

@@ -1,0 +1,135 @@
+package io.polarj.storage.chunkserver;
+
+import io.polarj.platform.loop.EventLoop;
+import io.polarj.storage.protocol.ChunkId;
+import io.polarj.storage.raft.Outcome;
+import io.polarj.storage.raft.RaftReplica;
+import io.polarj.storage.store.Disk;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Transfers leadership away from this node when it is the minority that delays a group: it applies
+ * later than another voter, its log or disk is full while those of a majority are not, or its disk
+ * is reported slow. All but the last compare this node with the others, so a load that slows all
+ * disks equally moves nothing. One loop only.
+ */
+final class LeadershipTransfers {
+  private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfers.class);
+
+  /** Consecutive checks, one Raft heartbeat apart, at which the leader must be the laggard. */
+  private static final int PATIENCE = 3;
+
+  private final EventLoop loop;
+  private final Disk disk;
+  private final Peers peers;
+  private final LongSupplier logRoom;
+  private final long intervalNanos;
+  private Map<ChunkId, Lag> lags = new TreeMap<>();
+  private long checkedNanos;
+
+  /** The groups already transferred since the disk became slow, which two slow disks would swap. */
+  private final Set<ChunkId> leftSlowDisk = new TreeSet<>();
+
+  private static final class Lag {
+    /** The highest applied index of the others when this node last reached its target. */
+    long target;
+
+    int lateChecks;
+  }
+
+  LeadershipTransfers(
+      ChunkServerConfig config, EventLoop loop, Disk disk, Peers peers, LongSupplier logRoom) {
+    this.loop = loop;
+    this.disk = disk;
+    this.peers = peers;
+    this.logRoom = logRoom;
+    this.intervalNanos = config.raft().heartbeatMillis() * 1_000_000L;
+    this.checkedNanos = loop.clock().nanoTime();
+  }
+
+  /** Does nothing if the last check is more recent than a Raft heartbeat. */
+  void check(Collection<Group> groups, boolean slowDisk) {
+    long now = loop.clock().nanoTime();
+    if (now - checkedNanos < intervalNanos) {
+      return;
+    }
+    checkedNanos = now;
+    if (!slowDisk) {
+      leftSlowDisk.clear();
+    }
+    Map<ChunkId, Lag> led = new TreeMap<>();
+    for (Group group : groups) {
+      if (group.leads() && group.replica().status().serving()) {
+        ChunkId chunk = group.stored().info().chunk();
+        Lag lag = lags.containsKey(chunk) ? lags.get(chunk) : new Lag();
+        led.put(chunk, lag);
+        if (delaysGroup(group.replica(), lag)) {
+          transfer(group, node -> true, ServerProbe.LAGGING_LEADER_HANDED_OVER);
+        } else if (slowDisk
+            && !leftSlowDisk.contains(chunk)
+            && transfer(group, node -> true, ServerProbe.SLOW_DISK_HANDED_OVER)) {
+          leftSlowDisk.add(chunk);
+        }
+      }
+    }
+    lags = led;
+  }
+
+  /** A write of the group has timed out in the {@link Backlog}, needing so much log space. */
+  void writeTimedOut(Group group, long neededBytes) {
+    IntPredicate hasSpace =
+        node -> peers.logRoom(node) >= Math.max(neededBytes, disk.walBytes() / 8);
+    if (logRoom.getAsLong() < neededBytes && group.replica().othersFormMajority(hasSpace)) {
+      transfer(group, hasSpace, ServerProbe.LAGGING_LEADER_HANDED_OVER);
+    }
+  }
+
+  /** Starts a transfer to the most advanced suitable voter; false if there is none. */
+  boolean transfer(Group group, IntPredicate suitable, ServerProbe reason) {
+    int successor = group.replica().successor(suitable);
+    if (successor == 0) {
+      return false;
+    }
+    group
+        .replica()
+        .transfer(
+            successor,
+            outcome -> {
+              if (outcome == Outcome.OK) {
+                loop.reached(reason);
+                LOG.info(
+                    "chunk {}: leadership goes to node {}: {}",
+                    group.stored().info().chunk(),
+                    successor,
+                    describe(reason));
+              }
+            });
+    return true;
+  }
+
+  private boolean delaysGroup(RaftReplica replica, Lag lag) {
+    if (replica.applied() >= lag.target) {
+      lag.target = replica.appliedByOthers();
+      lag.lateChecks = 0;
+    } else {
+      lag.lateChecks++;
+    }
+    return lag.lateChecks >= PATIENCE;
+  }
+
+  private static String describe(ServerProbe reason) {
+    return switch (reason) {
+      case FULL_DISK_HANDED_OVER -> "the leader's disk is full";
+      case SLOW_DISK_HANDED_OVER -> "the leader's disk is slow";
+      default -> "the leader lags behind its followers";
+    };
+  }
+}
