@@ -336,6 +336,18 @@ class ReadReplicaTest {
   }
 
   @Test
+  void programsOnAReplicaReadItsSnapshotWhereThePrimaryWouldLock() {
+    primary.run(
+        "CREATE FUNCTION guarded() RETURNS INT BEGIN"
+            + " IF (SELECT v FROM b) < 0 THEN DELETE FROM b; END IF; RETURN (SELECT v FROM b); END",
+        "CREATE PROCEDURE add_up(n INT) SET @sum = n + guarded() + (SELECT v FROM b)",
+        "BEGIN",
+        "UPDATE b SET v = 5");
+    assertThat(reader.run("CALL add_up((SELECT v FROM b))", "SELECT @sum")).isEqualTo("6");
+    primary.run("ROLLBACK");
+  }
+
+  @Test
   void routinesOnAReplicaCanWriteOnlyTemporaryTables() {
     primary.run("CREATE FUNCTION answer() RETURNS INT RETURN 1");
     assertThat(reader.run("SELECT answer()")).isEqualTo("1");

@@ -50,6 +50,11 @@ class LockingScenariosTest {
     return scenarios("waits.txt");
   }
 
+  @TestFactory
+  Stream<DynamicTest> storedProgramsLockAsInMySql() throws IOException {
+    return scenarios("programs.txt");
+  }
+
   private static Stream<DynamicTest> scenarios(String name) throws IOException {
     try (InputStream in = Scenario.class.getResourceAsStream("/locking/" + name)) {
       return Scenario.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8)).stream()

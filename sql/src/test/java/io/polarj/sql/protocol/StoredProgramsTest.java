@@ -22,6 +22,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import java.util.Collections;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Stored programs with drivers, accounts and concurrent sessions. The corpus covers the language.
@@ -217,6 +223,49 @@ class StoredProgramsTest {
       assertThat(guest.query("INSERT INTO inbox VALUES (5)").error()).isEqualTo(1142);
       assertThat(guest.run("SELECT CURRENT_USER()").values()).containsExactly("guest@%");
     }
+  }
+
+  @Test
+  void triggersGiveConcurrentInvoicesDistinctNumbers() throws Exception {
+    run(
+        root,
+        "CREATE TABLE by_maximum (id INT PRIMARY KEY, no INT)",
+        "CREATE TRIGGER by_maximum BEFORE INSERT ON by_maximum FOR EACH ROW"
+            + " SET NEW.no = (SELECT IFNULL(MAX(no), 0) + 1 FROM by_maximum)",
+        "CREATE TABLE counter (id INT PRIMARY KEY, n INT) SELECT 1 AS id, 0 AS n",
+        "CREATE TABLE by_counter LIKE by_maximum",
+        "CREATE TRIGGER by_counter BEFORE INSERT ON by_counter FOR EACH ROW BEGIN"
+            + " SET NEW.no = (SELECT n + 1 FROM counter WHERE id = 1);"
+            + " UPDATE counter SET n = NEW.no WHERE id = 1; END");
+    insertConcurrently("by_maximum");
+    // The trigger locks the counter exclusively when it first reads it.
+    assertThat(insertConcurrently("by_counter")).as("deadlocks").isZero();
+    for (String table : List.of("by_maximum", "by_counter")) {
+      assertThat(root.run("SELECT COUNT(DISTINCT no) FROM " + table).values()).containsExactly("100");
+    }
+  }
+
+  /** Inserts 100 rows from four sessions. Returns the number of retries after a deadlock. */
+  private static int insertConcurrently(String table) throws Exception {
+    AtomicInteger ids = new AtomicInteger();
+    AtomicInteger deadlocks = new AtomicInteger();
+    Callable<Void> session =
+        () -> {
+          try (RawClient client = RawClient.connect(server.port)) {
+            for (int id = ids.incrementAndGet(); id <= 100; id = ids.incrementAndGet()) {
+              while (client.query("INSERT INTO " + table + " (id) VALUES (" + id + ")").error() == 1213) {
+                deadlocks.incrementAndGet();
+              }
+            }
+          }
+          return null;
+        };
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      for (Future<Void> done : threads.invokeAll(Collections.nCopies(4, session))) {
+        done.get();
+      }
+    }
+    return deadlocks.get();
   }
 
   @Test
