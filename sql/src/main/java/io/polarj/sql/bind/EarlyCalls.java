@@ -22,6 +22,7 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.util.ImmutableBitSet;
+import io.polarj.sql.expr.SharedOperand;
 
 /**
  * Marks where one SELECT calls the stored functions of its select list early, because MySQL fills a
@@ -77,6 +78,9 @@ final class EarlyCalls {
       return rex.makeInputRef(node.getType(), row.size() - 1);
     }
     RexCall call = (RexCall) node;
+    if (call.getOperator() instanceof SharedOperand) {
+      return call;
+    }
     List<RexNode> operands = new ArrayList<>(call.getOperands());
     operands.replaceAll(operand -> extractCalls(operand, aggregates, row));
     return call.clone(call.getType(), operands);

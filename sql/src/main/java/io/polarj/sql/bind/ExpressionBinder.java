@@ -30,6 +30,9 @@ import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.fun.SqlLikeOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.type.SqlTypeName;
+import io.polarj.sql.expr.SharedOperand;
+import java.util.IdentityHashMap;
+import java.util.function.Supplier;
 
 /** Binds expressions at one place of a query. One thread. */
 final class ExpressionBinder {
@@ -45,6 +48,7 @@ final class ExpressionBinder {
   private final SubQueryBinder subQueries;
   private final FunctionBinder functions;
   private final ComparisonBinder comparisons;
+  private final IdentityHashMap<SqlNode, RexNode> sharedOperands = new IdentityHashMap<>(0);
 
   ExpressionBinder(BindSession bind, QueryBinder queries, RowScope scope) {
     this(bind, queries, scope, null);
@@ -83,6 +87,9 @@ final class ExpressionBinder {
   }
 
   RexNode bind(SqlNode expression) {
+    if (sharedOperands.containsKey(expression)) {
+      return sharedOperands.get(expression);
+    }
     if (hook != null) {
       RexNode taken = hook.bind(expression);
       if (taken != null) {
@@ -259,8 +266,23 @@ final class ExpressionBinder {
   }
 
   private RexNode between(SqlCall e) {
-    RexNode both = comparisons.between(e);
+    RexNode both = withSharedOperand(List.of(e.operand(0)), () -> comparisons.between(e));
     return ((SqlBetweenOperator) e.getOperator()).isNegated() ? not(both) : both;
+  }
+
+  /** Binds an expression that uses copies of one operand, which must be evaluated only once. */
+  private RexNode withSharedOperand(List<SqlNode> copies, Supplier<RexNode> expression) {
+    SqlNode operand = copies.getFirst();
+    if (operand.getKind() == SqlKind.ROW || Expressions.isQuery(operand)) {
+      return expression.get();
+    }
+    RexNode value = bind(operand);
+    boolean varies = Nondeterminism.in(value);
+    RexNode use = varies ? bind.rex.makeCall(value.getType(), SharedOperand.READ, List.of(value)) : value;
+    copies.forEach(copy -> sharedOperands.put(copy, use));
+    RexNode body = expression.get();
+    copies.forEach(sharedOperands::remove);
+    return varies ? bind.rex.makeCall(body.getType(), SharedOperand.DEFINE, List.of(value, body)) : body;
   }
 
   private RexNode in(SqlCall e) {

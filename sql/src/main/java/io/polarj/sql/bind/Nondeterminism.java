@@ -17,6 +17,12 @@ final class Nondeterminism extends RexShuttle {
 
   private Nondeterminism() {}
 
+  static boolean in(RexNode node) {
+    Nondeterminism search = new Nondeterminism();
+    node.accept(search);
+    return search.found;
+  }
+
   static boolean in(RelNode rel) {
     Nondeterminism search = new Nondeterminism();
     rel.accept(search);
