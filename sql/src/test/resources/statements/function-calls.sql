@@ -207,6 +207,19 @@ SELECT g FROM job GROUP BY g HAVING h(g) > 1 ORDER BY g;
 SELECT calls();
 = calls()
 = h1 h2 h3
+SELECT f(g) FROM job GROUP BY g ORDER BY g LIMIT 1;
+= f(g)
+= 1
+SELECT calls();
+= calls()
+= 1 2 1 3
+SELECT DISTINCT f(g) FROM job LIMIT 2;
+= f(g)
+= 1
+= 2
+SELECT calls();
+= calls()
+= 1 2
 
 # Subqueries
 SELECT (SELECT f(q) FROM kind WHERE kind.id = job.g) AS a FROM job ORDER BY id;

@@ -85,6 +85,21 @@ final class AggregateScope implements ExpressionBinder.Hook {
     return groups;
   }
 
+  static AggregateCall anyValue(int field, RelDataType type) {
+    return AggregateCall.create(
+        new MySqlAggregate("ANY_VALUE", type, null),
+        false,
+        false,
+        false,
+        List.of(),
+        List.of(field),
+        -1,
+        null,
+        RelCollations.EMPTY,
+        type,
+        null);
+  }
+
   private RexNode groupRef(int group) {
     RelDataType type = groups.get(group).getType();
     return bind.rex.makeInputRef(

@@ -2,6 +2,7 @@ package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.sql.expr.SharedOperand;
 import io.polarj.sql.rel.Materialized;
 import io.polarj.sql.rel.StoredCalls;
 import io.polarj.sql.validate.Expressions;
@@ -16,13 +17,14 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.core.CorrelationId;
+import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.util.ImmutableBitSet;
-import io.polarj.sql.expr.SharedOperand;
 
 /**
  * Marks where one SELECT calls the stored functions of its select list early, because MySQL fills a
@@ -63,9 +65,42 @@ final class EarlyCalls {
     List<RexNode> row = new ArrayList<>(rex.identityProjects(grouped.getRowType()));
     ImmutableBitSet aggregates = aggregateFields((Aggregate) grouped);
     items.replaceAll(item -> extractCalls(item, aggregates, row));
+    List<RexNode> calls = row.subList(grouped.getRowType().getFieldCount(), row.size());
+    boolean perInputRow =
+        aggregates.isEmpty() && correlations.isEmpty() && Aggregate.isSimple((Aggregate) grouped);
     return new Materialized(
-        LogicalProject.create(grouped, List.of(), row, (List<String>) null, correlations),
+        perInputRow
+            ? withCallsPerInputRow((Aggregate) grouped, calls)
+            : LogicalProject.create(grouped, List.of(), row, (List<String>) null, correlations),
         ImmutableBitSet.range(keys.size()));
+  }
+
+  /**
+   * Without aggregates, MySQL computes a result row for each input row and keeps a group's first.
+   */
+  private RelNode withCallsPerInputRow(Aggregate grouped, List<RexNode> calls) {
+    RelNode input = grouped.getInput();
+    List<AggregateCall> values = new ArrayList<>(grouped.getAggCallList());
+    RexShuttle overInput =
+        new RexShuttle() {
+          @Override
+          public RexNode visitInputRef(RexInputRef field) {
+            int value = field.getIndex() - grouped.getGroupCount();
+            return rex.makeInputRef(
+                input, value < 0 ? field.getIndex() : values.get(value).getArgList().getFirst());
+          }
+        };
+    List<RexNode> row = new ArrayList<>(rex.identityProjects(input.getRowType()));
+    for (RexNode call : calls) {
+      values.add(AggregateScope.anyValue(row.size(), call.getType()));
+      row.add(overInput.apply(call));
+    }
+    return LogicalAggregate.create(
+        LogicalProject.create(input, List.of(), row, (List<String>) null, Set.of()),
+        List.of(),
+        grouped.getGroupSet(),
+        null,
+        values);
   }
 
   /** Moves the largest parts that call functions and read no aggregate to the end of the row. */

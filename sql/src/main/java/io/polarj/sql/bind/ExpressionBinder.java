@@ -6,6 +6,7 @@ import io.polarj.sql.ast.CastType;
 import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.MySqlFunction;
+import io.polarj.sql.expr.SharedOperand;
 import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.session.UserLocks;
 import io.polarj.sql.type.MySqlType;
@@ -14,7 +15,9 @@ import io.polarj.sql.validate.ColumnName;
 import io.polarj.sql.validate.Expressions;
 import io.polarj.sql.validate.OuterExpression;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
@@ -30,9 +33,6 @@ import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.fun.SqlLikeOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.type.SqlTypeName;
-import io.polarj.sql.expr.SharedOperand;
-import java.util.IdentityHashMap;
-import java.util.function.Supplier;
 
 /** Binds expressions at one place of a query. One thread. */
 final class ExpressionBinder {
@@ -104,8 +104,7 @@ final class ExpressionBinder {
       case SqlDynamicParam e -> bind.parameter(e.getIndex());
       case SqlIdentifier e -> scope.resolve(ColumnName.of(e));
       case OuterExpression e -> scope.resolve(e);
-      case SqlCase e ->
-          functions.caseOf(e, e.getWhenOperands(), e.getThenOperands(), e.getElseOperand());
+      case SqlCase e -> choice(e);
       case SqlCall e when e.getOperator().equals(MySqlOperators.CASE_MATCH) ->
           comparisons.caseMatch(e.operand(0), e.operand(1));
       case SqlCall e when MatchBinder.accepts(e) -> new MatchBinder(bind, scope, this).match(e);
@@ -270,6 +269,18 @@ final class ExpressionBinder {
     return ((SqlBetweenOperator) e.getOperator()).isNegated() ? not(both) : both;
   }
 
+  private RexNode choice(SqlCase e) {
+    Supplier<RexNode> choice =
+        () -> functions.caseOf(e, e.getWhenOperands(), e.getThenOperands(), e.getElseOperand());
+    List<SqlNode> operandCopies = new ArrayList<>();
+    for (SqlNode when : e.getWhenOperands()) {
+      if (when instanceof SqlCall match && match.getOperator().equals(MySqlOperators.CASE_MATCH)) {
+        operandCopies.add(match.operand(0));
+      }
+    }
+    return operandCopies.size() > 1 ? withSharedOperand(operandCopies, choice) : choice.get();
+  }
+
   /** Binds an expression that uses copies of one operand, which must be evaluated only once. */
   private RexNode withSharedOperand(List<SqlNode> copies, Supplier<RexNode> expression) {
     SqlNode operand = copies.getFirst();
@@ -278,11 +289,14 @@ final class ExpressionBinder {
     }
     RexNode value = bind(operand);
     boolean varies = Nondeterminism.in(value);
-    RexNode use = varies ? bind.rex.makeCall(value.getType(), SharedOperand.READ, List.of(value)) : value;
+    RexNode use =
+        varies ? bind.rex.makeCall(value.getType(), SharedOperand.READ, List.of(value)) : value;
     copies.forEach(copy -> sharedOperands.put(copy, use));
     RexNode body = expression.get();
     copies.forEach(sharedOperands::remove);
-    return varies ? bind.rex.makeCall(body.getType(), SharedOperand.DEFINE, List.of(value, body)) : body;
+    return varies
+        ? bind.rex.makeCall(body.getType(), SharedOperand.DEFINE, List.of(value, body))
+        : body;
   }
 
   private RexNode in(SqlCall e) {

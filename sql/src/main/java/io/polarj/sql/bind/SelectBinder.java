@@ -3,22 +3,21 @@ package io.polarj.sql.bind;
 import com.google.common.collect.ImmutableSet;
 import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.expr.MySqlAggregate;
+import io.polarj.sql.rel.StoredCalls;
 import io.polarj.sql.validate.ColumnName;
 import io.polarj.sql.validate.Expressions;
 import io.polarj.sql.validate.OrderedRows;
 import io.polarj.sql.variable.SqlMode;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.logical.LogicalUnion;
 import org.apache.calcite.rel.logical.LogicalValues;
-import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
@@ -103,7 +102,9 @@ final class SelectBinder {
     rel = early.beforeSorting(project(rel));
     if (select.isDistinct()
         && (grouping != null || firstUnselectedKey > 0 || !early.distinctIsRedundant())) {
-      rel = distinct(rel);
+      // A UNION of one input returns each row as it finds it, so LIMIT ends the calls.
+      boolean streams = ordering.limited() && order.isEmpty() && StoredCalls.inAny(projected);
+      rel = streams ? LogicalUnion.create(List.of(rel), false) : distinct(rel);
     }
     return new QueryResult(queries.sort(rel, order, ordering.limit(), ordering.offset()), fields);
   }
@@ -253,20 +254,7 @@ final class SelectBinder {
     // Of the keys that are not selected any value of a distinct row will do.
     List<AggregateCall> keys = new ArrayList<>();
     for (int i = fields.size(); i < projected.size(); i++) {
-      RelDataType type = projected.get(i).getType();
-      keys.add(
-          AggregateCall.create(
-              new MySqlAggregate("ANY_VALUE", type, null),
-              false,
-              false,
-              false,
-              List.of(),
-              List.of(i),
-              -1,
-              null,
-              RelCollations.EMPTY,
-              type,
-              null));
+      keys.add(AggregateScope.anyValue(i, projected.get(i).getType()));
     }
     return LogicalAggregate.create(
         rel, List.of(), ImmutableBitSet.range(fields.size()), null, keys);

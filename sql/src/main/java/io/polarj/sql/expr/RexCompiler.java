@@ -183,7 +183,7 @@ public final class RexCompiler {
                   operator, call.getOperands().stream().map(this::toStore).toList()),
               call.getType());
       case RexCall call when call.getOperator() instanceof SharedOperand ->
- SharedOperand.compile(call, this::value);
+          SharedOperand.compile(call, this::value);
       case RexCall call -> call(call);
       default -> throw SqlError.INTERNAL.with("no evaluation for " + node);
     };

@@ -1,10 +1,10 @@
 package io.polarj.sql.expr;
+
 import java.util.function.Function;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlSpecialOperator;
-
 
 /**
  * Lets several comparisons use one evaluation of an operand, such as that of {@code CASE RAND()}.

@@ -14,7 +14,13 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -22,12 +28,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import java.util.Collections;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Stored programs with drivers, accounts and concurrent sessions. The corpus covers the language.
@@ -241,7 +241,8 @@ class StoredProgramsTest {
     // The trigger locks the counter exclusively when it first reads it.
     assertThat(insertConcurrently("by_counter")).as("deadlocks").isZero();
     for (String table : List.of("by_maximum", "by_counter")) {
-      assertThat(root.run("SELECT COUNT(DISTINCT no) FROM " + table).values()).containsExactly("100");
+      assertThat(root.run("SELECT COUNT(DISTINCT no) FROM " + table).values())
+          .containsExactly("100");
     }
   }
 
@@ -253,7 +254,8 @@ class StoredProgramsTest {
         () -> {
           try (RawClient client = RawClient.connect(server.port)) {
             for (int id = ids.incrementAndGet(); id <= 100; id = ids.incrementAndGet()) {
-              while (client.query("INSERT INTO " + table + " (id) VALUES (" + id + ")").error() == 1213) {
+              while (client.query("INSERT INTO " + table + " (id) VALUES (" + id + ")").error()
+                  == 1213) {
                 deadlocks.incrementAndGet();
               }
             }
