@@ -71,13 +71,14 @@ public final class Tablespace {
     }
   }
 
-  /** A small table doubles, so that it stays small. Undo and the dictionary begin larger. */
+  /** A small table doubles, so that it stays small. All writers wait while undo grows. */
   private long stepBytes() {
     long min =
         id < Tablespaces.FIRST_TABLE
             ? STEP_BYTES
             : Math.clamp(allocatedBytes, FIRST_STEP_BYTES, STEP_BYTES);
-    return Math.clamp(allocatedBytes / 8, min, MAX_STEP_BYTES);
+    return Math.clamp(
+        allocatedBytes / 8, min, id == Tablespaces.UNDO ? STEP_BYTES : MAX_STEP_BYTES);
   }
 
   /** Releases the end of the file, whose pages must be neither used nor dirty. */
@@ -88,7 +89,12 @@ public final class Tablespace {
 
   private void growTo(long target) {
     try {
-      file.allocate(allocatedBytes, target - allocatedBytes);
+      if (id == Tablespaces.UNDO) {
+        // Full disks must refuse the growth and not the flush: only a checkpoint lets undo shrink.
+        Zeros.write(file, allocatedBytes, target);
+      } else {
+        file.allocate(allocatedBytes, target - allocatedBytes);
+      }
     } catch (PfsException e) {
       if (e.errno() == Errno.ENOSPC) {
         throw new EngineException.NoSpace(

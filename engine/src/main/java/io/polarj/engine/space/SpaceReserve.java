@@ -1,6 +1,7 @@
 package io.polarj.engine.space;
 
 import io.polarj.engine.buffer.Tablespace;
+import io.polarj.engine.buffer.Zeros;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.redo.Shortage;
 import io.polarj.pfs.file.Errno;
@@ -126,24 +127,36 @@ public final class SpaceReserve {
     synchronized (this) {
       long target = Math.ceilDiv(targetBytes(), MIN_BYTES) * MIN_BYTES;
       if (heldBytes < target) {
-        allocate(PATH, heldBytes, target);
+        allocate(target);
         heldBytes = target;
       }
     }
   }
 
-  private void allocate(String path, long from, long to) {
-    try {
-      // Checked first, because a failed allocation may keep a part of the blocks.
-      if (fileSystem.space().freeBytes() < to - from) {
-        throw new PfsException(Errno.ENOSPC, "the volume is full");
-      }
-      try (PolarFile file = fileSystem.open(path, Set.of(OpenMode.WRITE, OpenMode.CREATE))) {
-        file.allocateKeepingSize(from, to - from);
-      }
+  private void allocate(long target) {
+    try (PolarFile file = openIfFree(PATH, target - heldBytes)) {
+      file.allocateKeepingSize(heldBytes, target - heldBytes);
     } catch (IOException e) {
       throw failure("the reserve for rollbacks cannot be allocated", e);
     }
+  }
+
+  /** Throws {@code NoSpace} unless both the volume and its disks have a free block. */
+  private void probe() {
+    try (PolarFile file = openIfFree(PROBE_PATH, PROBE_BYTES)) {
+      Zeros.write(file, 0, PROBE_BYTES);
+    } catch (IOException e) {
+      throw failure(PROBE_PATH + " cannot be written", e);
+    }
+    remove(PROBE_PATH);
+  }
+
+  /** Checks first, because a failed allocation may keep a part of the blocks. */
+  private PolarFile openIfFree(String path, long bytes) throws IOException {
+    if (fileSystem.space().freeBytes() < bytes) {
+      throw new PfsException(Errno.ENOSPC, "the volume is full");
+    }
+    return fileSystem.open(path, Set.of(OpenMode.WRITE, OpenMode.CREATE));
   }
 
   private void release() {
@@ -191,8 +204,7 @@ public final class SpaceReserve {
       }
       fill();
       if (refusal != null) {
-        allocate(PROBE_PATH, 0, PROBE_BYTES);
-        remove(PROBE_PATH);
+        probe();
         refusal = null;
         LOG.info("tables can grow again");
       }

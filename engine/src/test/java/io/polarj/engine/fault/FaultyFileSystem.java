@@ -13,6 +13,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -55,6 +56,7 @@ public final class FaultyFileSystem implements FileSystem {
     byte[] bytes = new byte[0];
     byte[] durable = new byte[0];
     final List<Unsynced> unsynced = new ArrayList<>();
+    final BitSet writtenSectors = new BitSet();
   }
 
   private final NavigableMap<String, Node> files;
@@ -63,6 +65,7 @@ public final class FaultyFileSystem implements FileSystem {
   private long failAt = Long.MAX_VALUE;
   private volatile boolean full;
   private volatile boolean refusesRemovals;
+  private volatile boolean refusesNewDataBlocks;
   private final AtomicInteger failingReads = new AtomicInteger();
   private boolean readOnly;
   private volatile WriteObserver observer = (_, _, _) -> {};
@@ -88,6 +91,11 @@ public final class FaultyFileSystem implements FileSystem {
   /** Removing a data file fails with ENOSPC, as when the journal of PolarFS cannot be written. */
   public void refuseRemovals(boolean now) {
     refusesRemovals = now;
+  }
+
+  /** As on full disks under a sparse volume, data files can be allocated but only overwritten. */
+  public void refuseNewDataBlocks() {
+    refusesNewDataBlocks = true;
   }
 
   /** So many reads of data files fail from now on. */
@@ -290,6 +298,14 @@ public final class FaultyFileSystem implements FileSystem {
       byte[] bytes = source.toArray(ValueLayout.JAVA_BYTE);
       observer.write(path, offset, bytes);
       synchronized (node) {
+        int first = (int) (offset / SECTOR);
+        int end = (int) Math.ceilDiv(offset + bytes.length, SECTOR);
+        if (refusesNewDataBlocks
+            && path.startsWith("/data/")
+            && node.writtenSectors.nextClearBit(first) < end) {
+          throw new PfsException(Errno.ENOSPC, path + ": the disks are full");
+        }
+        node.writtenSectors.set(first, end);
         node.unsynced.add(new Unsynced((int) offset, bytes));
       }
       takeRoom(path);

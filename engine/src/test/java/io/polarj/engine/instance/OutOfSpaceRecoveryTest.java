@@ -229,6 +229,29 @@ final class OutOfSpaceRecoveryTest {
   }
 
   @Test
+  void undoThatFillsTheDisksIsPurgedWithoutMoreSpace() {
+    FaultyFileSystem disks = new FaultyFileSystem();
+    engine = PrimaryEngine.create(disks, CONFIG);
+    Blobs table = Blobs.create(engine, "t");
+    table.putAll(1, 3000, 0);
+    engine.kernel().flushAndCheckpoint();
+    engine.purgeBound(() -> 0);
+    disks.refuseNewDataBlocks();
+    Transaction transaction = table.begin();
+    assertThatThrownBy(
+            () -> {
+              for (int seed = 1; seed < 1000; seed++) {
+                table.put(transaction, 0, 3000, seed);
+              }
+            })
+        .isInstanceOf(EngineException.NoSpace.class)
+        .hasMessageContaining("undo.pju cannot grow");
+    transaction.commit();
+    Blobs.shrinkUndo(engine);
+    table.putAll(1, 3000, -1);
+  }
+
+  @Test
   void killEndsTheWaitOfACommitForFullDisks() {
     FaultyFileSystem disks = new FaultyFileSystem();
     engine = PrimaryEngine.create(disks, CONFIG);
