@@ -5,6 +5,7 @@ import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.backup.command.BackupCommand;
 import io.polarj.server.backup.command.RestoreCommand;
 import io.polarj.server.branch.BranchCommand;
+import io.polarj.server.cluster.Background;
 import io.polarj.server.command.CheckCommand;
 import io.polarj.server.command.DownCommand;
 import io.polarj.server.command.ReaderCommand;
@@ -82,6 +83,7 @@ public final class PolarJ implements Runnable {
     if (arguments.length > 0 && !WRITE_USER_FILES.contains(arguments[0])) {
       PrivateFiles.restrictProcess();
     }
+    Background.enterIfRequested();
     System.exit(run(arguments));
   }
 

@@ -153,11 +153,7 @@ public record Branch(Path data, String name) {
     Path log = PrivateFiles.createDirectories(data.resolve("log")).resolve(volume() + ".log");
     List<String> arguments =
         List.of("branch", "serve", name, "--data", data.toString(), "--port", String.valueOf(port));
-    Process process =
-        new ProcessBuilder(JavaCommand.of(JavaCommand.inheritedOptions(), arguments))
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-            .start();
+    Process process = Background.command(arguments, log).start();
     if (!await(() -> Files.exists(address) || !process.isAlive(), START_LIMIT)
         || !process.isAlive()) {
       process.destroyForcibly();

@@ -46,8 +46,12 @@ public record ClusterStart(
 
   @Override
   public List<String> options() {
-    List<String> options = List.of("--readers", "" + readers, "--port", "" + port);
-    return processes ? Stream.concat(options.stream(), Stream.of("--processes")).toList() : options;
+    return List.of(
+        "--readers",
+        "" + readers,
+        "--port",
+        "" + port,
+        processes ? "--processes" : "--no-processes");
   }
 
   @Override

@@ -23,14 +23,19 @@ public final class Detached {
     try {
       Path logs = PrivateFiles.createDirectories(start.data().resolve("log"));
       Path output = logs.resolve("up.out");
+      ProcessBuilder command = Background.command(start.arguments(), output);
       long before = Files.exists(output) ? Files.size(output) : 0;
-      Process process =
-          new ProcessBuilder(JavaCommand.of(JavaCommand.inheritedOptions(), start.arguments()))
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))
-              .redirectInput(ProcessBuilder.Redirect.from(new java.io.File("/dev/null")))
-              .start();
-      return await(process, output, before);
+      Process process = command.start();
+      // The terminal's Ctrl-C does not reach the new process.
+      Thread abort = new Thread(process::destroy, "abort-start");
+      Runtime.getRuntime().addShutdownHook(abort);
+      try {
+        return await(process, output, before);
+      } finally {
+        if (abort.getState() == Thread.State.NEW) {
+          Runtime.getRuntime().removeShutdownHook(abort);
+        }
+      }
     } catch (IOException e) {
       throw new StartException("can't start in the background: " + e, e);
     } catch (InterruptedException e) {

@@ -124,7 +124,7 @@ final class RoleLauncher implements AutoCloseable {
             "-XX:MaxNewSize=" + (heap / 3 >> 20) + "m", // the same for every role
             "-XX:+UseSerialGC",
             "-XX:MaxDirectMemorySize=" + ((poolBytes + heap + (512L << 20)) >> 20) + "m",
-            "-Dpolarj.log.dir=" + logs);
+            "-D" + Background.OWN_GROUP + "=true");
     return JavaCommand.of(options, all);
   }
 

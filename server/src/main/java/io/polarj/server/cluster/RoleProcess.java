@@ -2,16 +2,14 @@ package io.polarj.server.cluster;
 
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.StopProgress;
+import io.polarj.server.log.LogRotation;
+import io.polarj.server.log.RoleLog;
 import io.polarj.server.role.Role;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -122,7 +120,7 @@ final class RoleProcess implements Role {
 
   /** Returns why the process ended, or why there was none. */
   private String runOnce() throws InterruptedException {
-    try (PrintWriter out = openLog()) {
+    try {
       Process started = new ProcessBuilder(command).redirectErrorStream(true).start();
       process = started;
       if (closing) {
@@ -131,7 +129,7 @@ final class RoleProcess implements Role {
       try (BufferedReader lines =
           new BufferedReader(
               new InputStreamReader(started.getInputStream(), StandardCharsets.UTF_8))) {
-        follow(lines, out);
+        follow(lines);
         return "exit code " + started.waitFor();
       } finally {
         serving = false;
@@ -142,20 +140,10 @@ final class RoleProcess implements Role {
     }
   }
 
-  /** A role without a log is better than none. */
-  private PrintWriter openLog() {
-    try {
-      return new PrintWriter(
-          Files.newBufferedWriter(log, StandardOpenOption.CREATE, StandardOpenOption.APPEND), true);
-    } catch (IOException e) {
-      LOG.error("{} runs without a log: {}", name, e.toString());
-      return new PrintWriter(Writer.nullWriter());
-    }
-  }
-
-  private void follow(BufferedReader lines, PrintWriter out) throws IOException {
+  private void follow(BufferedReader lines) throws IOException {
+    RoleLog out = new RoleLog(log, LogRotation.MAX_BYTES);
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-      out.println(line);
+      out.append(line);
       if (line.startsWith(READY)) {
         serving = true;
         becameReady = true;

@@ -10,6 +10,8 @@ import io.polarj.pfs.volume.fsck.FsckReport;
 import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.disk.BlockDevices;
 import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.polarctrl.state.Operator;
+import io.polarj.polarctrl.view.VolumeView;
 import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.cluster.OfflineEngine;
 import io.polarj.server.cluster.OfflineVolumes;
@@ -18,16 +20,23 @@ import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.ChunkServerRole;
+import io.polarj.server.role.Networks;
+import io.polarj.server.role.PolarCtrlRole;
+import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.store.DiskCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,6 +54,7 @@ import picocli.CommandLine.Option;
         "Check everything a stopped cluster has stored; exit code 1 when something is wrong.")
 public final class CheckCommand implements Callable<Integer> {
   private static final long DISK_LIMIT_MINUTES = 60;
+  private static final int LISTED_CHUNKS = 10;
 
   @Mixin private DataOption data;
 
@@ -54,6 +64,7 @@ public final class CheckCommand implements Callable<Integer> {
       description = "Of the volumes only this one (default: all).")
   private String volume;
 
+  private final Map<ChunkId, Integer> copies = new HashMap<>();
   private String checked = "disks, volume, pages, trees and indexes hold";
 
   @Override
@@ -79,6 +90,7 @@ public final class CheckCommand implements Callable<Integer> {
                 : wrong + " findings");
         return wrong == 0 ? 0 : 1;
       }
+      wrong += print(missingCopies(path, cluster, settings));
       if (volume == null || volume.equals(ClusterIdentity.VOLUME)) {
         System.out.println("opening the database");
         wrong +=
@@ -98,6 +110,33 @@ public final class CheckCommand implements Callable<Integer> {
       System.out.println(wrong == 0 ? "all is well: " + checked : wrong + " findings");
       return wrong == 0 ? 0 : 1;
     }
+  }
+
+  /** Compares the copies on the disks with the volumes that PolarCtrl knows. */
+  private List<String> missingCopies(Path path, ClusterIdentity cluster, Settings settings) {
+    List<String> findings = new ArrayList<>();
+    try (PolarCtrlRole ctrl =
+        PolarCtrlRole.startAlone(path, cluster, settings, Networks.together(cluster, settings))) {
+      for (VolumeView each : ctrl.ask(Operator::volumes)) {
+        List<String> chunks =
+            LongStream.range(0, Math.ceilDiv(each.sizeBytes(), each.chunkBytes()))
+                .mapToObj(index -> new ChunkId(each.id(), (int) index))
+                .filter(chunk -> copies.getOrDefault(chunk, 0) < each.replicas())
+                .map(chunk -> chunk + " has " + copies.getOrDefault(chunk, 0))
+                .toList();
+        if (!chunks.isEmpty() && (volume == null || volume.equals(each.name()))) {
+          findings.add(
+              "volume %s: %d chunks have fewer than %d copies (%s); start the cluster to rebuild them"
+                  .formatted(
+                      each.name(),
+                      chunks.size(),
+                      each.replicas(),
+                      String.join(
+                          ", ", chunks.subList(0, Math.min(chunks.size(), LISTED_CHUNKS)))));
+        }
+      }
+    }
+    return findings;
   }
 
   /** Checks a restored database before its first start, when it has no disks or volume yet. */
@@ -154,7 +193,7 @@ public final class CheckCommand implements Callable<Integer> {
     return findings.size();
   }
 
-  private static int checkDisk(Path data, int node, Settings settings) {
+  private int checkDisk(Path data, int node, Settings settings) {
     Path file = ChunkServerRole.diskFile(data, node);
     if (!Files.exists(file)) {
       System.out.println("chunkserver " + node + ": WRONG: there is no " + file);
@@ -180,6 +219,7 @@ public final class CheckCommand implements Callable<Integer> {
       System.out.printf(
           "chunkserver %d: %d chunk replicas, %d log entries, %d blocks, %d sectors checked%n",
           node, report.replicas(), report.logEntries(), report.blocks(), report.sectors());
+      report.copies().forEach(chunk -> copies.merge(chunk, 1, Integer::sum));
       return print(report.findings());
     } catch (ExecutionException e) {
       System.out.println("chunkserver " + node + ": WRONG: " + e.getCause().getMessage());

@@ -8,11 +8,14 @@ import io.polarj.server.cluster.Launch;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.config.UpOptions;
 import io.polarj.server.console.WebConsole;
 import io.polarj.server.standby.SiteClient;
 import io.polarj.server.standby.StandbySetup;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -33,16 +36,14 @@ public final class UpCommand implements Callable<Integer> {
 
   @Option(
       names = "--readers",
-      defaultValue = "2",
-      description = "How many read replicas, 0 to 15 (default: 2).")
-  private int readers;
+      description = "How many read replicas, 0 to 15 (default: as last time, at first 2).")
+  private Integer readers;
 
   @Option(
       names = "--port",
-      defaultValue = "3406",
       description =
-          "The primary's port; replicas follow, then the primary's read-only port (default: 3406).")
-  private int port;
+          "The primary's port; replicas follow, then the primary's read-only port (default: as last time, at first 3406).")
+  private Integer port;
 
   @Option(
       names = "--topology",
@@ -58,8 +59,11 @@ public final class UpCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(names = "--processes", description = "Give every role a process of its own.")
-  private boolean processes;
+  @Option(
+      names = "--processes",
+      description = "Give every role a process of its own (default: as last time).",
+      negatable = true)
+  private Boolean processes;
 
   @Option(names = "--detach", description = "Return when the cluster is ready to serve.")
   private boolean detach;
@@ -104,6 +108,9 @@ public final class UpCommand implements Callable<Integer> {
       throw e;
     }
     running.complete(cluster);
+    if (start instanceof ClusterStart oneHost) {
+      remember(oneHost);
+    }
     cluster.endpoints().forEach(System.out::println);
     System.out.println(
         WebConsole.describe(ClusterIdentity.read(data.path()), Settings.read(data.path())));
@@ -119,7 +126,13 @@ public final class UpCommand implements Callable<Integer> {
       if (host != null) {
         throw new StartException("--host requires --topology FILE");
       }
-      return new ClusterStart(data.path(), readers, port, processes, standby);
+      UpOptions last = UpOptions.read(data.path());
+      return new ClusterStart(
+          data.path(),
+          Objects.requireNonNullElse(readers, last.readers()),
+          Objects.requireNonNullElse(port, last.port()),
+          Objects.requireNonNullElse(processes, last.processes()),
+          standby);
     }
     for (String option : List.of("--readers", "--port")) {
       if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
@@ -129,6 +142,14 @@ public final class UpCommand implements Callable<Integer> {
     }
     return HostStart.of(
         data.path(), Optional.ofNullable(topology), Optional.ofNullable(host), standby);
+  }
+
+  private static void remember(ClusterStart start) {
+    try {
+      new UpOptions(start.port(), start.readers(), start.processes()).remember(start.data());
+    } catch (IOException e) {
+      System.out.println("warning: the next start will not remember these options: " + e);
+    }
   }
 
   /** A start under way is interrupted, and then closes itself what it had started. */

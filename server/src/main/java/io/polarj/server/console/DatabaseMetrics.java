@@ -79,7 +79,7 @@ final class DatabaseMetrics {
     if (certificateDays != null) {
       gauge(
           "certificate_days",
-          "Whole days until the host's certificate expires",
+          "Whole days until the host's certificate or tls.certificate expires",
           labels,
           Long.parseLong(certificateDays));
     }

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.joran.spi.ConsoleTarget;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import java.util.List;
 
 /**
  * Where the program's log goes, found by Logback as a service: to standard error, which {@code up}
@@ -20,7 +21,24 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
   /** An environment variable, or a system property. */
   private static final String LEVEL = "POLARJ_LOG_LEVEL";
 
-  private static final String LINE = "%d{HH:mm:ss.SSS} %-5level [%thread] %logger{24} - %msg%n";
+  private static final String LINE =
+      "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{24} - %msg%n";
+
+  /** Their INFO lines record elections, failovers, rebuilds and recoveries. */
+  private static final List<String> EVENT_LOGGERS =
+      List.of(
+          "io.polarj.polarctrl.topology",
+          "io.polarj.polarctrl.server",
+          "io.polarj.polarctrl.jdbc",
+          "io.polarj.polarctrl.state.Mover",
+          "io.polarj.polarctrl.state.MovePlanner",
+          "io.polarj.polarctrl.state.Operator",
+          "io.polarj.replication.failover",
+          "io.polarj.engine.space",
+          "io.polarj.platform.net.tls",
+          "io.polarj.server.backup",
+          "io.polarj.server.node",
+          "io.polarj.server.security");
 
   @Override
   public ExecutionStatus configure(LoggerContext logging) {
@@ -31,7 +49,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 
-  /** {@code level}: WARN when it is none. */
+  /** Without a level, logs warnings and the {@link #EVENT_LOGGERS}. */
   static void setUp(LoggerContext logging, String level) {
     PatternLayoutEncoder encoder = new PatternLayoutEncoder();
     encoder.setContext(logging);
@@ -46,6 +64,11 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     logging.getLogger("org.apache.calcite").setLevel(Level.ERROR);
     logging.getLogger("org.mariadb.jdbc").setLevel(Level.ERROR); // warns of every SQL error
     logging.getLogger("io.netty").setLevel(Level.WARN);
+    logging.getLogger("software.amazon.awssdk").setLevel(Level.WARN);
+    logging.getLogger("org.apache.hc").setLevel(Level.WARN); // Its DEBUG lines hold credentials.
+    if (level == null) {
+      EVENT_LOGGERS.forEach(name -> logging.getLogger(name).setLevel(Level.INFO));
+    }
     Logger root = logging.getLogger(Logger.ROOT_LOGGER_NAME);
     root.setLevel(Level.toLevel(level, Level.WARN));
     root.addAppender(console);

@@ -26,6 +26,7 @@ import io.polarj.sql.protocol.MySqlServer;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -201,8 +203,9 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   }
 
   private ServiceInfo describe(NodeReport report) {
-    return node.networks()
-        .certificateExpiry()
+    return Stream.concat(
+            node.networks().certificateExpiry().stream(), front.certificateExpiry().stream())
+        .min(Comparator.naturalOrder())
         .map(report::withCertificate)
         .orElse(report)
         .of(agent.self(), volumeId);

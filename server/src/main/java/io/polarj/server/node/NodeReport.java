@@ -19,11 +19,24 @@ public record NodeReport(
   /** The state of a writer whose writes are hanging. */
   public static final String WAITING_FOR_STORAGE = "waiting for storage";
 
+  /** The detail that says why a primary's writes fail or hang. */
+  static final String WRITE_ERROR = "write_error";
+
+  private static final int MAX_ERROR_CHARS = 400;
+
   NodeReport waitingForStorage() {
-    return new NodeReport(kind, durableLsn, appliedLsn, epoch, WAITING_FOR_STORAGE, details);
+    return details.containsKey(WRITE_ERROR)
+        ? this
+        : notWritable(WAITING_FOR_STORAGE, "the volume does not respond; check the ChunkServers");
   }
 
-  /** Adds the whole days that the host's certificate has left, or 0 after its expiry. */
+  NodeReport notWritable(String newState, String reason) {
+    Map<String, String> all = new TreeMap<>(details);
+    all.put(WRITE_ERROR, reason.substring(0, Math.min(reason.length(), MAX_ERROR_CHARS)));
+    return new NodeReport(kind, durableLsn, appliedLsn, epoch, newState, all);
+  }
+
+  /** Adds the whole days that a certificate has left, or 0 after its expiry. */
   NodeReport withCertificate(Instant expiry) {
     Map<String, String> all = new TreeMap<>(details);
     long days = Math.max(0, Duration.between(Instant.now(), expiry).toDays());

@@ -109,7 +109,9 @@ public record NodeRow(
   }
 
   public boolean takesWrites() {
-    return role.equals(PRIMARY) && !state.equals(NodeReport.WAITING_FOR_STORAGE);
+    return role.equals(PRIMARY)
+        && !state.equals(NodeReport.WAITING_FOR_STORAGE)
+        && !details.containsKey(NodeReport.WRITE_ERROR);
   }
 
   public String text() {

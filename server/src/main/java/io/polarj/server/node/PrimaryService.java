@@ -30,6 +30,7 @@ final class PrimaryService implements WriterService {
   private final StandbyRequests standbyRequests;
   private final PrimaryReplication replication;
   private final long epoch;
+  private final CommitStall stall = new CommitStall();
 
   PrimaryService(WriterContext context) throws IOException {
     NodeEnvironment node = context.node();
@@ -106,8 +107,26 @@ final class PrimaryService implements WriterService {
   @Override
   public NodeReport report() {
     EngineStatus status = engine.status();
-    return new NodeReport(
-        ServiceKind.PRIMARY, status.durableLsn(), status.newestLsn(), epoch, "running", details());
+    NodeReport report =
+        new NodeReport(
+            ServiceKind.PRIMARY,
+            status.durableLsn(),
+            status.newestLsn(),
+            epoch,
+            "running",
+            details());
+    boolean stalled = stall.sample(status.newestLsn(), status.durableLsn(), System.nanoTime());
+    Optional<String> failure = engine.kernel().writeFailure();
+    if (failure.isPresent()) {
+      return report.notWritable("refusing writes", failure.get());
+    }
+    if (!stalled) {
+      return report;
+    }
+    return engine.kernel().log().remote().confirmedLsn() < engine.kernel().log().durableLsn()
+        ? report.notWritable(
+            "waiting for a standby", "a synchronous standby does not confirm commits")
+        : report.waitingForStorage();
   }
 
   private Map<String, String> details() {

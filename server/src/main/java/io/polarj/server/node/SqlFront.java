@@ -23,6 +23,7 @@ import io.polarj.sql.spill.MemoryPool;
 import io.polarj.sql.variable.GlobalVariables;
 import io.polarj.sql.variable.ReplicationVariables;
 import io.polarj.sql.variable.Variables;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -148,5 +149,10 @@ final class SqlFront {
             node.settings().get(Keys.AUTHENTICATION),
             tls,
             standbyTls));
+  }
+
+  /** When tls.certificate expires, if it is set. */
+  Optional<Instant> certificateExpiry() {
+    return SqlTls.expiry(tls);
   }
 }

@@ -24,15 +24,12 @@ import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** The resources of one term as the volume's writer: the mount, the service and its clients. */
 final class WriterTerm {
   /** The target of lease probes. Its content has no meaning. */
   private static final String PROBE_FILE = "/primary.lease";
-
-  private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /** The time that proxied sessions get to reclaim their user locks on a new primary. */
   private static final Duration USER_LOCK_GRACE = Duration.ofSeconds(3);
@@ -122,7 +119,7 @@ final class WriterTerm {
   NodeReport report() {
     NodeReport report = service.report();
     Long since = probeStartNanos;
-    return since != null && System.nanoTime() - since > STALL_NANOS
+    return since != null && System.nanoTime() - since > CommitStall.LIMIT_NANOS
         ? report.waitingForStorage()
         : report;
   }

@@ -5,12 +5,13 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
-import java.io.File;
-import javax.net.ssl.SSLException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
 
 /** The TLS contexts of a SQL port. */
 public final class SqlTls {
@@ -23,12 +24,17 @@ public final class SqlTls {
       return withHostCertificate(settings, ClientAuth.NONE, "TLSv1.3", "TLSv1.2");
     }
     try {
-      return SslContextBuilder.forServer(
-              new File(certificate), new File(settings.get(Keys.TLS_KEY)))
-          .build();
-    } catch (SSLException | IllegalArgumentException e) {
+      return new RenewableSslContext(Path.of(certificate), Path.of(settings.get(Keys.TLS_KEY)));
+    } catch (IOException e) {
       throw new StartException("settings tls.certificate and tls.key: " + e.getMessage(), e);
     }
+  }
+
+  /** The expiry of tls.certificate, if the result of {@link #forClients} presents it. */
+  public static Optional<Instant> expiry(SslContext forClients) {
+    return forClients instanceof RenewableSslContext own
+        ? Optional.of(own.expiry())
+        : Optional.empty();
   }
 
   /** Mutual TLS with the cluster's certificates. Null for a cluster without them. */

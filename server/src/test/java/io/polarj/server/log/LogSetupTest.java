@@ -9,8 +9,11 @@ import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The log as the program sets it up. */
 final class LogSetupTest {
@@ -23,9 +26,37 @@ final class LogSetupTest {
   void linesFromTheWantedLevelOnGoToStandardError() {
     assertThat(logged("INFO"))
         .matches(
-            "(?s)\\d\\d:\\d\\d:\\d\\d\\.\\d{3} INFO  \\[.*] io\\.polarj\\.Some - said\\R.*loud\\R");
+            "(?s)\\d{4}-\\d\\d-\\d\\dT[\\d:.]{12}\\S+ INFO  \\[.*] io\\.polarj\\.Some - said\\R.*loud\\R");
     assertThat(logged(null)).doesNotContain("said").contains("WARN").contains("loud");
     assertThat(logged("no level")).doesNotContain("said").contains("loud");
+  }
+
+  @Test
+  void electionsAndRebuildsAreLoggedUnlessALevelIsGiven() throws ClassNotFoundException {
+    for (String name :
+        List.of(
+            "polarctrl.topology.Election",
+            "polarctrl.state.Mover",
+            "replication.failover.NodeAgent")) {
+      Class<?> source = Class.forName("io.polarj." + name);
+      LoggerContext logging = new LoggerContext();
+      LogSetup.setUp(logging, null);
+      assertThat(logging.getLogger(source).isInfoEnabled()).isTrue();
+      LoggerContext quiet = new LoggerContext();
+      LogSetup.setUp(quiet, "WARN");
+      assertThat(quiet.getLogger(source).isInfoEnabled()).isFalse();
+    }
+  }
+
+  @Test
+  void aLogKeepsItsNewestFiveFiles(@TempDir Path directory) {
+    RoleLog log = new RoleLog(directory.resolve("role.log"), 4);
+    for (char line = 'a'; line <= 'm'; line++) {
+      log.append(String.valueOf(line));
+    }
+    assertThat(directory.toFile().list()).hasSize(5);
+    assertThat(directory.resolve("role.log")).hasContent("m");
+    assertThat(directory.resolve("role.log.4")).hasContent("e\nf");
   }
 
   @Test

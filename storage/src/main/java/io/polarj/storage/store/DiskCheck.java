@@ -6,7 +6,9 @@ import io.polarj.storage.block.BlockTable;
 import io.polarj.storage.disk.Checksum;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.disk.Outcome;
+import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.raft.LogEntry;
+import io.polarj.storage.raft.Membership;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -37,12 +39,14 @@ public final class DiskCheck {
   /**
    * What was found.
    *
+   * @param copies the chunks of which the disk has a voting replica
    * @param findings what is wrong, the first hundred of it; empty when all is well
    */
   public record Report(
       long clusterId,
       int node,
       int replicas,
+      List<ChunkId> copies,
       long logEntries,
       long blocks,
       long freeBlocks,
@@ -172,6 +176,7 @@ public final class DiskCheck {
             disk.superblock.clusterId(),
             disk.superblock.nodeId(),
             disk.replicas.size(),
+            copies(),
             entries,
             blocks,
             disk.freeBlocks(),
@@ -180,6 +185,19 @@ public final class DiskCheck {
             corrupt,
             findings),
         null);
+  }
+
+  /** A replica that is still being filled is a learner, or knows no members yet. */
+  private List<ChunkId> copies() {
+    return disk.replicas().stream()
+        .filter(replica -> {
+          Membership members = replica.recovered().hardState().members();
+          return members.unknown()
+              ? replica.info().generation() == 0
+              : members.votes(disk.superblock.nodeId());
+        })
+        .map(replica -> replica.info().chunk())
+        .toList();
   }
 
   private void found(String finding) {

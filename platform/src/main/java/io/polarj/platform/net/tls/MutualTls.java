@@ -1,13 +1,10 @@
 package io.polarj.platform.net.tls;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.List;
-import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -38,13 +35,13 @@ public final class MutualTls {
   private final KeyManager keys = new RenewableKeys(this::current);
   private final ClusterTrust trust = new ClusterTrust(() -> current().authorities());
   private final SSLContext context = context(keys, trust);
-  private List<String> fileVersions;
+  private final FileChanges changes;
   private HostCertificate certificate;
 
   /** Throws if the files are missing, damaged, expired, mismatched or open to other users. */
   public MutualTls(Path directory) throws IOException {
     this.directory = directory;
-    this.fileVersions = fileVersions();
+    this.changes = new FileChanges(directory.resolve(HOST_FILE), directory.resolve(AUTHORITY_FILE));
     this.certificate = HostCertificate.load(directory);
   }
 
@@ -100,9 +97,7 @@ public final class MutualTls {
   }
 
   private synchronized HostCertificate current() {
-    List<String> now = fileVersions();
-    if (!now.equals(fileVersions)) {
-      fileVersions = now;
+    if (changes.poll()) {
       try {
         certificate = HostCertificate.load(directory);
         LOG.info("loaded the renewed certificate in {}; it expires at {}", directory, expiry());
@@ -111,19 +106,5 @@ public final class MutualTls {
       }
     }
     return certificate;
-  }
-
-  /** The change time also moves with a chmod, and with a copy that preserves the file's times. */
-  private List<String> fileVersions() {
-    return Stream.of(HOST_FILE, AUTHORITY_FILE)
-        .map(name -> {
-          try {
-            return Files.readAttributes(directory.resolve(name), "unix:ctime,ino,size,mode")
-                .toString();
-          } catch (IOException e) {
-            return e.toString(); // loading reports it
-          }
-        })
-        .toList();
   }
 }
