@@ -77,6 +77,9 @@ final class RedoArchive {
 
   /** False if the target was emptied or replaced by an older copy, or a write's reply was lost. */
   private boolean targetHasHead() throws IOException {
+    if (!repository.exists()) {
+      return false;
+    }
     try {
       return repository.readJson(head.key(), TimelineHead.class).endLsn() == head.endLsn();
     } catch (DamagedObjectException e) {

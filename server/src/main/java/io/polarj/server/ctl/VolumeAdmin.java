@@ -1,6 +1,9 @@
 package io.polarj.server.ctl;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.polarj.polarctrl.view.ChunkState;
+import io.polarj.polarctrl.view.ChunkView;
+import io.polarj.polarctrl.view.ReplicaView;
 import io.polarj.polarctrl.view.SnapshotView;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.StartException;
@@ -12,6 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Blocking snapshot and clone operations on the database's volume, through the admin API. */
 public final class VolumeAdmin implements AutoCloseable {
@@ -29,6 +33,16 @@ public final class VolumeAdmin implements AutoCloseable {
 
   public List<SnapshotView> snapshots() {
     return List.of(CtlClient.JSON.convertValue(ctrl.get(SNAPSHOTS), SnapshotView[].class));
+  }
+
+  /** Whether every chunk has a leader, and all its replicas have caught up. */
+  public boolean fullyReplicated() {
+    JsonNode chunks = ctrl.get("/v1/chunks?volume=" + ClusterIdentity.VOLUME);
+    return Stream.of(CtlClient.JSON.convertValue(chunks, ChunkView[].class))
+        .allMatch(chunk ->
+            chunk.state() == ChunkState.HEALTHY
+                && chunk.leader() != 0
+                && chunk.replicas().stream().allMatch(ReplicaView::caughtUp));
   }
 
   /** Takes a snapshot and waits until it can be read. */

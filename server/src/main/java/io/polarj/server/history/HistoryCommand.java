@@ -17,22 +17,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code polarj bench history}: checks and times failovers on a temporary cluster of processes. */
+/**
+ * {@code polarj bench history}: checks failovers and other faults on a temporary cluster of
+ * processes.
+ */
 @Command(
     name = "history",
     mixinStandardHelpOptions = true,
     showDefaultValues = true,
     description =
         "Kill, freeze and switch over the primary under list-append transactions; check the"
-            + " history and report the failover times.")
+            + " history and report the failover times. With --faults, add storage, space and archive faults, bulk DML, DDL and backups.")
 public final class HistoryCommand implements Callable<Integer> {
   private static final int STANDBY_PORT_OFFSET = 50;
 
@@ -52,7 +58,7 @@ public final class HistoryCommand implements Callable<Integer> {
           "redo.age.max",
           "32M");
 
-  @Option(names = "--rounds", description = "Number of primary changes.")
+  @Option(names = "--rounds", description = "Number of rounds of faults.")
   private int rounds = 12;
 
   @Option(names = "--writers", description = "Number of writing clients.")
@@ -76,23 +82,52 @@ public final class HistoryCommand implements Callable<Integer> {
   @Option(names = "--set", description = "A setting as KEY=VALUE. May be repeated.")
   private Map<String, String> overrides = new TreeMap<>();
 
+  @Option(
+      names = "--faults",
+      split = ",",
+      paramLabel = "FAULT",
+      description =
+          "Combine these faults at random: all, or some of kill, freeze, switchover, slow-server, paused-server, killed-server, full-disk, full-disks, full-volume, lost-archive and stalled-archive. Full disks need root.")
+  private List<String> faultNames;
+
+  @Option(names = "--seed", description = "With --faults: chooses the combinations.")
+  private long seed = 1;
+
+  @Option(
+      names = "--max-commit",
+      paramLabel = "SECONDS",
+      description = "With --faults: the limit for a transaction while a majority is healthy.")
+  private int maxCommitSeconds = 5;
+
   @Override
-  public Integer call() throws IOException, InterruptedException {
-    if (rounds < 1 || writers < 1 || readers < 1 || thinkMillis < 0) {
+  public Integer call() throws IOException {
+    if (rounds < 1 || writers < 1 || readers < 1 || maxCommitSeconds < 1 || thinkMillis < 0) {
       throw new StartException(
-          "--rounds, --writers and --readers must be at least 1, and --think at least 0");
+          "--rounds, --writers, --readers and --max-commit must be at least 1, and --think at least 0");
     }
+    Set<Fault> faults = faults();
     if (!Files.isDirectory(in)) {
       throw new StartException("there is no directory " + in);
     }
     Path root = Files.createTempDirectory(in.toAbsolutePath(), "polarj-history");
-    try {
-      Path data = configure(root.resolve("source"));
+    Path data = root.resolve("source");
+    Archive archive = new Archive(root.resolve("archive"));
+    try (ServerFaults servers = new ServerFaults(data)) {
+      configure(data, faults.isEmpty() ? Map.of() : faultSettings(archive));
+      if (faults.stream().anyMatch(Fault::needsMounts)) {
+        servers.mountDisks();
+      }
+      Optional<Contents> archived;
       try (Cluster _ = new ClusterStart(data, readers, port, true).run(_ -> {});
-          Cluster _ = noStandby ? null : startStandby(configure(root.resolve("standby")))) {
-        run(data);
+          Cluster _ =
+              noStandby ? null : startStandby(configure(root.resolve("standby"), Map.of()))) {
+        archived =
+            run(data, Round.plan(faults, faults.isEmpty() ? 0 : rounds, seed), servers, archive);
       }
       requireEmpty(OfflineEngine.check(data, ClusterIdentity.read(data), Settings.read(data)));
+      if (archived.isPresent()) {
+        checkRestore(archive, root.resolve("restored"), archived.get());
+      }
     } catch (StartException | SQLException e) {
       throw new StartException(e.getMessage() + "\nThe data and logs are kept in " + root, e);
     }
@@ -101,14 +136,44 @@ public final class HistoryCommand implements Callable<Integer> {
     return 0;
   }
 
+  private Set<Fault> faults() {
+    Set<Fault> faults = EnumSet.noneOf(Fault.class);
+    for (String name : faultNames == null ? List.<String>of() : faultNames) {
+      List<Fault> named =
+          Stream.of(Fault.values())
+              .filter(fault -> name.equals("all") || name.equals(fault.toString()))
+              .toList();
+      if (named.isEmpty()) {
+        throw new StartException(
+            "'" + name + "' is not a fault; choose all, or from " + List.of(Fault.values()));
+      }
+      faults.addAll(named);
+    }
+    return faults;
+  }
+
+  /**
+   * The volume is small enough to fill, and the log to make a returning ChunkServer copy chunks.
+   */
+  private static Map<String, String> faultSettings(Archive archive) {
+    return Map.of(
+        "volume.size", "128M",
+        "volume.size.max", "0",
+        "chunk.size", "64M",
+        "disk.wal.size", "32M",
+        "redo.age.max", "16M",
+        "backup.archive", archive.directory().toString());
+  }
+
   private Cluster startStandby(Path data) {
     StandbySetup setup = new StandbySetup(new Address("127.0.0.1", port), false, _ -> {});
     return new ClusterStart(data, 0, port + STANDBY_PORT_OFFSET, false, Optional.of(setup))
         .run(_ -> {});
   }
 
-  private Path configure(Path data) throws IOException {
+  private Path configure(Path data, Map<String, String> additions) throws IOException {
     Map<String, String> settings = new TreeMap<>(SETTINGS);
+    settings.putAll(additions);
     settings.putAll(overrides);
     Files.write(
         Files.createDirectory(data).resolve(Settings.FILE),
@@ -116,7 +181,9 @@ public final class HistoryCommand implements Callable<Integer> {
     return data;
   }
 
-  private void run(Path data) throws SQLException, IOException, InterruptedException {
+  /** Without a plan, only replaces the primary. Otherwise returns what the archive must hold. */
+  private Optional<Contents> run(Path data, List<Round> plan, ServerFaults servers, Archive archive)
+      throws SQLException, IOException {
     ClusterIdentity cluster = ClusterIdentity.read(data);
     ListAppendClients clients =
         new ListAppendClients(port, writers, Duration.ofMillis(thinkMillis));
@@ -130,9 +197,46 @@ public final class HistoryCommand implements Callable<Integer> {
       if (!noStandby) {
         clients.readFrom("the standby", port + STANDBY_PORT_OFFSET);
       }
-      new FailoverRounds(topology, clients).run(rounds);
+      if (plan.isEmpty()) {
+        new FailoverRounds(topology, clients).run(rounds);
+      } else {
+        try (BulkLoad bulk = new BulkLoad(port, seed);
+            FaultRounds faults =
+                new FaultRounds(
+                    data,
+                    topology,
+                    clients,
+                    bulk,
+                    servers,
+                    archive,
+                    Duration.ofSeconds(maxCommitSeconds))) {
+          faults.run(plan);
+        }
+      }
     }
     check(clients);
+    return plan.isEmpty() ? Optional.empty() : Optional.of(contents());
+  }
+
+  private record Contents(Map<Long, List<Long>> lists, BulkLoad.Contents bulk) {}
+
+  private Contents contents() throws SQLException {
+    BulkLoad.Contents bulk = BulkLoad.contents(port);
+    if (!bulk.consistent()) {
+      throw new StartException("a bulk statement was applied in part: " + bulk);
+    }
+    return new Contents(ListAppendClients.contents(port), bulk);
+  }
+
+  private void checkRestore(Archive archive, Path data, Contents expected)
+      throws IOException, SQLException {
+    archive.restoreInto(data);
+    try (Cluster _ = new ClusterStart(data, 0, port, false).run(_ -> {})) {
+      if (!contents().equals(expected)) {
+        throw new StartException("the restored database differs from its source");
+      }
+    }
+    System.out.println("the restored database equals its source");
   }
 
   private void check(ListAppendClients clients) throws SQLException {

@@ -52,11 +52,13 @@ final class ListAppendClients implements AutoCloseable {
   private final AtomicLong commits = new AtomicLong();
   private final AtomicReference<Takeover> takeover =
       new AtomicReference<>(new Takeover(0, System.nanoTime()));
+  private final int primaryPort;
   private final long thinkNanos;
   private volatile long newestCommitId;
   private volatile boolean closed;
 
   ListAppendClients(int primaryPort, int writers, Duration thinkTime) throws SQLException {
+    this.primaryPort = primaryPort;
     thinkNanos = thinkTime.toNanos();
     try (Connection connection = connect(primaryPort);
         Statement statement = connection.createStatement()) {
@@ -95,7 +97,7 @@ final class ListAppendClients implements AutoCloseable {
   }
 
   /** Sets no socket timeout: the cluster must release the clients of a frozen primary itself. */
-  private static Connection connect(int port) throws SQLException {
+  static Connection connect(int port) throws SQLException {
     return DriverManager.getConnection("jdbc:mariadb://127.0.0.1:" + port + "/", "root", "");
   }
 
@@ -202,6 +204,15 @@ final class ListAppendClients implements AutoCloseable {
         Statement statement = connection.createStatement()) {
       statement.execute("SET polarj_read_consistency = 'strict'");
       return select(statement, 0, Long.MAX_VALUE);
+    }
+  }
+
+  long durableLsn() throws SQLException {
+    try (Connection connection = connect(primaryPort);
+        Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("SHOW GLOBAL STATUS LIKE 'Polarj_durable_lsn'")) {
+      row.next();
+      return row.getLong(2);
     }
   }
 

@@ -55,7 +55,10 @@ public final class BackupCommand {
     target.run(repository -> {
       Manifest backup =
           SnapshotBackup.create(
-              target.data(), repository, new BackupWriter.Options(rate, !quick, init));
+              target.data(),
+              repository,
+              new BackupWriter.Options(rate, !quick, init),
+              System.out::println);
       System.out.printf(
           "backup %s is complete at LSN %d: %s of data, %s added to the target%n",
           backup.id(),

@@ -16,17 +16,19 @@ import io.polarj.server.role.Networks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Backs up a running cluster from a temporary snapshot. */
-final class SnapshotBackup {
+public final class SnapshotBackup {
   private static final String LABEL = "temporary: backup by process ";
   private static final Pattern OWNER = Pattern.compile(LABEL + "(\\d{1,18}) on (.*)");
 
   private SnapshotBackup() {}
 
-  static Manifest create(Path data, Repository repository, BackupWriter.Options options)
+  public static Manifest create(
+      Path data, Repository repository, BackupWriter.Options options, Consumer<String> output)
       throws IOException {
     ClusterIdentity cluster = RemoteCtrl.running(data);
     Settings settings = Settings.read(data);
@@ -40,15 +42,14 @@ final class SnapshotBackup {
       try {
         SnapshotView snapshot = admin.takeSnapshot(label);
         long millis = System.currentTimeMillis();
-        System.out.printf(
-            "backing up snapshot %d to %s%n", snapshot.number(), repository.location());
+        output.accept("backing up snapshot " + snapshot.number() + " to " + repository.location());
         try (RemoteVolume volume =
             RemoteVolume.snapshot(
                 ClusterIdentity.VOLUME,
                 new ClusterAddress(cluster.clusterId(), cluster.polarCtrl()),
                 Networks.separate(cluster, settings)::forNode,
                 snapshot.number())) {
-          return new BackupWriter(repository, volume.fileSystem(), options, System.out::println)
+          return new BackupWriter(repository, volume.fileSystem(), options, output)
               .write(millis, SourceSettings.of(settings, snapshot.sizeBytes()));
         }
       } finally {

@@ -1,0 +1,81 @@
+package io.polarj.server.history;
+
+import io.polarj.server.backup.BackupWriter;
+import io.polarj.server.backup.Inventory;
+import io.polarj.server.backup.Repository;
+import io.polarj.server.backup.RestorePlan;
+import io.polarj.server.backup.RestorePoint;
+import io.polarj.server.backup.RestoredDatabase;
+import io.polarj.server.backup.Retention;
+import io.polarj.server.backup.command.SnapshotBackup;
+import io.polarj.server.backup.store.ObjectStore;
+import io.polarj.server.config.Settings;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
+
+/** The backup target of a campaign, and its faults. */
+final class Archive {
+  private final Path directory;
+  private final Repository repository;
+
+  Archive(Path directory) {
+    this.directory = directory;
+    repository = new Repository(ObjectStore.open(directory.toString(), Settings.defaults()));
+  }
+
+  Path directory() {
+    return directory;
+  }
+
+  void backUp(Path data) throws IOException {
+    SnapshotBackup.create(data, repository, new BackupWriter.Options(0, false, false), _ -> {});
+  }
+
+  void prune() throws IOException {
+    new Retention(1, System.currentTimeMillis()).prune(repository, false, false);
+  }
+
+  List<String> problems() throws IOException {
+    return Inventory.ofRanges(repository).problems();
+  }
+
+  void restoreInto(Path data) throws IOException {
+    RestorePlan plan =
+        RestorePlan.of(
+            new Inventory(repository),
+            new RestorePoint.Latest(),
+            Optional.empty(),
+            Optional.empty());
+    new RestoredDatabase(data).create(plan, _ -> {});
+  }
+
+  /** Ending the fault fails if the directory was created again. */
+  ActiveFault lose() throws IOException {
+    Path away = Files.move(directory, directory.resolveSibling("archive.away"));
+    return () -> Files.move(away, directory);
+  }
+
+  /**
+   * Puts a pipe in the place of the marker, which every pass of the archiver reads. That read then
+   * hangs as on a dead network mount, and finds the object truncated when the fault ends.
+   */
+  ActiveFault stall() throws IOException {
+    Path marker = directory.resolve(ObjectStore.MARKER);
+    Path saved = directory.resolveSibling("marker.saved");
+    Path pipe = directory.resolveSibling("marker.pipe");
+    Files.copy(marker, saved);
+    Programs.run("mkfifo", pipe.toString());
+    RandomAccessFile writer = new RandomAccessFile(pipe.toFile(), "rw");
+    Files.move(pipe, marker, StandardCopyOption.ATOMIC_MOVE);
+    return () -> {
+      try (writer) {
+        Files.move(saved, marker, StandardCopyOption.ATOMIC_MOVE);
+      }
+    };
+  }
+}
