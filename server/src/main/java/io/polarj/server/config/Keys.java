@@ -80,6 +80,8 @@ public final class Keys {
           "PEM certificate chain. Together with tls.key it enables TLS for clients.");
   public static final Setting<String> TLS_KEY =
       declare("tls.key", inputFile(), "", "PEM private key of tls.certificate.");
+  public static final Setting<Boolean> REQUIRE_SECURE_TRANSPORT =
+      declare("require.secure.transport", flag(), "off", "Whether SQL clients must use TLS: the initial value of require_secure_transport.");
 
   // Database
 

@@ -1,5 +1,6 @@
 package io.polarj.server.node;
 
+import io.polarj.server.config.StartException;
 import io.netty.handler.ssl.SslContext;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.instance.PrimaryEngine;
@@ -78,7 +79,12 @@ final class SqlFront {
     if (tls != null) {
       globals.define("have_ssl", "YES");
       globals.define("have_openssl", "YES");
+    } else if (settings.get(Keys.REQUIRE_SECURE_TRANSPORT)) {
+      throw new StartException(
+          "require.secure.transport = on would refuse every client, because the cluster has no"
+              + " certificate; set tls.certificate and tls.key");
     }
+    globals.define("require_secure_transport", settings.get(Keys.REQUIRE_SECURE_TRANSPORT));
   }
 
   /** Records the current primary and this node's current port. On the node's loop. */

@@ -1,5 +1,11 @@
 package io.polarj.server.security;
 
+import io.polarj.sql.error.SqlError;
+import org.mariadb.jdbc.export.SslMode;
+import org.mariadb.jdbc.Driver;
+import org.mariadb.jdbc.Configuration;
+import java.sql.SQLException;
+import org.mariadb.jdbc.Connection;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.IdentityCipherSuiteFilter;
@@ -13,9 +19,22 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The TLS contexts of a SQL port. */
+/** The TLS contexts of a SQL port, and the connections of PolarJ's own clients to it. */
 public final class SqlTls {
   private SqlTls() {}
+
+  /** Connects as configured, or with unverified TLS if the server refuses an unencrypted client. */
+  public static Connection connect(Configuration options) throws SQLException {
+    try {
+      return Driver.connect(options);
+    } catch (SQLException e) {
+      if (e.getErrorCode() != SqlError.SECURE_TRANSPORT_REQUIRED.code()
+          || options.sslMode() != SslMode.DISABLE) {
+        throw e;
+      }
+      return Driver.connect(options.toBuilder().sslMode("trust").build());
+    }
+  }
 
   /** Presents tls.certificate, or else the host's certificate. Null if there is neither. */
   public static SslContext forClients(Settings settings) {

@@ -1,5 +1,6 @@
 package io.polarj.server.sql;
 
+import io.polarj.server.security.SqlTls;
 import io.polarj.platform.net.Address;
 import io.polarj.server.command.DataOption;
 import io.polarj.server.command.RemoteCtrl;
@@ -63,7 +64,7 @@ final class SqlTarget {
             : new Address(Objects.requireNonNullElse(host, "127.0.0.1"), DEFAULT_PORT);
     int serverPort = Objects.requireNonNullElse(port, server.port());
     try {
-      return Driver.connect(
+      return SqlTls.connect(
           Configuration.parse("jdbc:mariadb://").toBuilder()
               .addresses(HostAddress.from(server.host(), serverPort))
               .user(user)

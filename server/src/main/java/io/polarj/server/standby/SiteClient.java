@@ -1,5 +1,6 @@
 package io.polarj.server.standby;
 
+import io.polarj.server.security.SqlTls;
 import io.polarj.platform.net.Address;
 import io.polarj.replication.standby.SourceConnection;
 import io.polarj.server.config.DataDirectory;
@@ -188,7 +189,7 @@ public final class SiteClient implements SourceConnection {
     if (connection == null) {
       int millis = Math.toIntExact(timeout.toMillis());
       connection =
-          Driver.connect(
+          SqlTls.connect(
               tls.options(address)
                   .database(channel.database())
                   .user(user)

@@ -34,6 +34,7 @@ final class ClientSession {
     this.server = server;
     this.readOnly = readOnly;
     this.session = new Session(connectionId, server.services(), readOnly);
+    session.security().tlsOffered(server.tls() != null);
   }
 
   Session session() {

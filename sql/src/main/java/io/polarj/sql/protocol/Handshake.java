@@ -44,6 +44,9 @@ final class Handshake {
   private final InetAddress client;
   private boolean encrypted;
 
+  /** One per connection, because C clients answer COM_CHANGE_USER with the greeting's nonce. */
+  private byte[] nonce = Accounts.newNonce();
+
   /** The collation that the client asked for, or null to use the global defaults. */
   private Collation clientCollation;
 
@@ -56,27 +59,36 @@ final class Handshake {
 
   /** Runs it; throws ACCESS_DENIED and the like, to be sent by the caller. */
   Result run() throws PacketChannel.Closed {
-    byte[] nonce = Accounts.newNonce();
-    greet(nonce);
+    greet();
     Response response = readResponse();
     session.security().tls(channel.tls());
-    logIn(response.user(), AuthPlugin.named(response.plugin()), response.answer(), nonce);
+    AuthPlugin named = AuthPlugin.named(response.plugin());
+    // A client that prefers another method than the greeting's may send an empty first answer.
+    boolean answered =
+        named == server.defaultPlugin() || (response.capabilities() & Capabilities.PLUGIN_AUTH) == 0;
+    logIn(response.user(), named, answered ? response.answer() : null);
     return new Result(response.capabilities(), response.user(), response.schema());
   }
 
-  /** Authenticates the client. {@code offered} is null if its first answer cannot be used. */
-  private void logIn(String user, AuthPlugin offered, byte[] firstAnswer, byte[] nonce)
+  /**
+   * Authenticates the client, if possible by the method that it has named.
+   *
+   * @param named null if the client has named no method or an unknown one
+   * @param firstAnswer null if the client has not answered the nonce
+   */
+  private void logIn(String user, AuthPlugin named, byte[] firstAnswer)
       throws PacketChannel.Closed {
+    if (!encrypted && session.variable(Variables.REQUIRE_SECURE_TRANSPORT)) {
+      throw SqlError.SECURE_TRANSPORT_REQUIRED.with();
+    }
     String host = Accounts.hostName(client);
     try {
       Account account = server.accounts().find(user, client, session.services().engine().catalog());
       AuthPlugin plugin =
           account != null && account.login().credentials().nativeOnly()
               ? AuthPlugin.NATIVE
-              : Objects.requireNonNullElse(offered, server.defaultPlugin());
-      boolean usable =
-          plugin == offered && (plugin == server.defaultPlugin() || firstAnswer.length == 0);
-      byte[] answer = usable ? firstAnswer : switchTo(plugin, nonce);
+              : Objects.requireNonNullElse(named, server.defaultPlugin());
+      byte[] answer = plugin == named && firstAnswer != null ? firstAnswer : switchTo(plugin);
       if (account == null
           || !Accounts.proves(account.login().credentials(), plugin, answer, nonce)
           || (account.login().requireSsl() && !encrypted)) {
@@ -95,7 +107,7 @@ final class Handshake {
     session.user(user + "@" + host);
   }
 
-  private void greet(byte[] nonce) {
+  private void greet() {
     int capabilities =
         channel.offersTls() ? Capabilities.OFFERED | Capabilities.SSL : Capabilities.OFFERED;
     PacketWriter out = channel.writer();
@@ -181,7 +193,7 @@ final class Handshake {
     session.variables().set(CharsetVariables.COLLATION_CONNECTION, clientCollation);
   }
 
-  private byte[] switchTo(AuthPlugin plugin, byte[] nonce) throws PacketChannel.Closed {
+  private byte[] switchTo(AuthPlugin plugin) throws PacketChannel.Closed {
     PacketWriter out = channel.writer();
     out.begin().writeByte(0xfe).writeNulTerminated(plugin.pluginName());
     out.writeBytes(nonce).writeByte(0).end();
@@ -208,7 +220,8 @@ final class Handshake {
     if (in.remaining() >= 2) {
       clientCollation = Collations.byId(in.readShort());
     }
-    logIn(user, null, new byte[0], Accounts.newNonce());
+    AuthPlugin named = in.remaining() > 0 ? AuthPlugin.named(in.readNulTerminated()) : null;
+    logIn(user, named, null);
     session.reset();
     applyClientCollation();
     session.noSchema();
@@ -218,12 +231,15 @@ final class Handshake {
 
   /** Writes what a later COM_CHANGE_USER or COM_RESET_CONNECTION needs of the login. */
   void write(StateWriter out) {
-    out.flag(encrypted).constant(clientCollation);
+    out.flag(encrypted).constant(clientCollation).bytes(nonce);
   }
 
   void restore(StateReader in) {
     encrypted = in.flag();
     clientCollation = in.constant(Collation.class);
+    if (in.hasMore()) { // release 0.2 sends no nonce
+      nonce = in.bytes();
+    }
   }
 
   /** What a client that can't be served is told in place of the greeting. */

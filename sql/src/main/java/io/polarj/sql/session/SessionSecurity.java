@@ -32,6 +32,7 @@ public final class SessionSecurity {
   private boolean asDefiner;
   private long loadedVersion;
   private ClientTls tls = ClientTls.NONE;
+  private boolean tlsOffered;
 
   SessionSecurity(Engine engine, SessionVariables variables) {
     this.engine = engine;
@@ -72,6 +73,15 @@ public final class SessionSecurity {
 
   public void tls(ClientTls established) {
     tls = established;
+  }
+
+  /** Whether clients of this node can use TLS. */
+  boolean tlsOffered() {
+    return tlsOffered;
+  }
+
+  public void tlsOffered(boolean offered) {
+    tlsOffered = offered;
   }
 
   /** For a session whose login happened on another node. */

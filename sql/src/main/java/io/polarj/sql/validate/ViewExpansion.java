@@ -56,7 +56,7 @@ public final class ViewExpansion {
   private final SessionContext session;
   private final List<ViewAlias> open = new ArrayList<>(0);
   private final List<ViewDefinition> used = new ArrayList<>(0);
-  private final Map<TableReference, List<Privilege>> changed = new IdentityHashMap<>(2);
+  private final IdentityHashMap<TableReference, List<Privilege>> changed = new IdentityHashMap<>(2);
 
   ViewExpansion(TableLookup lookup, SessionContext session) {
     this.lookup = lookup;

@@ -72,6 +72,8 @@ public final class Variables {
       declare(implemented("group_concat_max_len", BOTH, atLeast(4), 1024L));
   public static final SystemVariable<Long> CTE_MAX_RECURSION_DEPTH =
       declare(implemented("cte_max_recursion_depth", BOTH, integer(0, 0xffff_ffffL), 1000L));
+  public static final SystemVariable<Boolean> REQUIRE_SECURE_TRANSPORT =
+      declare(implemented("require_secure_transport", GLOBAL, BOOLEAN, false));
   public static final SystemVariable<Long> PSEUDO_THREAD_ID =
       declare(implemented("pseudo_thread_id", SESSION, integer(0, 0xffff_ffffL), 0L));
 
