@@ -99,6 +99,42 @@ final class ProxyTest {
   }
 
   /** Each line of the script must give the same rows, counts and errors as on the primary. */
+  @Test
+  void readsSeeTheCommitsOfOtherConnections() throws Exception {
+    String level = "SELECT @@polarj_read_consistency";
+    try (SqlSession writer = cluster.open("mariadb", "");
+        SqlSession reader = cluster.open("mysql", "");
+        SqlSession direct = cluster.direct()) {
+      assertThat(List.of(reader.run(level), direct.run(level)))
+          .containsExactly("strict", "eventual");
+      long before = strictReadsOnReplicas();
+      for (int i = 0; i < 100; i++) {
+        String id = writer.run("INSERT INTO t (v) VALUES ('pool')", "SELECT LAST_INSERT_ID()");
+        assertThat(reader.run("SELECT COUNT(*) FROM t WHERE id = " + id)).isEqualTo("1");
+      }
+      long after = strictReadsOnReplicas();
+      assertThat(after).isGreaterThan(before);
+
+      reader.run("SET polarj_read_consistency = 'eventual'", "SELECT COUNT(*) FROM t");
+      assertThat(strictReadsOnReplicas()).isEqualTo(after);
+    }
+  }
+
+  private static long strictReadsOnReplicas() throws SQLException {
+    long reads = 0;
+    for (int replica = 1; replica <= 2; replica++) {
+      try (SqlSession node =
+          SqlSession.open(ProxiedCluster.url("mariadb", cluster.port() + replica, ""))) {
+        reads +=
+            Long.parseLong(
+                node.run(
+                    "SELECT variable_value FROM performance_schema.global_status"
+                        + " WHERE variable_name = 'Polarj_replica_strict_reads'"));
+      }
+    }
+    return reads;
+  }
+
   @ParameterizedTest
   @MethodSource("drivers")
   void sessionStateIsThatOfOneServer(String driver) throws Exception {

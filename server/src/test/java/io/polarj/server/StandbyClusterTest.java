@@ -158,10 +158,11 @@ class StandbyClusterTest {
   void proxiedSessionsFollowARoleSwapAndAPromotion(@TempDir Path first, @TempDir Path second)
       throws Exception {
     String insert = "INSERT INTO app.t VALUES ()";
+    String level = "SELECT MAX(@@polarj_read_consistency) FROM app.t";
     String read = "SELECT CONCAT(@site, COUNT(*)) FROM app.t";
     try (Site east = new Site(first);
         Site west = new Site(second)) {
-      east.configure("read.consistency = strict");
+      east.configure("");
       east.up(1, null);
       execute(
           east.port,
@@ -177,11 +178,15 @@ class StandbyClusterTest {
 
         west.tool("standby", "switchover").done();
         assertThat(inWest.run(insert, read)).isEqualTo("west2");
-        assertThat(inEast.run(read)).isEqualTo("east2");
+        assertThat(inEast.run(level))
+            .as("a standby must not depend on its source")
+            .isEqualTo("eventual");
+        assertThat(inEast.run("SET polarj_read_consistency = 'strict'", read)).isEqualTo("east2");
         assertThat(inEast.fails(1290, insert)).contains(":" + west.port);
 
         east.tool("standby", "promote").done();
         assertThat(inEast.run(insert, read)).isEqualTo("east3");
+        assertThat(inEast.run("SET polarj_read_consistency = DEFAULT", level)).isEqualTo("strict");
       }
     }
   }

@@ -180,6 +180,16 @@ public interface Engine extends TableStore, AutoCloseable {
    */
   default void awaitLatestCommit(Duration timeout, Runnable cancelCheck) {}
 
+  /** Whether this is a replica that knows of redo which it has not applied yet. */
+  default boolean lagging() {
+    return false;
+  }
+
+  /** Whether this node belongs to a standby cluster. */
+  default boolean onStandby() {
+    return false;
+  }
+
   /**
    * Gives the table another definition, whose name and ids are ignored, and its rows converted to
    * that. Throws {@code DuplicateKey}; the table is then as it was.

@@ -82,7 +82,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   /**
    * A standby ignores DDL locks: its source does not wait, and may be lost before releasing them.
    */
-  private boolean onStandby;
+  private volatile boolean onStandby;
 
   private long futurePageReadsAtServe;
   private volatile long readerGeneration;
@@ -249,6 +249,11 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   /** Increases with each {@link #abortReaders}. */
   public long readerGeneration() {
     return readerGeneration;
+  }
+
+  @Override
+  public boolean onStandby() {
+    return onStandby;
   }
 
   /** Rereads the volume's role. Call it before applying the redo of a new writer. */

@@ -20,6 +20,8 @@ final class ConsistentReads {
   private final StrictReads strictReads;
   private final ReplicaApplier applier;
   private CountDownLatch openBatch;
+  private long joined;
+  private long sealed;
 
   ConsistentReads(EventLoop loop, StrictReads strictReads, ReplicaApplier applier) {
     this.loop = loop;
@@ -40,7 +42,17 @@ final class ConsistentReads {
     }
   }
 
+  synchronized long strictReads() {
+    return joined;
+  }
+
+  /** Fewer than {@link #strictReads} when concurrent reads have shared a request. */
+  synchronized long positionRequests() {
+    return sealed;
+  }
+
   private synchronized CountDownLatch joinBatch() {
+    joined++;
     if (openBatch == null) {
       openBatch = new CountDownLatch(1);
       loop.execute(() -> strictReads.open(this::sealBatch));
@@ -49,9 +61,10 @@ final class ConsistentReads {
   }
 
   private synchronized Runnable sealBatch() {
-    CountDownLatch sealed = openBatch;
+    sealed++;
+    CountDownLatch batch = openBatch;
     openBatch = null;
-    return sealed::countDown;
+    return batch::countDown;
   }
 
   private static boolean await(TimedWait wait, Duration timeout, Runnable cancelCheck) {

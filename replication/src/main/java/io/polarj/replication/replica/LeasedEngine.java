@@ -217,6 +217,16 @@ final class LeasedEngine implements ReadOnlyEngine {
   }
 
   @Override
+  public boolean lagging() {
+    return applier.lagNanos() > 0;
+  }
+
+  @Override
+  public boolean onStandby() {
+    return instance().engine().onStandby();
+  }
+
+  @Override
   public FormatLevel formatLevel() {
     return instance().engine().formatLevel();
   }
@@ -237,6 +247,8 @@ final class LeasedEngine implements ReadOnlyEngine {
     counters.put("Polarj_replica_lag_millis", applier.lagNanos() / 1_000_000L);
     counters.put("Polarj_replica_lease_millis", gate.leaseRemainingNanos() / 1_000_000L);
     counters.put("Polarj_replica_rejoins", applier.rejoins());
+    counters.put("Polarj_replica_strict_reads", consistentReads.strictReads());
+    counters.put("Polarj_replica_position_requests", consistentReads.positionRequests());
     return new EngineStatus(
         durable, durable, now == null ? 0 : now.engine().startLsn(), applied, counters);
   }

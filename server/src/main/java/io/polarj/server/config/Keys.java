@@ -81,7 +81,11 @@ public final class Keys {
   public static final Setting<String> TLS_KEY =
       declare("tls.key", inputFile(), "", "PEM private key of tls.certificate.");
   public static final Setting<Boolean> REQUIRE_SECURE_TRANSPORT =
-      declare("require.secure.transport", flag(), "off", "Whether SQL clients must use TLS: the initial value of require_secure_transport.");
+      declare(
+          "require.secure.transport",
+          flag(),
+          "off",
+          "Whether SQL clients must use TLS: the initial value of require_secure_transport.");
 
   // Database
 
@@ -225,9 +229,10 @@ public final class Keys {
   public static final Setting<String> READ_CONSISTENCY =
       declare(
           "read.consistency",
-          oneOf("eventual", "session", "strict"),
-          "eventual",
-          "Which commits a read on a replica must see: the default of polarj_read_consistency.");
+          oneOf("auto", "eventual", "session", "strict"),
+          "auto",
+          "Which commits a read on a replica must see: the default of polarj_read_consistency. auto"
+              + " is strict through the proxy, and eventual on a replica's port or a standby.");
   public static final Setting<Duration> DDL_REPLICA_TIMEOUT =
       declare(
           "ddl.replica.timeout",

@@ -1,6 +1,5 @@
 package io.polarj.server.node;
 
-import io.polarj.server.config.StartException;
 import io.netty.handler.ssl.SslContext;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.instance.PrimaryEngine;
@@ -9,6 +8,7 @@ import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
 import io.polarj.server.security.SqlTls;
 import io.polarj.sql.exec.ReplicationSource;
 import io.polarj.sql.exec.ServerInfo;

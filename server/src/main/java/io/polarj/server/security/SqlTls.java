@@ -1,11 +1,5 @@
 package io.polarj.server.security;
 
-import io.polarj.sql.error.SqlError;
-import org.mariadb.jdbc.export.SslMode;
-import org.mariadb.jdbc.Driver;
-import org.mariadb.jdbc.Configuration;
-import java.sql.SQLException;
-import org.mariadb.jdbc.Connection;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.IdentityCipherSuiteFilter;
@@ -14,10 +8,16 @@ import io.netty.handler.ssl.SslContext;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.sql.error.SqlError;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
+import org.mariadb.jdbc.Configuration;
+import org.mariadb.jdbc.Connection;
+import org.mariadb.jdbc.Driver;
+import org.mariadb.jdbc.export.SslMode;
 
 /** The TLS contexts of a SQL port, and the connections of PolarJ's own clients to it. */
 public final class SqlTls {

@@ -1,17 +1,16 @@
 package io.polarj.server.sql;
 
-import io.polarj.server.security.SqlTls;
 import io.polarj.platform.net.Address;
 import io.polarj.server.command.DataOption;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.security.SqlTls;
 import java.sql.SQLException;
 import java.util.Objects;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.Connection;
-import org.mariadb.jdbc.Driver;
 import org.mariadb.jdbc.HostAddress;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -1,12 +1,12 @@
 package io.polarj.server.standby;
 
-import io.polarj.server.security.SqlTls;
 import io.polarj.platform.net.Address;
 import io.polarj.replication.standby.SourceConnection;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.security.SqlTls;
 import io.polarj.sql.protocol.StandbyChannel;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +20,6 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLException;
-import org.mariadb.jdbc.Driver;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -65,7 +65,8 @@ final class Handshake {
     AuthPlugin named = AuthPlugin.named(response.plugin());
     // A client that prefers another method than the greeting's may send an empty first answer.
     boolean answered =
-        named == server.defaultPlugin() || (response.capabilities() & Capabilities.PLUGIN_AUTH) == 0;
+        named == server.defaultPlugin()
+            || (response.capabilities() & Capabilities.PLUGIN_AUTH) == 0;
     logIn(response.user(), named, answered ? response.answer() : null);
     return new Result(response.capabilities(), response.user(), response.schema());
   }

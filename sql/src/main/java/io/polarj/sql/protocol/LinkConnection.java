@@ -16,7 +16,6 @@ import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.session.SessionState;
 import io.polarj.sql.session.Warnings;
 import io.polarj.sql.variable.Variables;
-import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,9 +25,6 @@ import org.slf4j.LoggerFactory;
  */
 final class LinkConnection implements ServedConnection, Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(LinkConnection.class);
-
-  /** A replica that lags by more than this returns the read to the proxy. */
-  private static final Duration CATCH_UP_LIMIT = Duration.ofMillis(500);
 
   /** The proxy enforces wait_timeout. This margin makes the node only its backstop. */
   private static final long IDLE_MARGIN_SECONDS = 60;
@@ -204,7 +200,7 @@ final class LinkConnection implements ServedConnection, Runnable {
       session.transactions().start(true, false);
       aside = session.transaction();
     } else if (placement.offloaded() && !placement.holdsNode()) {
-      placement.awaitObserved(CATCH_UP_LIMIT);
+      placement.awaitObserved();
     }
   }
 

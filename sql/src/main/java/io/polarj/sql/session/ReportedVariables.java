@@ -54,6 +54,10 @@ public final class ReportedVariables {
       case "last_insert_id" -> stored.with(Variables.LAST_INSERT_ID, session.lastInsertId());
       case "polarj_commit_position" ->
           stored.with(ReplicationVariables.COMMIT_POSITION, session.consistency().position());
+      case "polarj_read_consistency" ->
+          global
+              ? stored
+              : stored.with(ReplicationVariables.READ_CONSISTENCY, session.consistency().level());
       case "warning_count" ->
           stored.with(Variables.WARNING_COUNT, session.warnings().previousCount());
       case "error_count" -> stored.with(Variables.ERROR_COUNT, session.warnings().previousErrors());

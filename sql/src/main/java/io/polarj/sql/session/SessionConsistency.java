@@ -14,11 +14,11 @@ import java.time.Duration;
  */
 final class SessionConsistency {
   private final Engine engine;
-  private final SessionContext session;
+  private final Session session;
   private LogPosition position = LogPosition.NONE;
   private boolean waited;
 
-  SessionConsistency(Engine engine, SessionContext session) {
+  SessionConsistency(Engine engine, Session session) {
     this.engine = engine;
     this.session = session;
   }
@@ -31,16 +31,30 @@ final class SessionConsistency {
     position = given;
   }
 
+  /**
+   * The session's level, never AUTO. A standby is not strict by default, because its reads must
+   * continue when its source is lost.
+   */
+  Consistency level() {
+    Consistency chosen = session.variable(ReplicationVariables.READ_CONSISTENCY);
+    if (chosen != Consistency.AUTO) {
+      return chosen;
+    }
+    return session.placement().proxied() && !engine.onStandby()
+        ? Consistency.STRICT
+        : Consistency.EVENTUAL;
+  }
+
   /** Waits, once per statement, until a new snapshot satisfies the session's level. */
   void awaitReadable() {
-    Consistency level = session.variable(ReplicationVariables.READ_CONSISTENCY);
+    Consistency level = level();
     if (level == Consistency.EVENTUAL || waited) {
       return;
     }
     Duration timeout =
         Duration.ofSeconds(session.variable(ReplicationVariables.READ_CONSISTENCY_TIMEOUT));
     if (level == Consistency.STRICT) {
-      engine.awaitLatestCommit(timeout, session::checkInterrupted);
+      engine.awaitLatestCommit(timeout, session.placement().whileCatchingUp());
     } else if (!position.equals(LogPosition.NONE)) {
       engine.awaitPosition(position, timeout, session::checkInterrupted);
     }

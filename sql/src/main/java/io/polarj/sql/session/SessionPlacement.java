@@ -2,6 +2,7 @@ package io.polarj.sql.session;
 
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.error.EngineException;
+import io.polarj.platform.clock.Clock;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -29,6 +30,9 @@ public final class SessionPlacement {
   private static final Set<String> NODE_IDENTITY =
       Set.of("server_id", "server_uuid", "hostname", "port");
 
+  /** A replica that needs longer to catch up returns the read to the proxy. */
+  private static final Duration CATCH_UP_LIMIT = Duration.ofMillis(500);
+
   public enum Mode {
     DIRECT,
     /** The session's authoritative instance, on the primary. */
@@ -48,6 +52,10 @@ public final class SessionPlacement {
 
   public void mode(Mode value) {
     mode = value;
+  }
+
+  boolean proxied() {
+    return mode != Mode.DIRECT;
   }
 
   public boolean offloaded() {
@@ -153,11 +161,30 @@ public final class SessionPlacement {
     }
   }
 
+  /**
+   * The periodic check of a strict read that starts to wait. The read leaves a replica that lags.
+   * It stays if only the primary's reply is missing, since the primary could not serve it either.
+   */
+  Runnable whileCatchingUp() {
+    if (!offloaded() || startedInTransaction) {
+      return session::checkInterrupted;
+    }
+    Clock clock = session.services().clock();
+    long start = clock.nanoTime();
+    return () -> {
+      session.checkInterrupted();
+      if (clock.nanoTime() - start > CATCH_UP_LIMIT.toNanos()
+          && session.services().engine().lagging()) {
+        throw new EngineException.ReplicaBehind("the primary's latest commit", CATCH_UP_LIMIT);
+      }
+    };
+  }
+
   /** Waits until this replica shows all that the session has observed, or redirects. */
-  public void awaitObserved(Duration limit) {
+  public void awaitObserved() {
     try {
       if (!observed.equals(LogPosition.NONE)) {
-        session.services().engine().awaitPosition(observed, limit, () -> {});
+        session.services().engine().awaitPosition(observed, CATCH_UP_LIMIT, () -> {});
       }
     } catch (EngineException e) {
       throw new Redirect(Redirect.Reason.UNAVAILABLE, EngineErrors.translated(e, "", ""));

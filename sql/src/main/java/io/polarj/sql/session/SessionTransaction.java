@@ -147,7 +147,8 @@ public final class SessionTransaction {
       commit();
     }
     tableLocks.release();
-    if (withSnapshot) {
+    // A transaction cannot leave its replica later, so it must not begin on one that lags.
+    if (withSnapshot || placement.offloaded()) {
       consistency.awaitReadable();
     }
     if (readOnly != null) {

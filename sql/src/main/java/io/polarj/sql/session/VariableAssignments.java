@@ -60,7 +60,9 @@ public final class VariableAssignments {
     }
     session.requirePrimary();
     T value = DEFAULT.equals(given) ? variable.initial() : parse(variable, given);
-    if (variable == Variables.REQUIRE_SECURE_TRANSPORT && (Boolean) value && !session.security().tlsOffered()) {
+    if (variable == Variables.REQUIRE_SECURE_TRANSPORT
+        && (Boolean) value
+        && !session.security().tlsOffered()) {
       throw SqlError.NO_SECURE_TRANSPORTS_CONFIGURED.with();
     }
     changes.add(

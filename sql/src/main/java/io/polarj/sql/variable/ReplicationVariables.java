@@ -27,7 +27,9 @@ public final class ReplicationVariables {
     /** Those up to the session's commit position. */
     SESSION,
     /** All that were acknowledged before the read began. */
-    STRICT;
+    STRICT,
+    /** STRICT through the proxy of a writable cluster, and EVENTUAL elsewhere. */
+    AUTO;
 
     @Override
     public String toString() {
@@ -45,7 +47,7 @@ public final class ReplicationVariables {
               "polarj_read_consistency",
               BOTH,
               oneOf(List.of(Consistency.values())),
-              Consistency.EVENTUAL));
+              Consistency.AUTO));
   public static final SystemVariable<Long> READ_CONSISTENCY_TIMEOUT =
       declare(implemented("polarj_read_consistency_timeout", BOTH, SECONDS, 10L));
   public static final SystemVariable<LogPosition> COMMIT_POSITION =

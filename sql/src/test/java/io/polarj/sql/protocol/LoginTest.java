@@ -36,8 +36,8 @@ class LoginTest {
         Files.createDirectory(directory.resolve("data")), greeting, SelfSigned.context(directory));
   }
 
-  private static Connection connect(ServerFixture server, String options, String user, String password)
-      throws SQLException {
+  private static Connection connect(
+      ServerFixture server, String options, String user, String password) throws SQLException {
     return DriverManager.getConnection(
         "jdbc:mysql://127.0.0.1:" + server.port + "/?" + options, user, password);
   }
@@ -47,12 +47,14 @@ class LoginTest {
   void onlyTheCorrectPasswordWorksWhicheverMethodComesFirst(AuthPlugin greeting) throws Exception {
     try (ServerFixture server = start(greeting)) {
       for (String method : METHODS) {
-        String options = "allowPublicKeyRetrieval=true&sslMode=DISABLED&defaultAuthenticationPlugin=" + method;
+        String options =
+            "allowPublicKeyRetrieval=true&sslMode=DISABLED&defaultAuthenticationPlugin=" + method;
         try (Connection connection = connect(server, options, "ann", ServerFixture.PASSWORD)) {
           JdbcConnection open = connection.unwrap(JdbcConnection.class);
           open.changeUser("root", "");
           open.changeUser("ann", ServerFixture.PASSWORD);
-          assertThatThrownBy(() -> open.changeUser("ann", "")).hasMessageContaining("Access denied");
+          assertThatThrownBy(() -> open.changeUser("ann", ""))
+              .hasMessageContaining("Access denied");
         }
         connect(server, options, "root", "").close();
         for (String wrong : List.of("", "wrong")) {
@@ -69,7 +71,8 @@ class LoginTest {
   void emptyFirstAnswerOfAnotherMethodIsNotAnEmptyPassword(AuthPlugin greeting) throws Exception {
     String other = (greeting == AuthPlugin.SHA2 ? AuthPlugin.NATIVE : AuthPlugin.SHA2).pluginName();
     try (ServerFixture server = start(greeting);
-        RawClient client = new RawClient(new Socket(InetAddress.getLoopbackAddress(), server.port))) {
+        RawClient client =
+            new RawClient(new Socket(InetAddress.getLoopbackAddress(), server.port))) {
       client.read();
       ByteBuf response =
           Unpooled.buffer()
@@ -89,7 +92,8 @@ class LoginTest {
   @Test
   void changeUserKeepsTheNonceOfTheGreeting() throws Exception {
     try (ServerFixture server = ServerFixture.start(directory);
-        RawClient client = new RawClient(new Socket(InetAddress.getLoopbackAddress(), server.port))) {
+        RawClient client =
+            new RawClient(new Socket(InetAddress.getLoopbackAddress(), server.port))) {
       String greeting = client.read().toString(US_ASCII);
       client.send(1, RawClient.login(0));
       assertThat(client.reply().error()).isZero();
@@ -109,7 +113,8 @@ class LoginTest {
       root.run("SET GLOBAL require_secure_transport = ON");
 
       assertThatThrownBy(() -> connect(server, "sslMode=DISABLED", "root", ""))
-          .isInstanceOfSatisfying(SQLException.class, e -> assertThat(e.getErrorCode()).isEqualTo(3159));
+          .isInstanceOfSatisfying(
+              SQLException.class, e -> assertThat(e.getErrorCode()).isEqualTo(3159));
       assertThatThrownBy(() -> earlier.unwrap(JdbcConnection.class).changeUser("root", ""))
           .hasMessageContaining("insecure transport");
       try (Connection secure = connect(server, "sslMode=REQUIRED", "root", "")) {

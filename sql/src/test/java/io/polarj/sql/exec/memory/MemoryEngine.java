@@ -14,6 +14,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.platform.FormatLevel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,8 @@ public final class MemoryEngine implements Engine, Catalog {
   private long nextId = 1;
   private boolean readOnly;
   private boolean silent;
+  private boolean lagging;
+  private int strictReads;
 
   /** From now on it refuses writes, as a replica does. */
   public void becomeReadOnly() {
@@ -35,6 +38,26 @@ public final class MemoryEngine implements Engine, Catalog {
   /** From now on it gives out no definitions, as a replica without a lease does. */
   public void becomeSilent() {
     silent = true;
+  }
+
+  /** From now on it has redo to apply, as a slow replica does. */
+  public void becomeLagging() {
+    lagging = true;
+  }
+
+  @Override
+  public boolean lagging() {
+    return lagging;
+  }
+
+  @Override
+  public void awaitLatestCommit(Duration timeout, Runnable cancelCheck) {
+    strictReads++;
+    cancelCheck.run();
+  }
+
+  public int strictReads() {
+    return strictReads;
   }
 
   /** How many rows of the table were handed out so far. */

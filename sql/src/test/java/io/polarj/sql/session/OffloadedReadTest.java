@@ -1,0 +1,79 @@
+package io.polarj.sql.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.polarj.engine.error.EngineException;
+import io.polarj.platform.clock.Clock;
+import io.polarj.sql.error.EngineErrors;
+import io.polarj.sql.exec.memory.MemoryEngine;
+import io.polarj.sql.variable.GlobalVariables;
+import io.polarj.sql.variable.ReplicationVariables;
+import io.polarj.sql.variable.ReplicationVariables.Consistency;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A read that the proxy has sent to a replica, where the strict wait takes a second. */
+final class OffloadedReadTest {
+  private static final class HurriedClock implements Clock {
+    private long nanos;
+
+    @Override
+    public long nanoTime() {
+      nanos += 1_000_000_000L;
+      return nanos;
+    }
+
+    @Override
+    public long wallMillis() {
+      return 0;
+    }
+  }
+
+  private final MemoryEngine engine = new MemoryEngine();
+  private final Session session =
+      new Session(
+          1,
+          new SessionServices(
+              engine, new GlobalVariables(), new SessionRegistry(), new HurriedClock(), 0),
+          true);
+
+  @BeforeEach
+  void offload() {
+    session.placement().mode(SessionPlacement.Mode.OFFLOADED);
+    session.beginStatement("SELECT", false);
+  }
+
+  @Test
+  void readLeavesALaggingReplica() {
+    engine.becomeLagging();
+    assertThatThrownBy(session::awaitReadable)
+        .isInstanceOfSatisfying(
+            EngineException.ReplicaBehind.class,
+            behind ->
+                assertThatThrownBy(() ->
+                        session.placement().translate(EngineErrors.translated(behind, "", "")))
+                    .isInstanceOf(Redirect.class));
+  }
+
+  @Test
+  void transactionDoesNotBeginOnALaggingReplica() {
+    engine.becomeLagging();
+    assertThatThrownBy(() -> session.transactions().start(true, false))
+        .isInstanceOf(EngineException.ReplicaBehind.class);
+    assertThat(session.transactions().open()).isFalse();
+  }
+
+  @Test
+  void readStaysWhileOnlyThePrimaryIsSlow() {
+    session.awaitReadable();
+    assertThat(engine.strictReads()).isOne();
+  }
+
+  @Test
+  void weakerLevelAsksThePrimaryNothing() {
+    session.variables().set(ReplicationVariables.READ_CONSISTENCY, Consistency.EVENTUAL);
+    session.awaitReadable();
+    assertThat(engine.strictReads()).isZero();
+  }
+}
