@@ -95,7 +95,7 @@ final class DmlHistory {
       case 8, 9 -> insertSelect(table);
       case 10, 11, 12, 13 ->
           "UPDATE %s%s SET %s%s".formatted(ignore(), table, assignments(table), rows(table));
-      case 14, 15 -> "DELETE " + ignore() + "FROM " + table + rows(table);
+      case 14, 15 -> delete(table);
       case 16, 17 -> joinedChange(table);
       case 18 -> "SELECT LAST_INSERT_ID()";
       default -> "SELECT id, " + call("id") + " FROM " + table + order() + limit();
@@ -104,6 +104,15 @@ final class DmlHistory {
 
   private String ignore() {
     return dice.maybe(35, "IGNORE ");
+  }
+
+  /** MySQL ends a sorted DELETE at the first row that a cascade has already deleted. */
+  private String delete(String table) {
+    String rows =
+        schema.referencesItself(table)
+            ? " WHERE id " + dice.pick("= ", ">= ") + key()
+            : rows(table);
+    return "DELETE " + ignore() + "FROM " + table + rows;
   }
 
   private String into(String table) {
@@ -127,13 +136,14 @@ final class DmlHistory {
     String source = dice.percent(75) ? DmlSchema.other(table) : table;
     String verb = dice.pick("INSERT", "INSERT", "INSERT IGNORE", "REPLACE");
     String update = " ON DUPLICATE KEY UPDATE n = " + dice.pick("VALUES(n)", table + ".n + 1");
-    return "%s INTO %s (id, r, u, n, s) SELECT %s, %s, %s, x.n, x.s FROM %s x%s%s%s"
+    // The call comes first, because MySQL stops evaluating a row at its first invalid value.
+    return "%s INTO %s (u, id, r, n, s) SELECT %s, %s, %s, x.n, x.s FROM %s x%s%s%s"
         .formatted(
             verb,
             table,
-            dice.pick("x.id", "x.id + 5", "x.id + 10", "NULL"),
-            dice.pick("x.r", "NULL"),
             dice.percent(50) ? call("x.id") : dice.pick("x.u + 5", "NULL"),
+            dice.pick("x.id", "x.id + 5", "x.id + 1000", "NULL"),
+            dice.pick("x.r", "NULL"),
             source,
             dice.pick(" ORDER BY x.id", " ORDER BY x.id DESC", " ORDER BY x.n, x.id"),
             limit(),
@@ -145,7 +155,8 @@ final class DmlHistory {
     String join =
         "%s a %sJOIN %s b ON b.id = a.%s"
             .formatted(table, dice.maybe(30, "LEFT "), DmlSchema.other(table), dice.pick("r", "u"));
-    String target = dice.pick("a", "b");
+    // For a table other than the first, MySQL sets timestamps after the triggers.
+    String target = schema.hasTimestamp() && schema.hasBeforeTrigger() ? "a" : dice.pick("a", "b");
     String where = " WHERE a.id = " + key();
     if (dice.percent(35)) {
       return "DELETE " + ignore() + target + " FROM " + join + where;
@@ -187,7 +198,10 @@ final class DmlHistory {
       case "n" ->
           dice.percent(85) ? key() : dice.pick("-1", "300", "2.55", "'7x'", "'x'", "99", "1 / 0");
       case "r" -> String.valueOf(dice.between(1, 4));
-      default -> dice.percent(12) ? call(key()) : String.valueOf(dice.below(12));
+      default ->
+          dice.percent(12)
+              ? call(key())
+              : String.valueOf(dice.below(12) * (dice.percent(8) ? 1000 : 1));
     };
   }
 

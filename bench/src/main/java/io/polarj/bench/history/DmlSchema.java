@@ -16,6 +16,8 @@ final class DmlSchema {
   private final Recording history;
   private final List<String> functions = new ArrayList<>();
   private boolean hasLog;
+  private boolean hasTimestamp;
+  private boolean referencesItself;
   private boolean hasBeforeTrigger;
 
   DmlSchema(Dice dice, Recording history) {
@@ -24,7 +26,8 @@ final class DmlSchema {
   }
 
   void createTables() throws SQLException {
-    createTable("p", dice.percent(20) ? "p" : null);
+    referencesItself = dice.percent(20);
+    createTable("p", referencesItself ? "p" : null);
     createTable("c", dice.percent(80) ? "p" : null);
   }
 
@@ -60,31 +63,40 @@ final class DmlSchema {
     return hasBeforeTrigger;
   }
 
+  /** Whether a column has ON UPDATE CURRENT_TIMESTAMP. */
+  boolean hasTimestamp() {
+    return hasTimestamp;
+  }
+
+  boolean referencesItself(String table) {
+    return referencesItself && table.equals("p");
+  }
+
   static String other(String table) {
     return table.equals("p") ? "c" : "p";
   }
 
   private String table(String name, String parent) {
     List<String> parts = new ArrayList<>();
-    parts.add("id INT PRIMARY KEY" + dice.maybe(45, " AUTO_INCREMENT"));
+    boolean generatesIds = dice.percent(45);
+    parts.add("id INT PRIMARY KEY" + (generatesIds ? " AUTO_INCREMENT" : ""));
     parts.add("r INT");
     boolean referenced = name.equals("p");
     parts.add("u INT" + dice.maybe(referenced ? 90 : 50, " UNIQUE"));
     parts.add(
         "n "
             + dice.pick("INT", "TINYINT", "TINYINT UNSIGNED", "DECIMAL(3,1)")
-            + dice.maybe(50, " NOT NULL")
-            + dice.maybe(60, " DEFAULT 5"));
+            + nullabilityAndDefault("5", "0"));
     parts.add(
         "s "
             + dice.pick("VARCHAR(3)", "CHAR(3)", "VARCHAR(3) COLLATE utf8mb4_bin")
-            + dice.maybe(25, " NOT NULL")
-            + dice.maybe(50, " DEFAULT 'd'")
+            + nullabilityAndDefault("'d'", "''")
             + dice.maybe(15, " UNIQUE"));
     if (dice.percent(45)) {
       parts.add("g " + generatedColumn() + dice.maybe(25, " UNIQUE"));
     }
     if (dice.percent(20)) {
+      hasTimestamp = true;
       parts.add("changed TIMESTAMP NULL ON UPDATE CURRENT_TIMESTAMP");
     }
     if (dice.percent(25)) {
@@ -98,7 +110,16 @@ final class DmlSchema {
           "FOREIGN KEY (r) REFERENCES %s (%s)%s%s"
               .formatted(parent, dice.pick("id", "id", "u"), action("DELETE"), action("UPDATE")));
     }
-    return "CREATE TABLE " + name + " (" + String.join(", ", parts) + ")";
+    // If a failed row has the counter's next value, MySQL's counter depends on its table cache.
+    String counter = generatesIds ? " AUTO_INCREMENT = " + (referenced ? 100 : 500) : "";
+    return "CREATE TABLE " + name + " (" + String.join(", ", parts) + ")" + counter;
+  }
+
+  /** Unless the default is zero, MySQL can count NULL over NULL as a change. */
+  private String nullabilityAndDefault(String value, String zero) {
+    return dice.percent(40)
+        ? " NOT NULL" + dice.maybe(60, " DEFAULT " + value)
+        : dice.maybe(50, " DEFAULT " + zero);
   }
 
   /** A virtual column cannot get an invalid value: MySQL would report it again on every read. */

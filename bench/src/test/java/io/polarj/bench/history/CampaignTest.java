@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Tests the tester. PolarJ is its own reference, and a session variable makes the subject wrong. */
+/**
+ * Tests the tester. PolarJ is its own reference, and a session variable makes the subject wrong.
+ */
 class CampaignTest {
   private static final String ORPHAN =
       """
@@ -83,7 +85,8 @@ class CampaignTest {
     History orphan = new History("orphan", history -> history.runAll(steps(ORPHAN)));
     assertThat(run(withoutForeignKeys, List.of(orphan)).differences()).isEqualTo(1);
     List<String> lines = output.toString(UTF_8).strip().lines().toList();
-    assertThat(lines.getFirst()).startsWith("## orphan: INSERT gives success instead of error 1452");
+    assertThat(lines.getFirst())
+        .startsWith("## orphan: INSERT gives success instead of error 1452");
     assertThat(lines.subList(1, lines.size()))
         .containsExactly(
             "CREATE TABLE p (id INT PRIMARY KEY)",
@@ -95,16 +98,20 @@ class CampaignTest {
   void onlyTheHistoryThatLosesTheReferenceTwiceIsBlamed() throws Exception {
     AtomicInteger attempts = new AtomicInteger();
     History bystander =
-        new History("bystander", history -> {
-          if (attempts.incrementAndGet() == 1) {
-            throw new SQLException("connection reset");
-          }
-          history.run("SELECT 1");
-        });
+        new History(
+            "bystander",
+            history -> {
+              if (attempts.incrementAndGet() == 1) {
+                throw new SQLException("connection reset");
+              }
+              history.run("SELECT 1");
+            });
     History culprit =
-        new History("culprit", _ -> {
-          throw new SQLException("connection reset");
-        });
+        new History(
+            "culprit",
+            _ -> {
+              throw new SQLException("connection reset");
+            });
     assertThat(run(url, List.of(bystander, culprit))).isEqualTo(new Totals(2, 1, 0, 0, 1));
     assertThat(output.toString(UTF_8).strip()).isEqualTo("## culprit: crashes MySQL");
   }
@@ -136,13 +143,16 @@ class CampaignTest {
   }
 
   @Test
-  void exitCodeDistinguishesAgreementDifferencesAndBadOptions(@TempDir Path cases) throws IOException {
-    String file = Files.writeString(cases.resolve("cases.txt"), "## orphan: x\n" + ORPHAN).toString();
+  void exitCodeDistinguishesAgreementDifferencesAndBadOptions(@TempDir Path cases)
+      throws IOException {
+    String file =
+        Files.writeString(cases.resolve("cases.txt"), "## orphan: x\n" + ORPHAN).toString();
     String empty = Files.writeString(cases.resolve("empty.txt"), "SELECT 1\n").toString();
     String reference = "--reference=" + url;
     assertThat(exitCode(url, reference, "--replay", file)).isZero();
     assertThat(exitCode(url, reference, "--histories=1", "--kind=alter")).isZero();
-    assertThat(exitCode(withoutForeignKeys, reference, "--replay", file, "--shrink=0")).isEqualTo(1);
+    assertThat(exitCode(withoutForeignKeys, reference, "--replay", file, "--shrink=0"))
+        .isEqualTo(1);
     assertThat(exitCode(url, "--histories=1")).isEqualTo(2);
     assertThat(exitCode(url, reference, "--histories=0")).isEqualTo(2);
     assertThat(exitCode(url, reference, "--histories=1", "--kind=queries")).isEqualTo(2);
@@ -153,6 +163,8 @@ class CampaignTest {
 
   private static int exitCode(String subject, String... options) {
     return new CommandLine(new DifferentialCommand())
-        .execute(Stream.concat(Stream.of("--url=" + subject), Stream.of(options)).toArray(String[]::new));
+        .execute(
+            Stream.concat(Stream.of("--url=" + subject), Stream.of(options))
+                .toArray(String[]::new));
   }
 }

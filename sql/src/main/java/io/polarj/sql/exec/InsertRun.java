@@ -152,7 +152,14 @@ final class InsertRun implements AutoCloseable {
         && target.rows().engine().catalog().referencesTo(ObjectName.of(def)).isEmpty();
   }
 
+  private boolean adjustsOnConflict() {
+    return target.ignore() || (severalValueRows && !session.strictMode());
+  }
+
   private boolean replace(Row existing, Object[] row) {
+    writer.reserveId(row);
+    // As in MySQL, a generated NULL that an insert would have adjusted can fail a replacement.
+    target.rows().generated().compute(row, execution, records, adjustsOnConflict());
     if (writer.delete(existing) && !replacesItself(existing, row)) {
       duplicates++;
       affected++;
@@ -166,7 +173,7 @@ final class InsertRun implements AutoCloseable {
     Object[] both = Arrays.copyOf(changed, row.length * 2 + extraFields.size());
     System.arraycopy(extraFields.toArray(), 0, both, row.length * 2, extraFields.size());
     System.arraycopy(row, 0, both, row.length, row.length);
-    boolean adjusts = target.ignore() || (severalValueRows && !session.strictMode());
+    boolean adjusts = adjustsOnConflict();
     Object[] assigned = target.onDuplicate().convertedValues(both, execution, records, adjusts);
     if (target.onDuplicate().set(assigned, changed)
         && target.onDuplicate().writeAdjusting(writer, existing, changed, session, adjusts)) {

@@ -25,11 +25,26 @@ import java.util.Objects;
  */
 record RowChange(TableDef table, int offset, List<Assignment> assignments) {
   /** {@code column = value}. */
-  record Assignment(int column, Expr value) {}
+  record Assignment(int column, Expr value) {
+    private Assignment zeroIfNull() {
+      return new Assignment(
+          column, (row, context) -> Objects.requireNonNullElse(value.eval(row, context), 0L));
+    }
+  }
 
   /** Whether a column of that index, or of the primary key, is assigned. */
   boolean touches(List<Integer> columns) {
     return assignments.stream().anyMatch(a -> columns.contains(a.column()));
+  }
+
+  /** In ON DUPLICATE KEY UPDATE, MySQL stores 0 for a NULL in the AUTO_INCREMENT column. */
+  RowChange onDuplicateKey() {
+    return new RowChange(
+        table,
+        offset,
+        assignments.stream()
+            .map(a -> a.column() == table.autoIncrementColumn() ? a.zeroIfNull() : a)
+            .toList());
   }
 
   /** Whether one of the columns can change without being assigned. */
@@ -111,8 +126,8 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
   boolean writeAdjusting(
       TableWriter writer, Row current, Object[] row, SessionContext session, boolean adjusts) {
     boolean mayBeUnchanged = writer.triggers().any() || writer.hasGeneratedColumns();
-    boolean changedBySet = !mayBeUnchanged || differs(current, row);
-    if (changedBySet) {
+    // A change that only a trigger makes does not set ON UPDATE CURRENT_TIMESTAMP.
+    if (!mayBeUnchanged || differs(current, row)) {
       stamp(current, row, session);
     }
     if (writer.triggers().any(Trigger.Point.BEFORE_UPDATE)) {
@@ -121,9 +136,6 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
         if (row[i] == null && !table.columns().get(i).generated()) {
           row[i] = StoreConversion.toColumn(null, table.columns().get(i), session, 1, adjusts);
         }
-      }
-      if (!changedBySet && differs(current, row)) {
-        stamp(current, row, session);
       }
     }
     writer.updateGeneratedColumns(current, row, this::assigned, adjusts);

@@ -210,7 +210,7 @@ final class StatementPlanner {
             defaults,
             insert.onDuplicate().isEmpty()
                 ? null
-                : change(def, 0, insert.onDuplicate(), defaults, context));
+                : change(def, 0, insert.onDuplicate(), defaults, context).onDuplicateKey());
     List<Expr[]> rows = null;
     PlanNode source = null;
     List<ColumnType> types = null;

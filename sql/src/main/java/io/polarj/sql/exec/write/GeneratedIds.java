@@ -79,7 +79,13 @@ public final class GeneratedIds {
 
   /** InnoDB moves the counter past a duplicate row's id, unless the row is one of VALUES. */
   void rejectedAsDuplicate(Object[] row) {
-    if (column >= 0 && !rowIsGenerated && !knowsRowCount) {
+    if (!knowsRowCount) {
+      reserveGiven(row);
+    }
+  }
+
+  void reserveGiven(Object[] row) {
+    if (column >= 0 && !rowIsGenerated) {
       long following = sequence.after(row[column]);
       counter.advance(_ -> following);
     }

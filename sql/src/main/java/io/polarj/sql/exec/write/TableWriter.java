@@ -125,13 +125,21 @@ public final class TableWriter {
   public boolean delete(Row row) {
     // An earlier row's cascade may have changed or deleted this row since the statement read it.
     Row current = store.changedByCascade() || triggers.any() ? find(keyOf(row)) : row;
-    return current != null
-        && write(() -> {
-          fireBefore(Trigger.Point.BEFORE_DELETE, current, null);
-          store.delete(current);
-          triggers.fire(Trigger.Point.AFTER_DELETE, current, null);
-          return true;
-        });
+    if (current == null) {
+      return false;
+    }
+    // If IGNORE skips the row, the trigger's changes remain.
+    fireBefore(Trigger.Point.BEFORE_DELETE, current, null);
+    return write(() -> {
+      store.delete(current);
+      triggers.fire(Trigger.Point.AFTER_DELETE, current, null);
+      return true;
+    });
+  }
+
+  /** Moves the AUTO_INCREMENT counter past the id of a row that is about to replace another. */
+  public void reserveId(Object[] row) {
+    ids.reserveGiven(row);
   }
 
   /**
