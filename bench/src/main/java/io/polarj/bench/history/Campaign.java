@@ -66,7 +66,6 @@ final class Campaign {
       servers.compare(servers.record(List.of()));
       runConcurrently(new ConcurrentLinkedQueue<>(histories), Math.min(threads, histories.size()));
       long crashes = 0;
-      awaitReference(servers);
       for (History history : interrupted) {
         if (!check(history, servers)) {
           out.printf("## %s: crashes MySQL%n%n", history.name());
@@ -106,6 +105,8 @@ final class Campaign {
           interrupted.add(history);
         }
       }
+      // Another thread's history may just have crashed the server on which this one cleans up.
+      awaitReference(servers);
     } finally {
       // If this thread failed, the others stop too.
       pending.clear();

@@ -124,18 +124,14 @@ final class DmlSchema {
 
   /** A virtual column cannot get an invalid value: MySQL would report it again on every read. */
   private String generatedColumn() {
-    String valid =
-        dice.pick(
-            "INT AS (n + u)",
-            "CHAR(20) AS (CONCAT(s, u))",
-            "INT AS (NULLIF(u, 2))",
-            "INT AS (r + 1)");
-    if (dice.percent(45)) {
-      return valid + " VIRTUAL";
-    }
-    return (dice.percent(70) ? valid : dice.pick("TINYINT AS (n * 2)", "CHAR(3) AS (CONCAT(s, u))"))
-        + " STORED"
-        + dice.maybe(15, " NOT NULL");
+    String expression =
+        dice.pick("INT AS (n + u)", "CHAR(20) AS (CONCAT(s, u))", "INT AS (NULLIF(u, 6))");
+    return switch (dice.below(10)) {
+      case 0 -> expression + " STORED NOT NULL";
+      case 1 -> dice.pick("TINYINT AS (n * 2)", "CHAR(3) AS (CONCAT(s, u))") + " STORED";
+      case 2, 3 -> "INT AS (r + 1)" + dice.pick(" VIRTUAL", " STORED");
+      default -> expression + dice.pick(" VIRTUAL", " STORED");
+    };
   }
 
   private String action(String event) {

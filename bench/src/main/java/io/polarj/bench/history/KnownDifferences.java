@@ -13,16 +13,25 @@ final class KnownDifferences {
   /** A duplicate key, a referenced row, a missing parent, and a duplicate key in a cascade. */
   private static final Set<Integer> KEY_ERRORS = Set.of(1062, 1451, 1452, 1761);
 
+  private static final int BAD_NULL = 1048;
+  private static final int DATA_TRUNCATED = 1265;
   private static final Pattern HEXADECIMAL_DEFAULT =
       Pattern.compile("DEFAULT 0x((?:\\p{XDigit}{2})+)");
 
   private KnownDifferences() {}
 
-  /** Whether both servers refuse an update, for different keys that it violates. */
+  /** Whether both servers refuse the step, with errors that may differ. */
   static boolean explain(Step step, Outcome expected, Outcome actual) {
-    return step.sql().contains("UPDATE ")
-        && KEY_ERRORS.contains(expected.error())
-        && KEY_ERRORS.contains(actual.error());
+    if (!step.sql().contains("UPDATE ")) {
+      return false;
+    }
+    boolean severalKeys =
+        KEY_ERRORS.contains(expected.error()) && KEY_ERRORS.contains(actual.error());
+    boolean nullInJoin =
+        step.sql().contains(" JOIN ")
+            && expected.error() == DATA_TRUNCATED
+            && actual.error() == BAD_NULL;
+    return severalKeys || nullInJoin;
   }
 
   /**

@@ -161,7 +161,7 @@ final class Sandbox implements AutoCloseable {
 
   private void clear() throws SQLException {
     disconnectClients();
-    if (owner == null || owner.isClosed()) {
+    if (owner == null || !owner.isValid(0)) {
       owner = connect(url);
     }
     execute(owner, "DROP DATABASE IF EXISTS case_db");

@@ -77,6 +77,13 @@ public final class GeneratedIds {
     }
   }
 
+  /** Keeps the value of the last {@link #assign} call from passing to the next row. */
+  void discard() {
+    if (rowIsGenerated) {
+      next = sequence.skip(next, 1);
+    }
+  }
+
   /** InnoDB moves the counter past a duplicate row's id, unless the row is one of VALUES. */
   void rejectedAsDuplicate(Object[] row) {
     if (!knowsRowCount) {

@@ -200,6 +200,9 @@ public final class TableWriter {
           return false;
         }
         execution.session().checkInterrupted();
+      } catch (ConstraintViolation e) {
+        ids.discard();
+        throw e;
       }
     }
   }

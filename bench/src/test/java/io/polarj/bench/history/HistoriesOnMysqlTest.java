@@ -1,0 +1,43 @@
+package io.polarj.bench.history;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.bench.TestServer;
+import io.polarj.bench.history.Campaign.History;
+import io.polarj.bench.history.Campaign.Totals;
+import io.polarj.sql.reference.PrivateMysql;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares histories of every kind with MySQL. {@code -Dpolarj.seed=N} selects other ones. */
+@Tag("system")
+class HistoriesOnMysqlTest {
+  private static final long FIRST_SEED = Long.getLong("polarj.seed", 1);
+  private static final int HISTORIES = 200;
+  private static final int THREADS = 16;
+
+  @Test
+  void historiesGetMysqlsAnswers(@TempDir Path directory) throws Exception {
+    List<History> histories =
+        LongStream.range(FIRST_SEED, FIRST_SEED + HISTORIES)
+            .mapToObj(seed -> History.generated(HistoryKind.of(seed), seed))
+            .toList();
+    try (PrivateMysql mysql = PrivateMysql.start();
+        TestServer server = new TestServer(directory)) {
+      ByteArrayOutputStream cases = new ByteArrayOutputStream();
+      String subject = server.endpoint("").url() + "?user=root";
+      Totals totals =
+          new Campaign(subject, mysql.url("mariadb"), 1, new PrintStream(cases, true, UTF_8))
+              .run(histories, THREADS);
+      assertThat(cases.toString(UTF_8)).isEmpty();
+      assertThat(totals.statements()).isGreaterThan(15L * HISTORIES);
+    }
+  }
+}
