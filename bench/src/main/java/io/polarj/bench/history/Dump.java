@@ -31,13 +31,15 @@ final class Dump {
     try (Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
       statement.execute("SET foreign_key_checks = 0, sql_mode = 'NO_AUTO_VALUE_ON_ZERO'");
-      Contents before = read();
+      List<String> tables = column("SHOW FULL TABLES WHERE Table_type = 'BASE TABLE'", 1);
+      List<String> triggers = column("SHOW TRIGGERS", 1);
+      Contents before = read(tables, triggers);
       for (String sql : before.statements()) {
         running = sql;
         statement.execute(sql);
       }
       running = "the second dump";
-      Contents after = read();
+      Contents after = read(tables, triggers);
       return firstChange(before.rows(), after.rows())
           .or(() -> firstChange(before.statements(), after.statements()));
     } catch (SQLException e) {
@@ -59,12 +61,12 @@ final class Dump {
     return Optional.empty();
   }
 
-  private Contents read() throws SQLException {
+  private Contents read(List<String> tables, List<String> triggers) throws SQLException {
     Contents contents = new Contents(new ArrayList<>(), new ArrayList<>());
-    for (String table : column("SHOW FULL TABLES WHERE Table_type = 'BASE TABLE'", 1)) {
+    for (String table : tables) {
       readTable(table, contents);
     }
-    for (String trigger : column("SHOW TRIGGERS", 1)) {
+    for (String trigger : triggers) {
       contents.statements().addAll(column("SHOW CREATE TRIGGER " + trigger, 3));
     }
     return contents;

@@ -59,7 +59,9 @@ final class ServerPair implements AutoCloseable {
   /** Runs the latest recording on the subject, and reloads its dump if all answers match. */
   Optional<Difference> compare(Recording history) throws SQLException {
     Optional<Difference> difference = compareAnswers(history);
-    if (difference.isPresent()) {
+    // Histories with several sessions use only plain tables, whose rows they have compared.
+    if (difference.isPresent()
+        || history.steps().stream().anyMatch(step -> step.client() != Step.Client.A)) {
       return difference;
     }
     Optional<String> change = subject.reloadDump();
