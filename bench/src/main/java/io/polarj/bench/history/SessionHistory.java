@@ -3,7 +3,9 @@ package io.polarj.bench.history;
 import io.polarj.bench.history.Outcome.Failure;
 import io.polarj.bench.history.Step.Client;
 import java.sql.SQLException;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Interleaves the transactions of two sessions, which read and write directly and through stored
@@ -15,6 +17,7 @@ final class SessionHistory {
   private static final int STATEMENTS = 14;
   private static final int MAX_LOCK_WAITS = 2;
   private static final int SUBQUERY_READS_TARGET = 1093;
+  private static final int MISSING_PARENT = 1452;
   private static final List<Client> CLIENTS = List.of(Client.A, Client.B);
 
   private final Dice dice;
@@ -42,29 +45,34 @@ final class SessionHistory {
     }
     interleave();
     for (Client client : CLIENTS) {
-      history.run(client, "COMMIT");
+      history.run(client, dice.pick("COMMIT", "COMMIT", "ROLLBACK"));
     }
     history.run("SELECT * FROM stock");
     history.run("SELECT * FROM sale");
   }
 
+  /**
+   * PolarJ keeps the key of an undone insert until purge, and InnoDB does not, so their locks
+   * differ afterwards. Inserts are therefore undone only at the end of the history.
+   */
   private void interleave() throws SQLException {
+    Set<Client> inserting = EnumSet.noneOf(Client.class);
     int lockWaits = 0;
     for (int i = 0; i < STATEMENTS && lockWaits < MAX_LOCK_WAITS; i++) {
       Client client = dice.pick(CLIENTS);
-      String sql = statement();
-      Outcome outcome = history.run(client, sql);
-      if (outcome.error() == SUBQUERY_READS_TARGET) {
+      String sql = statement(inserting.contains(client));
+      int error = history.run(client, sql).error();
+      if (error == SUBQUERY_READS_TARGET) {
         // PolarJ accepts these statements.
         history.retract();
-        continue;
-      }
-      if (outcome.error() == Failure.LOCK_WAIT_TIMEOUT) {
+      } else if (error == MISSING_PARENT || (error != 0 && sql.contains(") SELECT "))) {
+        return;
+      } else if (error == Failure.LOCK_WAIT_TIMEOUT) {
         lockWaits++;
-      }
-      if (outcome.failed() && !sql.startsWith("SELECT")) {
-        // The keys of undone inserts stay locked in PolarJ, and their gaps in InnoDB.
-        history.run(client, dice.pick("COMMIT", "ROLLBACK") + dice.maybe(50, " AND CHAIN"));
+      } else if (sql.startsWith("INSERT") || sql.startsWith("REPLACE")) {
+        inserting.add(client);
+      } else if (sql.equals("COMMIT") || sql.equals("BEGIN")) {
+        inserting.remove(client);
       } else if (sql.startsWith("CALL") || sql.startsWith("SET")) {
         history.run(client, "SELECT @x + 0");
       }
@@ -127,10 +135,10 @@ final class SessionHistory {
     };
   }
 
-  private String statement() {
+  private String statement(boolean hasInserted) {
     String table = table();
     return switch (dice.below(20)) {
-      case 0, 1 -> dice.pick("BEGIN", "COMMIT", "COMMIT", "ROLLBACK");
+      case 0, 1 -> dice.pick("BEGIN", "COMMIT", hasInserted ? "COMMIT" : "ROLLBACK");
       case 2, 3, 4 -> "SELECT id, n FROM " + table + where();
       case 5 ->
           "SELECT id, n FROM %s%s FOR %s%s"

@@ -7,6 +7,7 @@ import io.polarj.sql.ast.Statement.InsertMode;
 import io.polarj.sql.exec.write.TableWriter;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.program.Trigger;
 import io.polarj.sql.session.SessionContext;
 import java.util.Arrays;
 import java.util.List;
@@ -146,7 +147,8 @@ final class InsertRun implements AutoCloseable {
 
   /** Whether MySQL would turn the replacement into an update that changes nothing. */
   private boolean replacesItself(Row existing, Object[] row) {
-    return !writer.triggers().any()
+    return !writer.triggers().any(Trigger.Point.BEFORE_DELETE)
+        && !writer.triggers().any(Trigger.Point.AFTER_DELETE)
         && Arrays.deepEquals(existing.toArray(), row)
         && def.indexes().stream().filter(i -> i.unique() && !i.columns().isEmpty()).count() == 1
         && target.rows().engine().catalog().referencesTo(ObjectName.of(def)).isEmpty();
