@@ -1,5 +1,8 @@
 package io.polarj.pfs.device;
 
+import io.polarj.pfs.file.PfsException;
+import io.polarj.pfs.file.Errno;
+import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.platform.disk.IoCallback;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -78,10 +81,29 @@ public final class DeviceIo {
     }
   }
 
+  /**
+   * Writes metadata, which need not be atomic. If the disks are full, it is written in pieces small
+   * enough for their reserve, because deleting a file must not need free space.
+   */
+  public void writeMetadata(long offset, MemorySegment source) throws IOException {
+    int piece = StorageLimits.MAX_EMERGENCY_WRITE_BYTES;
+    try {
+      write(offset, source);
+    } catch (PfsException e) {
+      if (e.errno() != Errno.ENOSPC || source.byteSize() <= piece) {
+        throw e;
+      }
+      for (long at = 0; at < source.byteSize(); at += piece) {
+        write(offset + at, source.asSlice(at, Math.min(piece, source.byteSize() - at)));
+      }
+    }
+  }
+
+  /** Writes metadata; see {@link #writeMetadata}. */
   public void writeBytes(long offset, byte[] bytes) throws IOException {
     MemorySegment memory = borrow(bytes.length);
     try {
-      write(offset, filled(memory, bytes));
+      writeMetadata(offset, filled(memory, bytes));
     } finally {
       giveBack(memory);
     }

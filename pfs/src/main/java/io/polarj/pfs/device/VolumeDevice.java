@@ -52,6 +52,11 @@ public interface VolumeDevice extends AutoCloseable {
     done.completed(null);
   }
 
+  /** A discard that is aligned to this many bytes reads as zeros entirely; 0 if none need. */
+  default int discardUnit() {
+    return 0;
+  }
+
   @Override
   void close();
 }

@@ -90,7 +90,7 @@ public final class FuseMount implements AutoCloseable {
         }
         serve(new Request(memory.asSlice(0, bytes)), answer);
       }
-    } catch (IOException e) {
+    } catch (IOException | RuntimeException e) {
       LOG.error("a thread of the FUSE mount ends", e);
     }
   }

@@ -1,5 +1,6 @@
 package io.polarj.pfs.polarswitch;
 
+import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.pfs.device.VolumeDevice;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +12,11 @@ import java.util.concurrent.TimeUnit;
 public interface FencedDevice extends VolumeDevice {
   /** Longer than anybody waits. */
   long PATIENCE_NANOS = TimeUnit.DAYS.toNanos(20);
+
+  @Override
+  default int discardUnit() {
+    return StorageLimits.BLOCK_BYTES;
+  }
 
   /**
    * From now on requests wait for storage, however long it is away, as for a disk that is slow: for

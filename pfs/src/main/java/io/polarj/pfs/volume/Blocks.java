@@ -1,5 +1,6 @@
 package io.polarj.pfs.volume;
 
+import io.polarj.pfs.device.IoWait;
 import io.polarj.pfs.device.DeviceIo;
 import io.polarj.pfs.device.VolumeDevice;
 import io.polarj.pfs.file.Errno;
@@ -94,6 +95,12 @@ final class Blocks {
   boolean rested() {
     synchronized (map) {
       return coming == 0 && !keepRoom;
+    }
+  }
+
+  long restingBytes() {
+    synchronized (map) {
+      return (long) coming * layout.blockBytes();
     }
   }
 
@@ -285,8 +292,38 @@ final class Blocks {
     }
   }
 
-  /** Zeros on part of the volume; the bounds are multiples of the sector. */
+  /**
+   * Zeros on part of the volume; the bounds are multiples of the sector. Where the device can, they
+   * are discarded instead of written, so that the unused part of a block takes no space.
+   */
   void zero(long offset, long bytes) throws IOException {
+    long unit = io.device().discardUnit();
+    long from = unit == 0 ? offset : Math.ceilDiv(offset, unit) * unit;
+    long to = unit == 0 ? offset : (offset + bytes) / unit * unit;
+    if (from < to && discardNow(from, to - from)) {
+      writeZeros(offset, from - offset);
+      writeZeros(to, offset + bytes - to);
+    } else {
+      writeZeros(offset, bytes);
+    }
+  }
+
+  /** False if the device refuses, as a clone does that is short of space. */
+  private boolean discardNow(long offset, long bytes) throws IOException {
+    IoWait wait = new IoWait();
+    io.device().discard(offset, bytes, wait);
+    try {
+      wait.await("discard", offset);
+      return true;
+    } catch (PfsException e) {
+      if (e.errno() != Errno.ENOSPC) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  private void writeZeros(long offset, long bytes) throws IOException {
     for (long at = 0; at < bytes; at += ZERO_BYTES) {
       io.write(offset + at, ZEROS.asSlice(0, Math.min(ZERO_BYTES, bytes - at)));
     }

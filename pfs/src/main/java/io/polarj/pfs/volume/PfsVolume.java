@@ -295,8 +295,13 @@ public final class PfsVolume implements FileSystem {
    * something. Where the device is slow that is left to the next mount after all.
    */
   public void awaitRest() {
+    awaitRest(0);
+  }
+
+  /** As {@link #awaitRest()}, but returns at once if fewer bytes are waiting. */
+  public void awaitRest(long minBytes) {
     VolumeMetadata.Writer writer = metadata.writer();
-    if (writer != null) {
+    if (writer != null && writer.blocks().restingBytes() >= minBytes) {
       writer.blocks().awaitRest(AWAIT_REST_MILLIS);
     }
   }

@@ -1,5 +1,6 @@
 package io.polarj.pfs.device;
 
+import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.volume.lock.EpochFence;
@@ -30,6 +31,8 @@ public final class MemoryVolumeDevice implements VolumeDevice, EpochFence {
   private long dieAtWrite = Long.MAX_VALUE;
   private int sectorsOfLastWrite;
   private boolean dead;
+  private boolean full;
+  private volatile int discardUnit;
   private IOException failure;
   private long goodWrites = Long.MAX_VALUE;
   private boolean doneAllTheSame;
@@ -246,6 +249,10 @@ public final class MemoryVolumeDevice implements VolumeDevice, EpochFence {
         done.completed(new PfsException(Errno.ESTALE, "epoch " + epoch + " is fenced"));
         return;
       }
+      if (full && source.byteSize() > StorageLimits.MAX_EMERGENCY_WRITE_BYTES) {
+        done.completed(new PfsException(Errno.ENOSPC, "the disks are full"));
+        return;
+      }
       boolean renewal = offset >= LockArea.OFFSET && offset < LockArea.OFFSET + LockArea.BYTES;
       if (!dead && !renewal && goodWrites-- == 0) {
         if (doneAllTheSame) {
@@ -268,6 +275,21 @@ public final class MemoryVolumeDevice implements VolumeDevice, EpochFence {
       }
     }
     done.completed(new IOException("the device is dead"));
+  }
+
+  @Override
+  public int discardUnit() {
+    return discardUnit;
+  }
+
+  /** Promises from now on that discards of such units read as zeros. */
+  public void discardUnit(int unit) {
+    discardUnit = unit;
+  }
+
+  /** Like full ChunkServers, accepts only writes that may use their reserve. */
+  public synchronized void fillDisks() {
+    full = true;
   }
 
   /** Zeros at once, the whole range. */

@@ -108,6 +108,42 @@ final class PfsVolumeTest implements FileSystemContract {
   }
 
   @Test
+  void fullDisksAllowRemovalTruncationAndACheckpoint() throws IOException {
+    write(volume, "/cut", 0, 6, 300_000);
+    for (int i = 0; i < 100; i++) {
+      volume.mkdir("/" + i); // More changed slots than one small write holds.
+    }
+    write(volume, "/gone", 0, 5, 300_000);
+    device.fillDisks();
+
+    volume.unlink("/gone");
+    try (PolarFile file = volume.open("/cut", Set.of(READ, WRITE))) {
+      file.truncate(100_000);
+    }
+    volume.close();
+
+    assertThat(device.discardedBytes()).isGreaterThan(400_000);
+    device = device.reopen(false);
+    volume = mountWriter(device);
+    assertThat(read(volume, "/cut")).hasSize(100_000).containsOnly(6);
+  }
+
+  @Test
+  void reusedBlocksAreZeroedByADiscardWhereTheDeviceCan() throws IOException {
+    device.discardUnit(64 << 10);
+    write(volume, "/old", 0, 5, 1 << 20);
+    volume.unlink("/old");
+    long before = device.discardedBytes();
+
+    try (PolarFile file = volume.open("/new", NEW)) {
+      file.allocate(0, 1 << 20);
+    }
+
+    assertThat(device.discardedBytes() - before).isGreaterThan(800_000);
+    assertThat(read(volume, "/new")).hasSize(1 << 20).containsOnly(0);
+  }
+
+  @Test
   void emptyingAndSettingTheSameSizeAreChangesToo() throws IOException {
     long free = volume.space().freeBytes();
     try (PolarFile file = volume.open("/f", NEW)) {

@@ -31,6 +31,9 @@ final class HostFile {
 
   private volatile boolean unlimited;
 
+  /** A sparse file that has filled up still releases its free blocks. */
+  private volatile boolean sparse;
+
   private HostFile(Path path, long size, FileStore store) {
     this.path = path;
     this.size = size;
@@ -53,14 +56,15 @@ final class HostFile {
     return size;
   }
 
-  /** Two calls of the system, none once the whole file has its space. */
+  /** Two calls of the system, none if the whole file had its space from the start. */
   HostSpace space() {
     if (unlimited) {
       return HostSpace.UNLIMITED;
     }
     try {
       long allocated = DeviceCalls.allocatedBytes(path.toString());
-      if (allocated < size) {
+      sparse = sparse || allocated < size;
+      if (sparse) {
         return new HostSpace(store.toString(), allocated, store.getUsableSpace());
       }
     } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.polarj.platform.loop;
 
+import java.util.concurrent.locks.LockSupport;
 import io.polarj.platform.clock.Clock;
 import io.polarj.platform.clock.SystemClock;
 import java.util.concurrent.atomic.LongAdder;
@@ -30,6 +31,7 @@ public final class ThreadLoop implements EventLoop, AutoCloseable {
 
   private static final long LONG_YIELD_NANOS = 50_000;
   private static final long CONTENTION_NANOS = 100_000_000;
+  private static final long FAILURE_PAUSE_NANOS = 10_000_000;
   private static final long LONGEST_SLEEP_NANOS = 1_000_000_000L;
 
   private final ManyToOneConcurrentLinkedQueue<Runnable> inbox =
@@ -336,6 +338,9 @@ public final class ThreadLoop implements EventLoop, AutoCloseable {
           poller.await(sleepNanos);
         }
       }
+    } catch (Throwable e) {
+      failed("wait for " + poller, e);
+      LockSupport.parkNanos(FAILURE_PAUSE_NANOS);
     } finally {
       asleep = false;
     }

@@ -396,7 +396,7 @@ public final class Keys {
       declare(
           "disk.idle",
           duration(SECONDS, "0", "1d"),
-          "60",
+          "15",
           "Delay before free blocks of a sparse disk are released to the host. 0 disables"
               + " the release.");
   public static final Setting<Duration> SCRUB_PERIOD =

@@ -31,6 +31,10 @@ final class WriterTerm {
   /** The target of lease probes. Its content has no meaning. */
   private static final String PROBE_FILE = "/primary.lease";
 
+  /** Less freed space is not worth delaying a stop; the next start discards it. */
+  private static final long MIN_BYTES_TO_DISCARD_AT_STOP = 8 << 20;
+
+
   /** The time that proxied sessions get to reclaim their user locks on a new primary. */
   private static final Duration USER_LOCK_GRACE = Duration.ofSeconds(3);
 
@@ -142,7 +146,10 @@ final class WriterTerm {
   }
 
   void close() {
-    end(() -> reporting(service::stopProgress, service::close));
+    end(() -> {
+      reporting(service::stopProgress, service::close);
+      context.access().fileSystem().awaitRest(MIN_BYTES_TO_DISCARD_AT_STOP);
+    });
   }
 
   private void reporting(Supplier<String> state, Runnable work) {

@@ -34,6 +34,9 @@ public final class BlockTable {
   /** The block's version has no end: it is what is written now. */
   static final int OPEN = 0;
 
+  private static final int MAX_EMERGENCY_BLOCKS = 256;
+  private static final int MIN_BLOCKS_FOR_EMERGENCY = 1024;
+
   private static final short HOLLOW = 1;
 
   private final DiskGeometry geometry;
@@ -61,6 +64,14 @@ public final class BlockTable {
     return geometry.blockCount();
   }
 
+  /**
+   * How many blocks at the end of the disk ordinary writes leave free: 1/64, at most 16 MiB, and
+   * none on a disk below 64 MiB. They are allocated last.
+   */
+  public int emergencyBlocks() {
+    return blocks < MIN_BLOCKS_FOR_EMERGENCY ? 0 : Math.min(MAX_EMERGENCY_BLOCKS, blocks / 64);
+  }
+
   public long free() {
     return free;
   }
@@ -73,7 +84,7 @@ public final class BlockTable {
       return -1;
     }
     int block = used.nextClearBit(searchFrom);
-    if (block >= blocks) {
+    if (block >= blocks - emergencyBlocks()) {
       block = used.nextClearBit(0);
     }
     searchFrom = block + 1;
@@ -105,8 +116,18 @@ public final class BlockTable {
    * Free blocks that were free at the last two looks, and whose space the file system that holds
    * the disk was not given back yet. They are not free until {@link #giveIdle}. Null for none.
    */
-  public BlockRun takeIdle(int most) {
-    BlockRun run = idle.next(most);
+  public BlockRun takeIdle(int most, boolean withEmergencyBlocks) {
+    return take(idle.next(most, withEmergencyBlocks ? blocks : blocks - emergencyBlocks()));
+  }
+
+  /** Takes the emergency blocks until {@link #giveIdle}. Null if one is used, or there are none. */
+  public BlockRun takeEmergencyBlocks() {
+    int first = blocks - emergencyBlocks();
+    boolean available = first < blocks && used.nextSetBit(first) < 0;
+    return available ? take(new BlockRun(first, blocks - first)) : null;
+  }
+
+  private BlockRun take(BlockRun run) {
     if (run != null) {
       used.set(run.first(), run.end());
       idle.taken(run);

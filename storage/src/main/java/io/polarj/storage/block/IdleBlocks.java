@@ -36,12 +36,12 @@ final class IdleBlocks {
     young.andNot(old);
   }
 
-  /** The first of those that were free for long, and some that follow it; or null. */
-  BlockRun next(int most) {
+  /** The first of those that were free for long, and some that follow it, below the end; or null. */
+  BlockRun next(int most, int end) {
     int first = old.nextSetBit(0);
-    return first < 0 || most <= 0
+    return first < 0 || first >= end || most <= 0
         ? null
-        : new BlockRun(first, Math.min(most, old.nextClearBit(first) - first));
+        : new BlockRun(first, Math.min(most, Math.min(end, old.nextClearBit(first)) - first));
   }
 
   void gaveBack(BlockRun run) {

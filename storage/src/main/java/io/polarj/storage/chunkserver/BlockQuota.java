@@ -1,5 +1,6 @@
 package io.polarj.storage.chunkserver;
 
+import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.raft.Membership;
 import io.polarj.storage.raft.RaftReplica;
@@ -34,11 +35,29 @@ final class BlockQuota {
   private final Disk disk;
   private final Peers peers;
   private final Map<Integer, Integer> underWay = new HashMap<>();
+  private int emergencyBlocksUsed;
 
   BlockQuota(ChunkServerConfig config, Disk disk, Peers peers) {
     this.config = config;
     this.disk = disk;
     this.peers = peers;
+  }
+
+  /**
+   * As {@link #ask}, for a write of that length. When the disks are full, small writes get a share
+   * of the emergency blocks, so that a file system can still journal a deletion.
+   */
+  Answer askToWrite(RaftReplica replica, int blocks, int length) {
+    Answer answer = ask(replica, blocks);
+    if (answer == Answer.FREE) {
+      emergencyBlocksUsed = 0;
+    } else if (answer == Answer.FULL
+        && length <= StorageLimits.MAX_EMERGENCY_WRITE_BYTES
+        && emergencyBlocksUsed + blocks <= disk.emergencyBlocks() / SHARES) {
+      emergencyBlocksUsed += blocks;
+      return Answer.FREE;
+    }
+    return answer;
   }
 
   Answer ask(RaftReplica replica, int blocks) {

@@ -99,7 +99,7 @@ public final class ChunkServer {
       BlockDevice wal,
       RandomStream random) {
     this.config = config;
-    this.loop = new CountingLoop(loop);
+    this.loop = new CountingLoop(loop, this::taskFailed);
     this.network = network;
     this.meter = new DiskMeter(loop.clock(), config.disk().slowMillis() * 1_000_000L);
     this.device = new MeteredDevice(device, meter);
@@ -160,6 +160,22 @@ public final class ChunkServer {
     upkeep = loop.schedule(UPKEEP_NANOS, this::upkeep);
     scrubber.start();
     report();
+  }
+
+  /** Releases the space of all discarded blocks to the host, before an orderly {@link #close}. */
+  public void releaseSpace(Runnable done) {
+    if (disk == null || closed) {
+      done.run();
+      return;
+    }
+    // Followers learn from the next heartbeat that the last discards are committed.
+    boolean pending =
+        disk.hasDiscardedBlocks()
+            || groups.values().stream()
+                .map(group -> group.replica().status())
+                .anyMatch(status -> status.applied() < status.last());
+    long delayNanos = pending ? 2_000_000L * config.raft().heartbeatMillis() : 0;
+    loop.schedule(delayNanos, () -> disk.releaseSpace(done));
   }
 
   /** Stops at once; what was acknowledged is durable already. The device stays the caller's. */
@@ -427,11 +443,11 @@ public final class ChunkServer {
     if (closed) {
       return;
     }
+    reporting = loop.schedule(config.heartbeatMillis() * 1_000_000L, this::report);
     if (!controllers.isEmpty()) {
       NodeHeartbeat heartbeat = heartbeat();
       controllers.forEach(link -> link.send(heartbeat));
     }
-    reporting = loop.schedule(config.heartbeatMillis() * 1_000_000L, this::report);
   }
 
   private NodeHeartbeat heartbeat() {
@@ -461,6 +477,13 @@ public final class ChunkServer {
         controls.mostChunks(),
         reports,
         metrics());
+  }
+
+  /** The task may have been the one that continues a timer or a checkpoint. */
+  private void taskFailed(RuntimeException bug) {
+    if (disk != null) {
+      disk.fail(new IOException("internal error; restart this ChunkServer: " + bug, bug));
+    }
   }
 
   /** After {@link #close} the owner takes the device away from under the last writes behind. */

@@ -141,7 +141,7 @@ final class ClientCalls {
     int era = Math.max(group.replica().newestSnapshot(), request.snapshot()) + 1;
     int missing = group.leads() ? blocks.missingBlocks(request.offset(), length, era) : 0;
     if (missing > 0) {
-      BlockQuota.Answer room = quota.ask(group.replica(), missing);
+      BlockQuota.Answer room = quota.askToWrite(group.replica(), missing, length);
       if (room == BlockQuota.Answer.LATER) {
         busy(from, request, "the members' disks are nearly full; retry");
         return;

@@ -1,5 +1,6 @@
 package io.polarj.storage.chunkserver;
 
+import java.util.function.Consumer;
 import io.polarj.platform.clock.Clock;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.loop.Probe;
@@ -10,13 +11,15 @@ import java.util.TreeMap;
 
 /**
  * The loop of one ChunkServer, which may share the real one with others. It counts the rare places
- * that the server's code reaches, for {@link ChunkServer#metrics}.
+ * that the server's code reaches, for {@link ChunkServer#metrics}, and reports tasks that throw.
  */
 final class CountingLoop implements EventLoop {
   private final EventLoop loop;
+  private final Consumer<RuntimeException> onFailure;
   private final TreeMap<String, Long> events = new TreeMap<>();
 
-  CountingLoop(EventLoop loop) {
+  CountingLoop(EventLoop loop, Consumer<RuntimeException> onFailure) {
+    this.onFailure = onFailure;
     this.loop = loop;
   }
 
@@ -38,12 +41,21 @@ final class CountingLoop implements EventLoop {
 
   @Override
   public void execute(Runnable task) {
-    loop.execute(task);
+    loop.execute(() -> run(task));
   }
 
   @Override
   public Timer schedule(long delayNanos, Runnable task) {
-    return loop.schedule(delayNanos, task);
+    return loop.schedule(delayNanos, () -> run(task));
+  }
+
+  private void run(Runnable task) {
+    try {
+      task.run();
+    } catch (RuntimeException e) {
+      onFailure.accept(e);
+      throw e;
+    }
   }
 
   @Override

@@ -14,6 +14,9 @@ public final class StorageLimits {
    */
   public static final int MAX_WRITE_BYTES = 1 << 20;
 
+  /** Writes up to this size, which is less than a database page, may use a full disk's reserve. */
+  public static final int MAX_EMERGENCY_WRITE_BYTES = 12 << 10;
+
   /** The largest single read. */
   public static final int MAX_READ_BYTES = 1 << 20;
 

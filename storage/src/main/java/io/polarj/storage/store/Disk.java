@@ -37,6 +37,9 @@ import java.util.function.Consumer;
  * room on the file system that holds the disk is no such error: it waits. One loop only.
  */
 public final class Disk {
+  /** Discarded blocks start a checkpoint after this long, because an idle disk has no other. */
+  private static final long RECLAIM_NANOS = 5_000_000_000L;
+
   final BlockDevice device;
   final EventLoop loop;
   final Superblock superblock;
@@ -58,6 +61,7 @@ public final class Disk {
   private long nextReplica = 1;
   private IOException failure;
   private boolean reclaiming;
+  private long noneRetiredNanos;
   private Consumer<IOException> failureWatcher = error -> {};
   private Runnable checkpointWatcher = () -> {};
 
@@ -118,7 +122,13 @@ public final class Disk {
    */
   public long freeBlocks() {
     long most = Math.min(host.blocks(), mostBlocks);
-    return dirty.lacksSpace() ? 0 : Math.clamp(most - usedBlocks(), 0, table.free());
+    long free = Math.min(most - usedBlocks(), table.free()) - table.emergencyBlocks();
+    return dirty.lacksSpace() ? 0 : Math.max(0, free);
+  }
+
+  /** Blocks beyond {@link #freeBlocks} for the small writes that a deletion needs. */
+  public int emergencyBlocks() {
+    return table.emergencyBlocks();
   }
 
   private long usedBlocks() {
@@ -137,7 +147,29 @@ public final class Disk {
     dirty.retry();
     shared.room().exhausted(freeBlocks() == 0);
     if (host.sparse()) {
-      idle.goOn();
+      idle.goOn(dirty.lacksSpace(), freeBlocks() > table.emergencyBlocks());
+    }
+    long now = loop.clock().nanoTime();
+    if (!table.hasRetired()) {
+      noneRetiredNanos = now;
+    } else if (now - noneRetiredNanos >= RECLAIM_NANOS) {
+      reclaim();
+    }
+  }
+
+  /** Whether discarded blocks wait for a checkpoint. */
+  public boolean hasDiscardedBlocks() {
+    return table.hasRetired();
+  }
+
+  /** Frees discarded blocks, and releases all free ones to the host now. */
+  public void releaseSpace(Runnable done) {
+    if (!host.sparse() || failure != null || dirty.lacksSpace()) {
+      done.run();
+    } else if (table.hasRetired() || reclaiming) {
+      sync(error -> idle.releaseAll(done));
+    } else {
+      idle.releaseAll(done);
     }
   }
 

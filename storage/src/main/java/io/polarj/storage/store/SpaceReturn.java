@@ -1,5 +1,6 @@
 package io.polarj.storage.store;
 
+import io.polarj.platform.disk.NoSpaceException;
 import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.storage.block.BlockRun;
@@ -9,20 +10,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives the space of blocks that are free for long back to the file system that holds the disk.
- * Those that are free for a moment keep it: to have it anew costs more than to have it still.
+ * Releases the space of long-free blocks to the file system that holds the disk. Blocks that are
+ * free only for a moment keep their space, because allocating it again is expensive.
  *
- * <p>While its space goes, a block is not free: nobody can write to it. One run at a time. One loop
- * only.
+ * <p>The table's emergency blocks are the exception. They are preallocated, and released when a
+ * write finds the host full. The checkpoint that frees discarded blocks can then still complete.
+ *
+ * <p>A block is not free while its space changes. One run is in flight at a time. One loop only.
  */
 final class SpaceReturn {
   private static final Logger LOG = LoggerFactory.getLogger(SpaceReturn.class);
 
-  /** What it costs depends on the pieces that a file is in, not on their size. */
-  private static final int MOST_BLOCKS = 4096;
+  /** The cost depends on the number of extents, not on their size. */
+  private static final int MAX_BLOCKS = 4096;
 
-  /** Of the free blocks so much stays at hand. */
+  private static final int MAX_BLOCKS_WHEN_HURRIED = 65_536;
+
+  /** A run takes at most this fraction of the free blocks. */
   private static final int PART = 4;
+
+  private static final long PREALLOCATION_RETRY_NANOS = 10_000_000_000L;
 
   private final BlockDevice device;
   private final EventLoop loop;
@@ -30,12 +37,17 @@ final class SpaceReturn {
   private final BlockTable table;
   private final long idleNanos;
   private long lookedNanos;
-  private boolean underWay;
-  private boolean over;
+  private long preallocateNanos;
+  private boolean inFlight;
+  private boolean unsupported;
+  private boolean preallocated;
+  private boolean emergency;
+
+  /** Runs when {@link #releaseAll} has ended; null if that is not in progress. */
+  private Runnable released;
 
   /**
-   * @param idleNanos blocks are free for that long at least and for twice as long at most; 0: all
-   *     keep their space
+   * @param idleNanos blocks are free for one to two such periods before their release; 0: never
    */
   SpaceReturn(
       BlockDevice device, EventLoop loop, DiskGeometry geometry, BlockTable table, long idleNanos) {
@@ -45,36 +57,109 @@ final class SpaceReturn {
     this.table = table;
     this.idleNanos = idleNanos;
     this.lookedNanos = loop.clock().nanoTime();
-    this.over = idleNanos == 0;
+    this.preallocateNanos = lookedNanos;
   }
 
-  /** Begins with the next blocks, if there are any. Cheap; call it often. */
-  void goOn() {
-    if (over || underWay) {
+  /**
+   * Starts the next step, if there is one. Cheap; call it often.
+   *
+   * @param hostFull a write is waiting for space on the host
+   * @param plenty the disk has space to spare for the preallocation
+   */
+  void goOn(boolean hostFull, boolean plenty) {
+    if (unsupported || inFlight) {
       return;
     }
     long now = loop.clock().nanoTime();
-    if (now - lookedNanos >= idleNanos) {
-      lookedNanos = now;
-      table.lookForIdle();
+    if (hostFull && !emergency) {
+      preallocated = false;
+      markAllIdle();
     }
-    BlockRun run = table.takeIdle((int) Math.min(MOST_BLOCKS, table.free() / PART));
-    if (run == null) {
+    emergency = hostFull;
+    if (plenty && !preallocated && now - preallocateNanos >= 0) {
+      preallocateNanos = now + PREALLOCATION_RETRY_NANOS;
+      preallocate();
+    } else if (idleNanos > 0 || emergency) {
+      if (idleNanos > 0 && now - lookedNanos >= idleNanos) {
+        lookedNanos = now;
+        table.lookForIdle();
+      }
+      releaseNext();
+    }
+  }
+
+  /** Releases all free blocks without delay, unless the release is disabled. */
+  void releaseAll(Runnable done) {
+    if (idleNanos == 0 || unsupported) {
+      done.run();
       return;
     }
-    underWay = true;
+    released = done;
+    markAllIdle();
+    if (!inFlight) {
+      releaseNext();
+    }
+  }
+
+  private void markAllIdle() {
+    table.lookForIdle();
+    table.lookForIdle();
+  }
+
+  private void releaseNext() {
+    boolean hurried = emergency || released != null;
+    long most = Math.min(hurried ? MAX_BLOCKS_WHEN_HURRIED : MAX_BLOCKS, table.free() / PART);
+    BlockRun run = unsupported ? null : table.takeIdle((int) most, emergency);
+    if (run == null) {
+      Runnable done = released;
+      released = null;
+      if (done != null) {
+        done.run();
+      }
+      return;
+    }
+    inFlight = true;
     device.discard(
         geometry.block(run.first()),
-        (long) run.count() * DiskGeometry.BLOCK_BYTES,
+        bytes(run),
         error -> {
-          underWay = false;
           table.giveIdle(run, error == null);
           if (error == null) {
             loop.reached(StoreProbe.SPACE_GIVEN_BACK);
-          } else {
-            over = true;
+          } else if (!(error instanceof NoSpaceException)) { // a hole can need metadata
+            unsupported = true;
             LOG.warn("free blocks keep their space from now on: {}", error.getMessage());
           }
+          ended(error == null);
         });
+  }
+
+  private void preallocate() {
+    BlockRun run = table.takeEmergencyBlocks();
+    if (run != null) {
+      inFlight = true;
+      device.allocate(
+          geometry.block(run.first()),
+          bytes(run),
+          error -> {
+            table.giveIdle(run, false);
+            preallocated = error == null;
+            if (error != null) {
+              LOG.warn("the disk has no reserve on its host yet: {}", error.getMessage());
+            }
+            ended(true);
+          });
+    }
+  }
+
+  private void ended(boolean succeeded) {
+    inFlight = false;
+    if (released != null || emergency && succeeded) {
+      releaseNext();
+    }
+  }
+
+  private static long bytes(BlockRun run) {
+    return (long) run.count() * DiskGeometry.BLOCK_BYTES;
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.storage.chunkserver;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.polarj.storage.chunkserver.VirtualCluster.CHUNK;
 import static io.polarj.storage.chunkserver.VirtualCluster.SECOND;
 import static io.polarj.storage.chunkserver.VirtualCluster.page;
@@ -34,6 +35,19 @@ class DiskStateTest {
     cluster.loop.advance(12 * SECOND);
     assertThat(cluster.servers[leader].diskState()).isEqualTo(DiskState.HEALTHY);
     assertThat(Arrays.mismatch(cluster.read(0, 16384, SECOND).payload(), page)).isEqualTo(-1);
+  }
+
+  @Test
+  void taskThatThrowsFailsTheNodeVisibly() {
+    cluster.host.keepSpace();
+    cluster.loop.advance(200 * SECOND); // The release is now disabled, and ends in its own task.
+    ChunkServer server = cluster.servers[cluster.follower(0)];
+    server.releaseSpace(() -> {
+      throw new IllegalStateException("a bug");
+    });
+
+    assertThatThrownBy(() -> cluster.loop.advance(SECOND)).hasMessage("a bug");
+    assertThat(server.diskState()).isEqualTo(DiskState.FAILED);
   }
 
   @Test

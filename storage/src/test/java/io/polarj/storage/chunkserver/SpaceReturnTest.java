@@ -1,5 +1,8 @@
 package io.polarj.storage.chunkserver;
 
+import io.polarj.storage.protocol.WriteReply;
+import java.util.stream.IntStream;
+import java.util.List;
 import static io.polarj.storage.chunkserver.VirtualCluster.CHUNK_BYTES;
 import static io.polarj.storage.chunkserver.VirtualCluster.NODES;
 import static io.polarj.storage.chunkserver.VirtualCluster.SECOND;
@@ -35,6 +38,72 @@ class SpaceReturnTest {
     cluster.write(BLOCK, page(77, BLOCK));
     cluster.settle();
     assertThat(cluster.read(BLOCK, BLOCK, SECOND / 10).payload()).isEqualTo(page(77, BLOCK));
+  }
+
+  @Test
+  void idleDiskReleasesDiscardedBlocksWithoutFurtherWrites() {
+    VirtualCluster cluster = filledCluster();
+    long before = cluster.host.freeBytes();
+
+    cluster.discard(0, BLOCKS * BLOCK);
+    cluster.loop.advance(130 * SECOND);
+
+    assertThat(cluster.host.freeBytes()).isEqualTo(before + NODES * CHUNK_BYTES);
+  }
+
+  @Test
+  void orderlyStopReleasesWhatWasJustDiscarded() {
+    VirtualCluster cluster = filledCluster();
+    long before = cluster.host.freeBytes();
+
+    cluster.discard(0, BLOCKS * BLOCK);
+    for (int node : List.of(cluster.leader(), cluster.follower(0), cluster.follower(1))) {
+      cluster.servers[node].releaseSpace(() -> cluster.stop(node));
+      cluster.loop.advance(SECOND / 2);
+      assertThat(cluster.servers[node]).isNull();
+    }
+
+    assertThat(cluster.host.freeBytes()).isEqualTo(before + NODES * CHUNK_BYTES);
+  }
+
+  /** Another program has taken the last byte of the host. */
+  @Test
+  void fullHostAllowsTheSmallWriteAndTheDiscardOfADeletion() {
+    VirtualCluster cluster = new VirtualCluster(68 << 20, draft -> draft.scrub = ScrubSettings.OFF);
+    cluster.write(0, page(1, 2 * BLOCK));
+    cluster.write(2 * BLOCK, page(2, 2 * BLOCK));
+    cluster.settle();
+    cluster.host.takeAway(cluster.host.freeBytes());
+    cluster.loop.advance(SECOND);
+
+    assertThat(tryWrite(cluster, 8 * BLOCK, 16 << 10)).isEqualTo(Status.NO_SPACE);
+    assertThat(tryWrite(cluster, 8 * BLOCK, 4096)).isEqualTo(Status.OK);
+    assertThat(cluster.discard(0, 4 * BLOCK).status()).isEqualTo(Status.OK);
+    cluster.loop.advance(10 * SECOND);
+
+    for (int node = 1; node <= NODES; node++) {
+      assertThat(cluster.servers[node].disk().dirtyBytes()).isZero();
+      assertThat(cluster.servers[node].disk().hasDiscardedBlocks()).isFalse();
+    }
+    assertThat(cluster.read(8 * BLOCK, 4096, SECOND / 10).payload()).isEqualTo(page(3, 4096));
+    assertThat(IntStream.range(9, BLOCKS).mapToObj(block -> tryWrite(cluster, block * BLOCK, 4096)))
+        .as("the reserve is bounded")
+        .endsWith(Status.NO_SPACE);
+  }
+
+  private static Status tryWrite(VirtualCluster cluster, int offset, int length) {
+    cluster.answers.clear();
+    cluster.writeSlowly(offset, page(3, length), SECOND / 10);
+    return ((WriteReply) cluster.answers.getFirst()).status();
+  }
+
+  private static VirtualCluster filledCluster() {
+    VirtualCluster cluster = new VirtualCluster(draft -> draft.scrub = ScrubSettings.OFF);
+    for (int block = 0; block < BLOCKS; block++) {
+      cluster.write((long) block * BLOCK, page(block, BLOCK));
+    }
+    cluster.settle();
+    return cluster;
   }
 
   @Test

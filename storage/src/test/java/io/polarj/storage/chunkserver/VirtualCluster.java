@@ -70,10 +70,16 @@ final class VirtualCluster {
   final CopyMeter copies = new CopyMeter();
 
   private final Consumer<ChunkServerConfig.Draft> settings;
+  private final long deviceBytes;
   private long sequence;
   private int lives;
 
   VirtualCluster(Consumer<ChunkServerConfig.Draft> settings) {
+    this(DEVICE_BYTES, settings);
+  }
+
+  VirtualCluster(long deviceBytes, Consumer<ChunkServerConfig.Draft> settings) {
+    this.deviceBytes = deviceBytes;
     this.settings = settings;
     for (int node = 1; node <= NODES; node++) {
       startWithNewDisk(node);
@@ -89,7 +95,7 @@ final class VirtualCluster {
   }
 
   private void startWithNewDisk(int node) {
-    devices[node] = new MemoryDevice(loop, DEVICE_BYTES);
+    devices[node] = new MemoryDevice(loop, deviceBytes);
     files[node] = host.hold(devices[node]);
     new DiskFormatter(files[node])
         .format(
@@ -234,8 +240,8 @@ final class VirtualCluster {
     throw new AssertionError("these bytes are not in the log of node " + node);
   }
 
-  private static DiskGeometry geometry() {
-    return DiskGeometry.of(DEVICE_BYTES, 1 << 20, 64 << 10);
+  private DiskGeometry geometry() {
+    return DiskGeometry.of(deviceBytes, 1 << 20, 64 << 10);
   }
 
   static Address address(int node) {

@@ -129,6 +129,9 @@ final class DaemonClient {
       why = made.run(question(made), answers);
     } catch (IOException e) {
       why = e.getMessage();
+    } catch (RuntimeException e) {
+      LOG.error("the connection to the PolarSwitch daemon at {} failed", socket, e);
+      why = e.toString();
     }
     boolean served = made != null && made.served();
     if (ended(made, why)) {

@@ -160,7 +160,7 @@ public final class SwitchDaemon implements AutoCloseable {
             });
       } catch (ClosedChannelException e) {
         break;
-      } catch (IOException e) {
+      } catch (IOException | RuntimeException e) {
         LOG.error("PolarSwitch could not take a client at {}; it continues", path, e);
         LockSupport.parkNanos(ACCEPT_PAUSE_NANOS);
       }

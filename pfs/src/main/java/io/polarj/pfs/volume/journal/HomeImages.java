@@ -1,5 +1,7 @@
 package io.polarj.pfs.volume.journal;
 
+import io.polarj.pfs.file.PfsException;
+import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.device.DeviceIo;
 import io.polarj.pfs.device.IoWait;
 import io.polarj.pfs.volume.format.MetadataObject;
@@ -112,16 +114,27 @@ public final class HomeImages {
     dirtySectors.clear();
   }
 
-  private record Write(IoWait done, MemorySegment memory, long offset) {
+  private record Write(IoWait done, MemorySegment memory, long offset, int bytes) {
     /** Waits; null when it went well. */
     IOException end(DeviceIo io) {
       try {
-        done.await("write of metadata", offset);
+        await(io);
         return null;
       } catch (IOException e) {
         return e;
       } finally {
         io.giveBack(memory);
+      }
+    }
+
+    private void await(DeviceIo io) throws IOException {
+      try {
+        done.await("write of metadata", offset);
+      } catch (PfsException e) {
+        if (e.errno() != Errno.ENOSPC) {
+          throw e;
+        }
+        io.writeMetadata(offset, memory.asSlice(0, bytes));
       }
     }
   }
@@ -142,6 +155,6 @@ public final class HomeImages {
     }
     IoWait wait = new IoWait();
     io.writeAsync(run.offset(), memory.asSlice(0, bytes), wait);
-    return new Write(wait, memory, run.offset());
+    return new Write(wait, memory, run.offset(), bytes);
   }
 }
