@@ -1,9 +1,9 @@
 package io.polarj.pfs.device;
 
-import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.file.Errno;
-import io.polarj.storage.protocol.StorageLimits;
+import io.polarj.pfs.file.PfsException;
 import io.polarj.platform.disk.IoCallback;
+import io.polarj.storage.protocol.StorageLimits;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;

@@ -1,7 +1,7 @@
 package io.polarj.pfs.polarswitch;
 
-import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.pfs.device.VolumeDevice;
+import io.polarj.storage.protocol.StorageLimits;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 

@@ -1,7 +1,7 @@
 package io.polarj.pfs.volume;
 
-import io.polarj.pfs.device.IoWait;
 import io.polarj.pfs.device.DeviceIo;
+import io.polarj.pfs.device.IoWait;
 import io.polarj.pfs.device.VolumeDevice;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;

@@ -1,9 +1,9 @@
 package io.polarj.platform.loop;
 
-import java.util.concurrent.locks.LockSupport;
 import io.polarj.platform.clock.Clock;
 import io.polarj.platform.clock.SystemClock;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.ManyToOneConcurrentLinkedQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

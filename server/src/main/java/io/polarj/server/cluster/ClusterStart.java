@@ -6,6 +6,7 @@ import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Keys;
+import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.SupportedPlatform;
@@ -69,6 +70,9 @@ public record ClusterStart(
       ports.checkFree();
       var _ = ports.proxy(settings);
       ClusterIdentity known = ClusterIdentity.read(data);
+      if (known == null) {
+        KnownDisks.requireNoCluster(data);
+      }
       ClusterIdentity identity = known == null ? newIdentity(settings) : known;
       checkInternalPorts(
           identity,
@@ -85,6 +89,9 @@ public record ClusterStart(
         standby.ifPresent(setup -> setup.checkSource(settings));
         create(directory, identity);
       }
+      KnownDisks disks = new KnownDisks(data, identity);
+      disks.startRecord(known == null ? List.of() : identity.localChunkServers());
+      disks.requireMajority();
       directory.writeSqlAddress(new Address(settings.sqlHost(), port));
       Consumer<Networks> prepareVolume =
           networks -> {

@@ -8,6 +8,7 @@ import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Host;
 import io.polarj.server.config.Hosts;
 import io.polarj.server.config.Keys;
+import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.SupportedPlatform;
@@ -56,6 +57,7 @@ public record HostStart(
     try {
       ClusterIdentity cluster = topology.identity(host);
       cluster.requireMatches(data);
+      new KnownDisks(data, cluster).requireSameCluster();
       Settings settings = Settings.read(data, topology, host);
       settings.warnings().forEach(LOG::warn);
       ClusterSecurity.requireClosed(settings);
@@ -134,12 +136,22 @@ public record HostStart(
     internal.forEach(port -> Ports.checkFree(self.bind(), port, remedy));
   }
 
+  /** The nodes that this host also had at its previous start. */
+  private List<Integer> existingDisks(ClusterIdentity cluster) {
+    ClusterIdentity previous = ClusterIdentity.read(data);
+    return cluster.localChunkServers().stream()
+        .filter(node -> previous != null && previous.localChunkServers().contains(node))
+        .toList();
+  }
+
   /** The identity comes last: a directory that has one also has a topology. */
   private void record(DataDirectory directory, ClusterIdentity cluster) {
     try {
       directory.restrictIfDedicated();
+      List<Integer> existing = existingDisks(cluster);
       topology.copyTo(data);
       cluster.write(data);
+      new KnownDisks(data, cluster).startRecord(existing);
     } catch (IOException e) {
       throw new StartException("cannot write to " + data + ": " + e, e);
     }

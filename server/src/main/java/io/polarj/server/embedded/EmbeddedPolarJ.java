@@ -8,6 +8,7 @@ import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.config.ChunkSize;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
@@ -81,6 +82,7 @@ public final class EmbeddedPolarJ implements AutoCloseable {
     }
     Path data = PrivateFiles.createDirectories(directory.toAbsolutePath());
     if (ClusterIdentity.read(data) == null && Files.notExists(data.resolve(Settings.FILE))) {
+      KnownDisks.requireNoCluster(data);
       PrivateFiles.write(data.resolve(Settings.FILE), SMALL_SETTINGS);
     }
     return new EmbeddedPolarJ(data, freePortBlock(), replicas);

@@ -34,7 +34,6 @@ final class WriterTerm {
   /** Less freed space is not worth delaying a stop; the next start discards it. */
   private static final long MIN_BYTES_TO_DISCARD_AT_STOP = 8 << 20;
 
-
   /** The time that proxied sessions get to reclaim their user locks on a new primary. */
   private static final Duration USER_LOCK_GRACE = Duration.ofSeconds(3);
 

@@ -8,6 +8,7 @@ import io.polarj.platform.net.Network;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.server.config.ByteSize;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.storage.chunkserver.ChunkServer;
@@ -25,13 +26,14 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One ChunkServer with its disk file. Formats the file when there is none yet. One whose disk is
- * refused does not end: it tells PolarCtrl, and serves nothing.
+ * One ChunkServer with its disk file. Formats the file if {@link KnownDisks} allows it. One whose
+ * disk is missing or refused does not end: it tells PolarCtrl, and serves nothing.
  */
 public final class ChunkServerRole implements Role {
   private static final Logger LOG = LoggerFactory.getLogger(ChunkServerRole.class);
@@ -43,6 +45,7 @@ public final class ChunkServerRole implements Role {
   private static final long SMALL_CHUNK_BYTES = 256 << 20;
 
   private static final long LEAST_CHUNKS = 1024;
+  private static final Duration RELEASE_LIMIT = Duration.ofSeconds(15);
   private static final Duration START_LIMIT = Duration.ofMinutes(5);
 
   private final ThreadLoop loop;
@@ -51,6 +54,7 @@ public final class ChunkServerRole implements Role {
   private final ChunkServerConfig config;
   private final ArrayDeque<Runnable> ends = new ArrayDeque<>();
   private String refusal = "";
+  private ChunkServer serving;
 
   private ChunkServerRole(
       ThreadLoop loop, boolean ownsLoop, Network network, ChunkServerConfig config) {
@@ -63,7 +67,7 @@ public final class ChunkServerRole implements Role {
 
   /** The disk file of a node. */
   public static Path diskFile(Path dataDirectory, int node) {
-    return dataDirectory.resolve("chunkserver-" + node).resolve("disk.img");
+    return KnownDisks.diskFile(dataDirectory, node);
   }
 
   /** The disk and, when its log stands on another one, that. */
@@ -146,10 +150,17 @@ public final class ChunkServerRole implements Role {
             });
     ChunkServerRole role = new ChunkServerRole(loop, shared == null, network, config);
     Path file = diskFile(cluster.diskDirectory(dataDirectory, node), node);
+    KnownDisks known = new KnownDisks(dataDirectory, cluster);
+    Optional<String> missing = known.refusal(node);
+    if (missing.isPresent()) {
+      role.refuse(missing.get(), null);
+      return role;
+    }
     try {
       role.serve(openDisks(file, wal, cluster, node, settings, loop));
+      record(known, node);
     } catch (DiskRefused e) {
-      role.refuse(file, e);
+      role.refuse(replacementAdvice(file, node, e), e);
     } catch (RuntimeException e) {
       role.close();
       throw e;
@@ -180,14 +191,27 @@ public final class ChunkServerRole implements Role {
     if (error != null) {
       throw new DiskRefused(error.getMessage(), error);
     }
+    serving = server;
   }
 
-  /** Its replicas are on other nodes too: the way out is an empty disk in its place. */
-  private void refuse(Path file, DiskRefused why) {
-    refusal =
-        "disk %s is refused: %s. If that cannot be fixed, move the file away and start chunkserver %d again: it creates a new disk, and gets its replicas from the others"
-            .formatted(file, why.getMessage(), config.node());
-    LOG.error("chunkserver {}: {}", config.node(), refusal, why);
+  /** A full host must still start, to free space. The next start tries again. */
+  private static void record(KnownDisks known, int node) {
+    try {
+      known.markPresent(node);
+    } catch (IOException e) {
+      LOG.warn("chunkserver {}: cannot record that its disk exists: {}", node, e.toString());
+    }
+  }
+
+  /** Its replicas are on other nodes too, so the remedy is an empty disk in its place. */
+  private static String replacementAdvice(Path file, int node, DiskRefused why) {
+    return "disk %s is refused: %s. If that cannot be fixed, move the file away and start chunkserver %d again: it creates a new disk, and gets its replicas from the others"
+        .formatted(file, why.getMessage(), node);
+  }
+
+  private void refuse(String reason, Throwable cause) {
+    refusal = reason;
+    LOG.error("chunkserver {}: {}", config.node(), refusal, cause);
     RefusedDisk reporter =
         new RefusedDisk(config, loop, network, new SecureRandom().nextLong(), refusal);
     stop(1);
@@ -326,9 +350,25 @@ public final class ChunkServerRole implements Role {
 
   @Override
   public void close() {
+    releaseSpace();
     stop(0);
     if (ownsLoop) {
       loop.close();
+    }
+  }
+
+  private void releaseSpace() {
+    ChunkServer server = serving;
+    serving = null;
+    if (server == null) {
+      return;
+    }
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    loop.execute(() -> server.releaseSpace(() -> released.complete(null)));
+    try {
+      Await.done("releasing free blocks to the host", released, RELEASE_LIMIT);
+    } catch (StartException e) {
+      LOG.warn("chunkserver {}: {}; the next start continues", config.node(), e.getMessage());
     }
   }
 

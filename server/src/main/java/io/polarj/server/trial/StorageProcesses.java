@@ -128,7 +128,7 @@ final class StorageProcesses implements AutoCloseable {
 
   /** Destroys what a killed ChunkServer had on its disk. */
   void wipe(int node) {
-    delete(ChunkServerRole.diskFile(data, node).getParent());
+    delete(ChunkServerRole.diskFile(data, node));
   }
 
   private void endAll() {

@@ -36,7 +36,9 @@ final class IdleBlocks {
     young.andNot(old);
   }
 
-  /** The first of those that were free for long, and some that follow it, below the end; or null. */
+  /**
+   * The first of those that were free for long, and some that follow it, below the end; or null.
+   */
   BlockRun next(int most, int end) {
     int first = old.nextSetBit(0);
     return first < 0 || first >= end || most <= 0

@@ -1,7 +1,7 @@
 package io.polarj.storage.chunkserver;
 
-import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.storage.protocol.GroupMember;
+import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.storage.raft.Membership;
 import io.polarj.storage.raft.RaftReplica;
 import io.polarj.storage.store.Disk;

@@ -1,6 +1,5 @@
 package io.polarj.storage.chunkserver;
 
-import java.util.function.Consumer;
 import io.polarj.platform.clock.Clock;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.loop.Probe;
@@ -8,6 +7,7 @@ import io.polarj.platform.loop.Timer;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * The loop of one ChunkServer, which may share the real one with others. It counts the rare places

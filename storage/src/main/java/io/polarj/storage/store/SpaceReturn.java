@@ -1,7 +1,7 @@
 package io.polarj.storage.store;
 
-import io.polarj.platform.disk.NoSpaceException;
 import io.polarj.platform.disk.BlockDevice;
+import io.polarj.platform.disk.NoSpaceException;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.storage.block.BlockRun;
 import io.polarj.storage.block.BlockTable;

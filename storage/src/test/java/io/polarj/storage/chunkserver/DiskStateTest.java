@@ -1,10 +1,10 @@
 package io.polarj.storage.chunkserver;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.polarj.storage.chunkserver.VirtualCluster.CHUNK;
 import static io.polarj.storage.chunkserver.VirtualCluster.SECOND;
 import static io.polarj.storage.chunkserver.VirtualCluster.page;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.storage.protocol.DiskState;
 import io.polarj.storage.protocol.NodeMetrics;

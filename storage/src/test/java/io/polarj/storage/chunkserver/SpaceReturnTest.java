@@ -1,8 +1,5 @@
 package io.polarj.storage.chunkserver;
 
-import io.polarj.storage.protocol.WriteReply;
-import java.util.stream.IntStream;
-import java.util.List;
 import static io.polarj.storage.chunkserver.VirtualCluster.CHUNK_BYTES;
 import static io.polarj.storage.chunkserver.VirtualCluster.NODES;
 import static io.polarj.storage.chunkserver.VirtualCluster.SECOND;
@@ -11,7 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.platform.random.RandomStream;
 import io.polarj.storage.protocol.Status;
+import io.polarj.storage.protocol.WriteReply;
 import io.polarj.storage.repair.ScrubSettings;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What the disks need no more goes back to the file system that holds them, and nothing else. */

@@ -1,9 +1,9 @@
 package io.polarj.pfs.volume.journal;
 
-import io.polarj.pfs.file.PfsException;
-import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.device.DeviceIo;
 import io.polarj.pfs.device.IoWait;
+import io.polarj.pfs.file.Errno;
+import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.volume.format.MetadataObject;
 import io.polarj.pfs.volume.format.ObjectHomes;
 import io.polarj.pfs.volume.format.VolumeLayout;
