@@ -110,7 +110,8 @@ public final class CatalogCache implements Catalog {
     }
     List<TableDef> found = new ArrayList<>(0);
     for (ObjectName name : index.find(prefix)) {
-      if (view.table(name) instanceof StoredTable table) {
+      StoredTable table = view.table(name);
+      if (table != null) {
         found.add(table.def());
       }
     }

@@ -194,7 +194,8 @@ public final class Dictionary {
     boolean beyondTables = ids.remove(NO_TABLE);
     Map<Long, StoredTable> tables = new HashMap<>();
     for (long id : ids) {
-      StoredTable table = table(id) instanceof StoredTable row ? newest(row, batch) : batch.get(id);
+      StoredTable row = table(id);
+      StoredTable table = row == null ? batch.get(id) : newest(row, batch);
       tables.put(id, table == null || going.contains(table.def().schema()) ? null : table);
     }
     if (!beyondTables) {

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  * Keeps each table's statistics in two rows of the dictionary's tree: a summary, which is cached,
  * and a sample of rows, which the planner reads on demand. Each row is valid without the other.
  * Writing the summary logs a STATISTICS record, on which replicas reload it. The catalog version
- * does not change, so plans of other tables stay cached. Thread-safe.
+ * does not change. Thread-safe.
  */
 public final class StatisticsStore implements Statistics {
   private static final byte SAMPLE = 'Y';

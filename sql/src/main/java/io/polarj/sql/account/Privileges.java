@@ -35,7 +35,7 @@ public record Privileges(
     return new Privileges(account, false, List.of(), Set.of(), Set.of());
   }
 
-  /** Within one catalog version, equal keys mean equal privileges. */
+  /** While the accounts are unchanged, equal keys mean equal privileges. */
   public String planKey() {
     return unrestricted
         ? ""

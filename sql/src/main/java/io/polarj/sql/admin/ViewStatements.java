@@ -8,6 +8,8 @@ import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
+import io.polarj.sql.ast.TableReference;
+import io.polarj.sql.ast.Trees;
 import io.polarj.sql.ast.ViewCommand;
 import io.polarj.sql.bind.ViewQuery;
 import io.polarj.sql.catalog.QueryText;
@@ -80,6 +82,9 @@ public final class ViewStatements {
 
   private void define(ViewCommand.Define define) {
     TableName name = qualified(define.name());
+    if (Trees.tables(define.query()).stream().anyMatch(TableReference::hinted)) {
+      session.warn(SqlError.NOT_SUPPORTED_YET, "optimizer hints and STRAIGHT_JOIN in a view");
+    }
     ViewQuery query = engine.bindView(define.query(), session);
     for (TableDef table : query.tables()) {
       if (table.temporary()) {

@@ -43,10 +43,19 @@ public sealed interface Statement {
    * SELECT, UNION, WITH, VALUES: Calcite's tree with the operators of {@link MySqlOperators}.
    * {@code targets}: the variables of INTO.
    */
-  record Query(SqlNode node, List<VariableTarget> targets) implements Statement {}
+  record Query(SqlNode node, List<VariableTarget> targets, StatementHints hints)
+      implements Statement {
+    public Query(SqlNode node, List<VariableTarget> targets) {
+      this(node, targets, StatementHints.NONE);
+    }
+  }
 
   /** {@link MySqlInsert}, {@link MySqlUpdate} or {@link MySqlDelete}. */
-  record Dml(SqlNode node) implements Statement {}
+  record Dml(SqlNode node, StatementHints hints) implements Statement {
+    public Dml(SqlNode node) {
+      this(node, StatementHints.NONE);
+    }
+  }
 
   /** How a duplicate key is met. */
   enum InsertMode {
@@ -89,7 +98,11 @@ public sealed interface Statement {
   }
 
   /** Where the rows of CREATE TABLE ... SELECT come from. */
-  record Rows(SqlNode query, InsertMode mode) {}
+  record Rows(SqlNode query, InsertMode mode, StatementHints hints) {
+    public Rows(SqlNode query, InsertMode mode) {
+      this(query, mode, StatementHints.NONE);
+    }
+  }
 
   /**
    * CREATE TABLE. {@code columns} have their primary-key columns still as written (nullable may be
@@ -107,6 +120,11 @@ public sealed interface Statement {
       Set<String> collated,
       Rows rows)
       implements Ddl {
+    public CreateTable withRows(Rows newRows) {
+      return new CreateTable(
+          name, ifNotExists, temporary, columns, indexes, constraints, options, collated, newRows);
+    }
+
     /** {@code elements}: what is between the parentheses, as ALTER TABLE would add it. */
     public static CreateTable of(
         TableName name,

@@ -9,13 +9,15 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
- * A table name in FROM, with its index hints and the locking clause that applies to it. The
- * validator treats it as an ordinary identifier. Only the parser modifies it.
+ * A table name in FROM, with its hints and the locking clause that applies to it. The validator
+ * treats it as an ordinary identifier. Only the parser modifies it.
  */
 public final class TableReference extends SqlIdentifier {
   private final List<IndexHint> indexHints = new ArrayList<>(0);
-  private ReadMode lock;
   private LockMode programLock = LockMode.NONE;
+  private final List<AccessHint> accessHints = new ArrayList<>(0);
+  private TableHints hints = TableHints.NONE;
+  private ReadMode lock;
 
   public TableReference(SqlIdentifier name) {
     super(name.names, name.getParserPosition());
@@ -23,6 +25,32 @@ public final class TableReference extends SqlIdentifier {
 
   public List<IndexHint> indexHints() {
     return indexHints;
+  }
+
+  public List<AccessHint> accessHints() {
+    return accessHints;
+  }
+
+  public TableHints hints() {
+    return hints;
+  }
+
+  public boolean hinted() {
+    return !hints.equals(TableHints.NONE) || !accessHints.isEmpty();
+  }
+
+  /** Lets the join hints of a view apply to a table in it. */
+  public void inheritHints(TableReference view) {
+
+    hints = view.hints;
+  }
+
+  /** The table's own hints, for the parser to modify. */
+  public TableHints editHints() {
+    if (hints.equals(TableHints.NONE)) {
+      hints = new TableHints();
+    }
+    return hints;
   }
 
   /** The mode of the locking clause, or null if there is none. */
@@ -47,8 +75,10 @@ public final class TableReference extends SqlIdentifier {
   public SqlNode clone(SqlParserPos position) {
     TableReference copy = new TableReference(new SqlIdentifier(names, position));
     copy.indexHints.addAll(indexHints);
-    copy.lock = lock;
     copy.programLock = programLock;
+    copy.accessHints.addAll(accessHints);
+    copy.hints = hints;
+    copy.lock = lock;
     return copy;
   }
 }

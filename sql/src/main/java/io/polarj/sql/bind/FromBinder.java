@@ -240,7 +240,7 @@ final class FromBinder {
               keyFlags(def, i));
       fields.add(new Field(column.name(), MySqlTypes.of(column.type(), column.nullable()), origin));
     }
-    RelNode rel = LogicalTableScan.create(bind.cluster, table, List.of());
+    RelNode rel = LogicalTableScan.create(bind.cluster, table.as(alias), List.of());
     return FromResult.of(rel, new Source(def.schema(), alias, 0, fields, table, null));
   }
 

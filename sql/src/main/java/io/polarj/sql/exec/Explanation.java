@@ -7,6 +7,7 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.operator.AccessType;
+import io.polarj.sql.operator.AggregateNode;
 import io.polarj.sql.operator.FirstRowsNode;
 import io.polarj.sql.operator.HashJoinNode;
 import io.polarj.sql.operator.IndexJoinNode;
@@ -16,6 +17,7 @@ import io.polarj.sql.operator.ScanNode;
 import io.polarj.sql.operator.SortNode;
 import io.polarj.sql.operator.TableAccess;
 import io.polarj.sql.operator.VirtualScanNode;
+import io.polarj.sql.plan.SubQueryPlan;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import java.util.ArrayList;
@@ -47,8 +49,12 @@ final class Explanation {
   /** The result of the formats that return one text. */
   static final List<ResultColumn> DOCUMENT = List.of(ResultColumn.of("EXPLAIN", TEXT));
 
+  private static final int EXTRA = COLUMNS.size() - 1;
+
   private final List<Object[]> rows = new ArrayList<>();
   private final StringBuilder tree = new StringBuilder();
+  private long selectId = 1;
+  private String selectType = "SIMPLE";
 
   private Explanation() {}
 
@@ -73,23 +79,16 @@ final class Explanation {
     Explanation explanation = new Explanation();
     switch (explain.format()) {
       case "TRADITIONAL" -> {
-        if (node != null) {
-          explanation.tables(node, false);
-        }
-        if (explanation.rows.isEmpty()) {
-          explanation.row(plan instanceof InsertPlan ? "INSERT" : "SIMPLE", "No tables used");
-        }
+        explanation.queryBlocks(plan);
         sink.columns(COLUMNS);
         explanation.rows.forEach(sink::row);
       }
       case "TREE" -> {
         sink.columns(DOCUMENT);
-        sink.row(new Object[] {node == null ? "" : tree(node)});
+        sink.row(new Object[] {node == null ? "" : tree(node) + subQueryTrees(plan)});
       }
       case "JSON" -> {
-        if (node != null) {
-          explanation.tables(node, false);
-        }
+        explanation.queryBlocks(plan);
         sink.columns(DOCUMENT);
         sink.row(new Object[] {JsonExplanation.of(explanation.rows)});
       }
@@ -98,8 +97,65 @@ final class Explanation {
     sink.end();
   }
 
-  private void row(String type, String extra) {
-    rows.add(new Object[] {1L, type, null, null, null, null, null, null, null, null, null, extra});
+  private void queryBlocks(StatementPlan plan) {
+    List<SubQueryPlan> subQueries = plan.basis().subQueries();
+    selectType = subQueries.isEmpty() ? "SIMPLE" : "PRIMARY";
+    if (source(plan) == null && plan instanceof InsertPlan) {
+      selectType = "INSERT";
+    }
+    queryBlock(source(plan));
+    for (SubQueryPlan subQuery : subQueries) {
+      selectId++;
+      selectType = subQuery.perRow() == null ? "SUBQUERY" : "DEPENDENT SUBQUERY";
+      int first = rows.size();
+      queryBlock(subQuery.perRow() == null ? subQuery.materialized() : subQuery.perRow());
+      if (subQuery.perRow() != null && subQuery.materialized() != null) {
+        addExtra(first, "Materialize after many lookups");
+      }
+    }
+  }
+
+  /** {@code root} may be null. */
+  private void queryBlock(PlanNode root) {
+    int first = rows.size();
+    if (root != null) {
+      tables(root, false);
+    }
+    if (rows.size() == first) {
+      row(null, null, "No tables used");
+    }
+  }
+
+  private void addExtra(int row, String note) {
+    if (row < rows.size()) {
+      rows.get(row)[EXTRA] = with((String) rows.get(row)[EXTRA], note);
+    }
+  }
+
+  private static String subQueryTrees(StatementPlan plan) {
+    Explanation explanation = new Explanation();
+    for (SubQueryPlan subQuery : plan.basis().subQueries()) {
+      explanation.selectId++;
+      explanation.subQueryTree(subQuery.perRow(), "dependent");
+      explanation.subQueryTree(
+          subQuery.materialized(),
+          subQuery.perRow() == null ? "run only once" : "run only once, after many lookups");
+    }
+    return explanation.tree.toString();
+  }
+
+  private void subQueryTree(PlanNode root, String mode) {
+    if (root != null) {
+      tree.append("-> Select #%d (subquery; %s)\n".formatted(selectId, mode));
+      tree(root, 1);
+    }
+  }
+
+  private void row(String table, String type, String extra) {
+    rows.add(
+        new Object[] {
+          selectId, selectType, table, null, type, null, null, null, null, null, null, extra
+        });
   }
 
   static String tree(PlanNode root) {
@@ -121,7 +177,7 @@ final class Explanation {
       case ScanNode scan -> access(scan.access(), sorted);
       case LooseScanNode scan -> access(scan.access(), sorted);
       case FirstRowsNode ends when ends.inputs().stream().allMatch(Explanation::hasNoFilter) ->
-          row("SIMPLE", "Select tables optimized away");
+          row(null, null, "Select tables optimized away");
       case IndexJoinNode join -> {
         tables(join.inputs().get(0), sorted);
         access(join.access(), false);
@@ -130,16 +186,15 @@ final class Explanation {
         tables(join.left(), sorted);
         int before = rows.size();
         tables(join.right(), false);
-        if (rows.size() > before) {
-          Object[] last = rows.get(before);
-          last[11] = with((String) last[11], "Using join buffer (hash join)");
-        }
+        addExtra(before, "Using join buffer (hash join)");
+      }
+      case AggregateNode groups when groups.groupFields().length > 0 -> {
+        int first = rows.size();
+        tables(groups.input(), sorted);
+        addExtra(first, "Using temporary");
       }
       case VirtualScanNode virtual ->
-          rows.add(
-              new Object[] {
-                1L, "SIMPLE", virtual.table(), null, "ALL", null, null, null, null, null, null, null
-              });
+          row(virtual.table(), virtual.names().isEmpty() ? "ALL" : "ref", null);
       default -> node.inputs().forEach(input -> tables(input, sorted || node instanceof SortNode));
     }
   }
@@ -154,7 +209,7 @@ final class Explanation {
 
   private void access(TableAccess access, boolean sorted) {
     if (access.impossible() && rows.isEmpty()) {
-      row("SIMPLE", "Impossible WHERE");
+      row(null, null, "Impossible WHERE");
       return;
     }
     IndexDef index = access.index();
@@ -188,9 +243,9 @@ final class Explanation {
     }
     rows.add(
         new Object[] {
-          1L,
-          "SIMPLE",
-          access.def().name(),
+          selectId,
+          selectType,
+          access.alias(),
           null,
           type,
           keyed ? keys : null,

@@ -5,8 +5,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.polarj.sql.json.JsonText;
 import io.polarj.sql.result.ResultColumn;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** EXPLAIN FORMAT=JSON: the rows of the tabular format under MySQL's member names. */
@@ -16,15 +19,28 @@ final class JsonExplanation {
 
   private JsonExplanation() {}
 
-  static String of(List<Object[]> tables) {
+  static String of(List<Object[]> rows) {
+    Map<Long, List<Object[]>> blocks = new TreeMap<>();
+    rows.forEach(
+        row -> blocks.computeIfAbsent((Long) value(row, "id"), _ -> new ArrayList<>()).add(row));
     ObjectNode root = JsonNodeFactory.instance.objectNode();
-    ObjectNode block = root.putObject("query_block").put("select_id", 1);
+    ObjectNode outermost = addBlock(blocks.remove(1L), root);
+    for (List<Object[]> tables : blocks.values()) {
+      ObjectNode subQuery = outermost.withArrayProperty("attached_subqueries").addObject();
+      subQuery.put("dependent", !value(tables.getFirst(), "select_type").equals("SUBQUERY"));
+      addBlock(tables, subQuery);
+    }
+    return JsonText.pretty(root);
+  }
+
+  private static ObjectNode addBlock(List<Object[]> tables, ObjectNode parent) {
+    ObjectNode queryBlock =
+        parent.putObject("query_block").put("select_id", (Long) value(tables.getFirst(), "id"));
+    ObjectNode block = queryBlock;
     if (tables.stream().anyMatch(row -> hasExtra(row, "Using filesort"))) {
       block = block.putObject("ordering_operation").put("using_filesort", true);
     }
-    if (tables.isEmpty()) {
-      block.put("message", "No tables used");
-    } else if (tables.size() == 1 && value(tables.getFirst(), "table") == null) {
+    if (tables.size() == 1 && value(tables.getFirst(), "table") == null) {
       block.put("message", (String) value(tables.getFirst(), "Extra"));
     } else if (tables.size() == 1) {
       describe(tables.getFirst(), block.putObject("table"));
@@ -32,7 +48,7 @@ final class JsonExplanation {
       ArrayNode loop = block.putArray("nested_loop");
       tables.forEach(row -> describe(row, loop.addObject().putObject("table")));
     }
-    return JsonText.pretty(root);
+    return queryBlock;
   }
 
   private static void describe(Object[] row, ObjectNode table) {

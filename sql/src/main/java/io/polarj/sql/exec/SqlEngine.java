@@ -275,18 +275,25 @@ public final class SqlEngine {
       SessionContext session, Statement statement, Object[] parameters, long version) {
     return planned(
         session,
+        statement,
         () -> bind(statement, session, Arrays.asList(PlanKey.types(parameters))),
         parameters,
         version);
   }
 
   private StatementPlan planned(
-      SessionContext session, Supplier<BoundStatement> binding, Object[] parameters, long version) {
+      SessionContext session,
+      Statement statement,
+      Supplier<BoundStatement> binding,
+      Object[] parameters,
+      long version) {
     for (int attempt = 1; attempt <= PLAN_ATTEMPTS; attempt++) {
       BoundStatement bound = binding.get();
       try {
         if (StatementTables.lock(engine, session, bound)) {
-          return planner.plan(bound, session, parameters, version);
+          HintEffects hints = HintEffects.of(statement, catalogTables, session);
+          return planner.plan(
+              bound, session, parameters, new StatementPlanner.Origin(version, hints));
         }
       } catch (EngineException.TableChanged e) {
         // On a standby, DDL can arrive while the statement is planned.
@@ -360,8 +367,9 @@ public final class SqlEngine {
   }
 
   private void run(StatementPlan plan, Execution execution, ResultSink sink) {
+    plan.basis().hints().warn(execution.session());
     if (plan.reads() && !plan.writes()) {
-      execution.session().limitTime();
+      execution.session().limitTime(plan.basis().hints().maxExecutionMillis());
       execution.allowParallelScans();
     }
     StoredPrograms programs = execution.session().programs();
@@ -496,7 +504,7 @@ public final class SqlEngine {
       sink.ok(0, 0, "");
       return;
     }
-    Statement rows = new Statement.Dml(table.insert(schema));
+    Statement rows = new Statement.Dml(table.insert(schema), create.rows().hints());
     Binder filling =
         new Binder(catalogTables.filling(store.catalog().table(schema, create.name().name())));
     Runnable commit = create.temporary() ? () -> {} : session::implicitCommit;
@@ -508,6 +516,7 @@ public final class SqlEngine {
           (_, _) ->
               planned(
                   session,
+                  rows,
                   () -> filling.bind(rows, session, List.of()),
                   NO_PARAMETERS,
                   engine.catalog().version()));
@@ -536,6 +545,7 @@ public final class SqlEngine {
     }
     try {
       StatementPlan plan = planned(session, explain, parameters, engine.catalog().version());
+      plan.basis().hints().warn(session);
       Explanation.send(plan, explain, sink);
     } catch (EngineException e) {
       throw EngineErrors.translated(e, "", server.primaryAddress());

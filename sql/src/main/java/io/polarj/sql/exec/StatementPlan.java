@@ -4,6 +4,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.plan.StatisticsUsed;
+import io.polarj.sql.plan.SubQueryPlan;
 import io.polarj.sql.plan.ValueEstimates;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
@@ -19,6 +20,8 @@ interface StatementPlan {
       ValueEstimates estimates,
       List<TableDef> tables,
       Set<Long> tablesForUpdate,
+      HintEffects hints,
+      List<SubQueryPlan> subQueries,
       boolean locksReads,
       List<Expr> narrowedConstants,
       boolean cacheable) {

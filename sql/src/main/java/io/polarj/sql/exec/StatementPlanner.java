@@ -66,6 +66,9 @@ final class StatementPlanner {
    */
   private static final int MOVED_ROWS_READ_AHEAD = 1000;
 
+  /** {@code catalogVersion}: the catalog's version before the statement was bound. */
+  record Origin(long catalogVersion, HintEffects hints) {}
+
   private final Engine engine;
   private final InformationSchema informationSchema;
   private final Binder binder;
@@ -78,7 +81,7 @@ final class StatementPlanner {
 
   /** {@code parameters} null: their values are not known yet. */
   StatementPlan plan(
-      BoundStatement bound, SessionContext session, Object[] parameters, long catalogVersion) {
+      BoundStatement bound, SessionContext session, Object[] parameters, Origin origin) {
     boolean stored = bound.tables().stream().anyMatch(t -> !t.virtual());
     Transaction transaction = stored ? session.transaction() : null;
     Execution peek = new Execution(parameters, session, transaction, null);
@@ -97,39 +100,39 @@ final class StatementPlanner {
       case BoundQuery query
           when !query.targets().isEmpty()
               && query.targets().getFirst() instanceof VariableTarget.Caller caller ->
-          value(query, caller.stores(), context, catalogVersion);
-      case BoundQuery query -> query(query, context, catalogVersion);
-      case BoundInsert insert -> insert(insert, context, catalogVersion);
-      case BoundUpdate update -> update(update, context, catalogVersion);
-      case BoundDelete delete -> delete(delete, context, catalogVersion);
-      case BoundJoinChange change -> joinChange(change, context, catalogVersion);
+          value(query, caller.stores(), context, origin);
+      case BoundQuery query -> query(query, context, origin);
+      case BoundInsert insert -> insert(insert, context, origin);
+      case BoundUpdate update -> update(update, context, origin);
+      case BoundDelete delete -> delete(delete, context, origin);
+      case BoundJoinChange change -> joinChange(change, context, origin);
     };
   }
 
-  private StatementPlan.Basis basis(
-      BoundStatement bound, PlanContext context, long catalogVersion) {
+  private StatementPlan.Basis basis(BoundStatement bound, PlanContext context, Origin origin) {
     return new StatementPlan.Basis(
-        new CatalogUsed(engine.catalog(), catalogVersion, bound),
+        new CatalogUsed(engine.catalog(), origin.catalogVersion(), bound),
         context.statisticsUsed(),
         context.valueEstimates(),
         context.tables(),
         bound.tablesForUpdate(),
+        origin.hints(),
+        context.subQueryPlans(),
         context.locking().locksReads(),
         bound.narrowedConstants().stream().map(node -> expression(node, context)).toList(),
         bound.cacheable() && context.reusable());
   }
 
   private StatementPlan value(
-      BoundQuery query, boolean stores, PlanContext context, long catalogVersion) {
+      BoundQuery query, boolean stores, PlanContext context, Origin origin) {
     if (!(query.rel() instanceof Project project && project.getInput().getInputs().isEmpty())) {
       throw SqlError.INVALID_GROUP_FUNC_USE.with();
     }
     Expr value = toStore(project.getProjects().getFirst(), context);
-    return new ValuePlan(
-        basis(query, context, catalogVersion), value, query.hasLockingClause(), stores);
+    return new ValuePlan(basis(query, context, origin), value, query.hasLockingClause(), stores);
   }
 
-  private StatementPlan query(BoundQuery query, PlanContext context, long catalogVersion) {
+  private StatementPlan query(BoundQuery query, PlanContext context, Origin origin) {
     RelNode rel = query.rel();
     Limits counted = null;
     boolean limited = rel instanceof Sort top && top.fetch != null || !query.targets().isEmpty();
@@ -164,7 +167,7 @@ final class StatementPlanner {
     }
     QueryPlan plan =
         new QueryPlan(
-            basis(query, context, catalogVersion),
+            basis(query, context, origin),
             node,
             query.columns(),
             query.hasLockingClause(),
@@ -195,7 +198,7 @@ final class StatementPlanner {
     }
   }
 
-  private StatementPlan insert(BoundInsert insert, PlanContext context, long catalogVersion) {
+  private StatementPlan insert(BoundInsert insert, PlanContext context, Origin origin) {
     requireStored(insert.table());
     TableDef def = insert.table().def();
     WriteTarget table =
@@ -229,7 +232,7 @@ final class StatementPlanner {
     List<RexNode> values =
         insert.rows() == null ? List.of() : insert.rows().stream().flatMap(List::stream).toList();
     return new InsertPlan(
-        basis(insert, context, catalogVersion),
+        basis(insert, context, origin),
         target,
         insert.targetColumns().stream().mapToInt(Integer::intValue).toArray(),
         rows,
@@ -356,7 +359,7 @@ final class StatementPlanner {
     };
   }
 
-  private StatementPlan update(BoundUpdate update, PlanContext context, long catalogVersion) {
+  private StatementPlan update(BoundUpdate update, PlanContext context, Origin origin) {
     requireStored(update.table());
     TableDef def = update.table().def();
     WriteTarget target = target(def, viewChecks(update.table(), context), update.ignore(), context);
@@ -371,7 +374,7 @@ final class StatementPlanner {
             ? Integer.MAX_VALUE
             : MOVED_ROWS_READ_AHEAD;
     return new UpdatePlan(
-        basis(update, context, catalogVersion),
+        basis(update, context, origin),
         target,
         source,
         change,
@@ -395,13 +398,13 @@ final class StatementPlanner {
     return change.touches(read) || change.stamps(read);
   }
 
-  private StatementPlan delete(BoundDelete delete, PlanContext context, long catalogVersion) {
+  private StatementPlan delete(BoundDelete delete, PlanContext context, Origin origin) {
     requireStored(delete.table());
     WriteTarget target = target(delete.table().def(), RowChecks.NONE, delete.ignore(), context);
     context.keysFirst(context.peek().session().safeUpdates());
     PlanNode source = QueryPlanner.changes(context, delete.source());
     return new DeletePlan(
-        basis(delete, context, catalogVersion),
+        basis(delete, context, origin),
         target,
         source,
         TableScans.of(delete.table(), delete.source(), List.of()) > 1,
@@ -416,8 +419,7 @@ final class StatementPlanner {
         && TableScans.of(target.table(), change.source(), values) == 1;
   }
 
-  private StatementPlan joinChange(
-      BoundJoinChange change, PlanContext context, long catalogVersion) {
+  private StatementPlan joinChange(BoundJoinChange change, PlanContext context, Origin origin) {
     List<JoinChangePlan.Target> targets = new ArrayList<>();
     for (BoundJoinChange.Target target : change.targets()) {
       requireStored(target.table());
@@ -445,10 +447,6 @@ final class StatementPlanner {
     PlanNode source = QueryPlanner.query(context, change.source(), false);
     int[] changed = targets.stream().mapToInt(target -> target.rows().ordinal()).toArray();
     return new JoinChangePlan(
-        basis(change, context, catalogVersion),
-        source,
-        targets,
-        change.ignore(),
-        unkeyed(source, changed));
+        basis(change, context, origin), source, targets, change.ignore(), unkeyed(source, changed));
   }
 }

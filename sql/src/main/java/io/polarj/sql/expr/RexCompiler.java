@@ -249,7 +249,8 @@ public final class RexCompiler {
     };
   }
 
-  private List<Expr> operands(RexCall call) {
+  /** The operands in the form that functions and {@link SubQueryCompiler} take. */
+  public List<Expr> operands(RexCall call) {
     List<Expr> operands = new ArrayList<>(call.getOperands().size());
     for (RexNode operand : call.getOperands()) {
       operands.add(value(operand));

@@ -8,7 +8,8 @@ import java.util.BitSet;
 /**
  * Takes literals out of a statement. They stay where they name or shape something: in select lists,
  * GROUP BY, HAVING, ORDER BY, LIMIT, in types, and after DATE, TIME, TIMESTAMP, COLLATE and the
- * arrows of JSON. Blanks and comments become one space. One use, one thread.
+ * arrows of JSON. Blanks and comments become one space, but optimizer hints stay. One use, one
+ * thread.
  */
 public final class Digest {
   private static final Object[] NONE = new Object[0];
@@ -71,6 +72,10 @@ public final class Digest {
   private boolean take() {
     if (lexer.start() > lastEnd && !text.isEmpty()) {
       text.append(' ');
+      HintComment hints = lexer.start() > lastEnd + 1 ? HintComment.after(sql, lastEnd) : null;
+      if (hints != null) {
+        text.append(sql, hints.start(), hints.end()).append(' ');
+      }
     }
     lastEnd = lexer.end();
     switch (lexer.kind()) {

@@ -23,6 +23,9 @@ public final class Execution extends EvalContext implements SearchContext {
   /** The row of expressions that read none. */
   public static final Object[] NO_ROW = new Object[0];
 
+  /** Opening the operators and cursors of a subquery costs about as much as this many rows. */
+  private static final int SUBQUERY_RUN_WORK = 8;
+
   private static final int INTERRUPT_CHECK_MASK = 0xff;
   private static final StatusCounter[] COUNTERS = StatusCounter.values();
 
@@ -34,7 +37,8 @@ public final class Execution extends EvalContext implements SearchContext {
 
   private boolean parallelScans;
   private Object[] slots = NO_ROW;
-  private int ticks;
+  private long ticks;
+  private long subQueryRuns;
   private Map<SearchRequest, FullTextSearch> searches;
 
   public Execution(
@@ -104,6 +108,15 @@ public final class Execution extends EvalContext implements SearchContext {
     if ((++ticks & INTERRUPT_CHECK_MASK) == 0) {
       settings().checkInterrupted();
     }
+  }
+
+  void countSubQueryRun() {
+    subQueryRuns++;
+  }
+
+  /** The work done so far, in rows. */
+  long work() {
+    return ticks + subQueryRuns * SUBQUERY_RUN_WORK;
   }
 
   Object slot(int number) {

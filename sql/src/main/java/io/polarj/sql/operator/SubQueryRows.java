@@ -35,6 +35,7 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read, boo
     return memo.get(
         outerValues(execution),
         () -> {
+          execution.countSubQueryRun();
           try (RowSource rows = node.open(execution)) {
             return reduce.apply(rows);
           }

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  * and the condition that remains for each row.
  *
  * @param table the ordinal of {@link Execution#table}
+ * @param alias the name by which the statement refers to the table
  * @param keys null reads the whole index
  * @param search null except for a FULLTEXT index
  * @param union the branches of an index union, and otherwise empty
@@ -32,6 +33,7 @@ import java.util.stream.Collectors;
 public record TableAccess(
     int table,
     TableDef def,
+    String alias,
     IndexDef index,
     AccessType type,
     KeyPlan keys,

@@ -4,6 +4,7 @@ import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.Lexer;
+import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
@@ -21,6 +22,7 @@ final class GeneratedParser {
   private static final int NAME_LENGTH = 1 << 16;
   private final String sql;
   private final List<Token> tokens;
+  private final LexerOptions lexerOptions;
   private final MySqlTokenSource source;
   private final SqlParserImpl parser;
 
@@ -32,6 +34,7 @@ final class GeneratedParser {
   GeneratedParser(String sql, List<Token> tokens, ParserOptions options) {
     this.sql = sql;
     this.tokens = tokens;
+    this.lexerOptions = options.lexer();
     checkNesting(tokens);
     this.source = new MySqlTokenSource(tokens, options);
     this.parser = new SqlParserImpl(source);
@@ -66,7 +69,8 @@ final class GeneratedParser {
   }
 
   Statement statement() {
-    return parse(() -> parser.StatementEof(source.targets()));
+    Statement statement = parse(() -> parser.StatementEof(source.targets()));
+    return HintResolver.apply(statement, sql, tokens, lexerOptions);
   }
 
   SqlNode expression() {

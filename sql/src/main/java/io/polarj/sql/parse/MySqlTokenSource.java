@@ -292,7 +292,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
                 : SqlParserImplConstants.IDENTIFIER);
   }
 
-  private static boolean isSelectOption(String word) {
+  static boolean isSelectOption(String word) {
     return switch (word) {
       case "ALL",
           "DISTINCT",

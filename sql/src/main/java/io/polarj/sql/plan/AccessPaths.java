@@ -72,6 +72,7 @@ final class AccessPaths {
   private final boolean updates;
   private final IndexChoice choice;
   private final TableDef def;
+  private final String alias;
   private final int offset;
   private final TableEstimates statistics;
   private final RangeEstimates sizes;
@@ -84,6 +85,7 @@ final class AccessPaths {
     this.updates = context.locking().updates(scan);
     this.choice = IndexChoice.of(table);
     this.def = table.def();
+    this.alias = table.alias();
     this.offset = offset;
     this.context = context;
     this.compilation = compilation;
@@ -111,6 +113,11 @@ final class AccessPaths {
   /** The B-tree indexes that the planner may use. */
   List<KeyLayout> indexes() {
     return statistics.layouts().stream().filter(layout -> choice.allows(layout.index())).toList();
+  }
+
+  /** Whether the hints allow a loose index scan. */
+  boolean allowsGrouping(AccessPath path) {
+    return choice.allowsOrder(path.index()) && choice.violations(path, false) == 0;
   }
 
   /** {@code known}: the fields that have values before the table is read, from an outer row. */
@@ -143,7 +150,7 @@ final class AccessPaths {
       indexes.add(ranges);
     }
     List<AccessPath> paths = new ArrayList<>();
-    if (!choice.allows(def.primary())) {
+    if (!choice.allows(def.primary()) || !choice.accessHints().isEmpty()) {
       List<Term> constants =
           goal.terms().stream().filter(term -> term.restriction().columns().isEmpty()).toList();
       paths.add(path(new IndexRanges(new KeyLayout(def, def.primary()), constants, 0), goal));
@@ -197,7 +204,8 @@ final class AccessPaths {
       if (skipped < layout.index().columns().size()
           && Term.conjunction(goal.plainTerms()).restricts(layout.column(skipped).ordinal())) {
         IndexRanges ranges = new IndexRanges(layout, goal.plainTerms(), skipped);
-        return statistics.rowsPerKey(layout.index(), skipped) > 2 * PROBE_COST
+        return choice.requiresSkipScan(layout.index())
+                || statistics.rowsPerKey(layout.index(), skipped) > 2 * PROBE_COST
             ? Optional.of(path(ranges, sizes.ofSkipScan(ranges, plainSize), goal))
             : Optional.empty();
       }
@@ -218,7 +226,8 @@ final class AccessPaths {
   private double rank(AccessPath path, List<Request.FieldOrder> order, double rowsRead) {
     boolean wantedOrder = choice.allows(path.index()) && path.ordered();
     boolean unwanted = !path.keyed() && (context.keysFirst() || (choice.forced() && !wantedOrder));
-    return total(path, order, rowsRead) + (unwanted ? UNWANTED_COST : 0);
+    int penalties = (unwanted ? 1 : 0) + choice.violations(path, !order.isEmpty());
+    return total(path, order, rowsRead) + penalties * UNWANTED_COST;
   }
 
   static double total(AccessPath path, List<Request.FieldOrder> order, double rowsRead) {
@@ -333,7 +342,7 @@ final class AccessPaths {
 
   /** 1 if the index gives the wanted order, -1 if backwards, 0 if not. */
   private int direction(KeyLayout layout, Goal goal) {
-    if (goal.order().isEmpty()) {
+    if (goal.order().isEmpty() || !choice.allowsOrder(layout.index())) {
       return 0;
     }
     Restriction restriction = Term.conjunction(goal.plainTerms());
@@ -369,6 +378,7 @@ final class AccessPaths {
     return new TableAccess(
         context.ordinal(def),
         def,
+        alias,
         path.index(),
         path.type(),
         path.ranges() == null ? null : path.ranges().compile(context, compilation),

@@ -49,7 +49,13 @@ final class AggregatePlanner {
                 List.of(),
                 Double.POSITIVE_INFINITY));
     double rows = groups.length == 0 ? 1 : Math.max(1, input.rows() / 3);
-    Planned streamed = groups.length == 0 ? null : streamed(aggregate, input.cost(), rows, request);
+    Planned streamed =
+        groups.length == 0
+            ? null
+            : new LimitedGroups(planner, aggregate).plan(request, input, rows);
+    if (streamed == null && groups.length > 0) {
+      streamed = streamed(aggregate, input.cost(), rows, request);
+    }
     if (streamed == null) {
       streamed = sortedDistinct(aggregate, input, rows, request.order());
     }

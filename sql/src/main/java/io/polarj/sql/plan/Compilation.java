@@ -6,16 +6,20 @@ import io.polarj.sql.expr.RexCompiler;
 import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.sql.SqlKind;
 
 /** Compiles the expressions of one query level, and knows what lies outside of it. */
 final class Compilation {
   private final RexCompiler compiler;
+  private final SubQueries subQueries;
   private final Set<Integer> outer;
 
   /** {@code outer}: the ids of correlation variables of the levels around this one. */
   Compilation(PlanContext context, Set<Integer> outer) {
     this.outer = Set.copyOf(outer);
-    this.compiler = new RexCompiler(new SubQueries(context, this.outer));
+    this.subQueries = new SubQueries(context, this.outer);
+    this.compiler = new RexCompiler(subQueries);
   }
 
   Set<Integer> outer() {
@@ -24,6 +28,13 @@ final class Compilation {
 
   Expr compile(RexNode node) {
     return compiler.compile(node);
+  }
+
+  /** Compiles a condition that may return false instead of NULL. */
+  Expr filter(RexNode condition) {
+    return condition instanceof RexSubQuery in && in.getKind() == SqlKind.IN
+        ? subQueries.in(in, compiler.operands(in), false)
+        : compile(condition);
   }
 
   Expr comparand(RexNode node, Converter converter) {

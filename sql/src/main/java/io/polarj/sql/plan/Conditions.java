@@ -1,12 +1,17 @@
 package io.polarj.sql.plan;
 
+import io.polarj.sql.type.MySqlType;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlOperator;
 
 /** Conditions taken apart and moved. */
 final class Conditions {
@@ -30,6 +35,19 @@ final class Conditions {
     } else if (!condition.isAlwaysTrue()) {
       parts.add(condition);
     }
+  }
+
+  /** The rows of {@code rel} that satisfy all conditions. */
+  static RelNode filter(RelNode rel, List<RexNode> conditions) {
+    return conditions.isEmpty()
+        ? rel
+        : LogicalFilter.create(
+            rel, RexUtil.composeConjunction(rel.getCluster().getRexBuilder(), conditions));
+  }
+
+  /** A new condition for the statement to which {@code rel} belongs. */
+  static RexNode call(RelNode rel, SqlOperator operator, List<RexNode> operands) {
+    return rel.getCluster().getRexBuilder().makeCall(MySqlType.truth(true), operator, operands);
   }
 
   /** The expression with its fields moved by {@code distance}. */

@@ -1,16 +1,12 @@
 package io.polarj.sql.plan;
 
-import io.polarj.sql.expr.ComparisonType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
-import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalProject;
-import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexCorrelVariable;
 import org.apache.calcite.rex.RexFieldAccess;
 import org.apache.calcite.rex.RexInputRef;
@@ -18,90 +14,14 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /**
- * A subquery freed of its outer fields, which only stood in equalities: {@code rel} has the inner
- * sides of those equalities first and then the subquery's own fields (for IN); {@code outerKeys}
- * are the outer sides as expressions over the outer row.
+ * An EXISTS or IN subquery without its outer fields, which occurred only in equalities. {@code rel}
+ * has the inner sides of those equalities, followed by the values that IN compares. The left side
+ * of a key is an expression over the outer row, and its right side is a field of {@code rel}.
  */
-record Decorrelated(RelNode rel, List<RexNode> outerKeys, List<ComparisonType> comparisons) {
-
-  /** Null when the subquery is not of that kind. {@code outer}: variables set further out. */
-  static Decorrelated of(RexSubQuery subQuery, Set<Integer> outer) {
-    Map<Integer, ImmutableBitSet> free = References.freeVariables(subQuery.rel);
-    if (free.isEmpty() || free.keySet().stream().anyMatch(outer::contains)) {
-      return null;
-    }
-    RelNode rel = subQuery.rel;
-    List<RexNode> values = new ArrayList<>();
-    if (rel instanceof Project project) {
-      values.addAll(project.getProjects());
-      rel = project.getInput();
-    } else {
-      rel.getRowType()
-          .getFieldList()
-          .forEach(f -> values.add(new RexInputRef(f.getIndex(), f.getType())));
-    }
-    if (subQuery.getKind() == SqlKind.EXISTS) {
-      values.clear();
-    } else if (values.stream().anyMatch(Decorrelated::complex)) {
-      return null;
-    }
-    return rel instanceof Filter filter && References.freeVariables(filter.getInput()).isEmpty()
-        ? of(filter, values)
-        : null;
-  }
-
-  private static boolean complex(RexNode node) {
-    return outerSide(node) || RexUtil.SubQueryFinder.find(node) != null;
-  }
-
-  private static Decorrelated of(Filter filter, List<RexNode> values) {
-    List<RexNode> outerKeys = new ArrayList<>();
-    List<RexNode> projects = new ArrayList<>();
-    List<ComparisonType> types = new ArrayList<>();
-    List<RexNode> rest = new ArrayList<>();
-    for (RexNode condition : Conditions.split(filter.getCondition())) {
-      if (RexUtil.SubQueryFinder.find(condition) != null) {
-        return null;
-      }
-      if (!outerSide(condition)) {
-        rest.add(condition);
-        continue;
-      }
-      if (!condition.isA(SqlKind.EQUALS)) {
-        return null;
-      }
-      RexNode a = ((RexCall) condition).getOperands().get(0);
-      RexNode b = ((RexCall) condition).getOperands().get(1);
-      boolean aOuter = outerSide(a) && RexUtil.SubQueryFinder.find(a) == null && !innerSide(a);
-      RexNode outerKey = aOuter ? a : b;
-      RexNode innerKey = aOuter ? b : a;
-      ComparisonType comparison = ComparisonType.of(outerKey, innerKey);
-      if (innerSide(outerKey) || outerSide(innerKey) || !comparison.hashable()) {
-        return null;
-      }
-      outerKeys.add(outerKey.accept(ONTO_ROW));
-      projects.add(innerKey);
-      types.add(comparison);
-    }
-    RelNode input = filter.getInput();
-    if (!rest.isEmpty()) {
-      input =
-          LogicalFilter.create(
-              input, RexUtil.composeConjunction(filter.getCluster().getRexBuilder(), rest));
-    }
-    projects.addAll(values);
-    List<String> names = new ArrayList<>();
-    for (int i = 0; i < projects.size(); i++) {
-      names.add("k" + i);
-    }
-    return new Decorrelated(
-        LogicalProject.create(input, List.of(), projects, names, Set.of()), outerKeys, types);
-  }
-
+record Decorrelated(RelNode rel, List<EqualityKey> keys) {
   private static final RexShuttle ONTO_ROW =
       new RexShuttle() {
         @Override
@@ -112,11 +32,48 @@ record Decorrelated(RelNode rel, List<RexNode> outerKeys, List<ComparisonType> c
         }
       };
 
-  private static boolean outerSide(RexNode node) {
-    return RexUtil.containsCorrelation(node);
+  /** Null when the subquery is not of that kind. {@code outer}: variables set further out. */
+  static Decorrelated of(RexSubQuery subQuery, Set<Integer> outer) {
+    Map<Integer, ImmutableBitSet> free = References.freeVariables(subQuery.rel);
+    if (free.isEmpty() || free.keySet().stream().anyMatch(outer::contains)) {
+      return null;
+    }
+    SubQueryBody body = SubQueryBody.of(subQuery);
+    return body.values().stream().noneMatch(Decorrelated::readsOuterRow)
+            && body.rows() instanceof Filter filter
+            && References.freeVariables(filter.getInput()).isEmpty()
+            && Subtree.allowsMaterialization(subQuery.rel)
+        ? of(filter, body.values())
+        : null;
   }
 
-  private static boolean innerSide(RexNode node) {
-    return RexUtil.containsInputRef(node);
+  private static Decorrelated of(Filter filter, List<RexNode> values) {
+    List<EqualityKey> keys = new ArrayList<>();
+    List<RexNode> projects = new ArrayList<>();
+    List<RexNode> rest = new ArrayList<>();
+    for (RexNode condition : Conditions.split(filter.getCondition())) {
+      if (!readsOuterRow(condition)) {
+        rest.add(condition);
+        continue;
+      }
+      EqualityKey key =
+          EqualityKey.of(
+              condition, side -> !RexUtil.containsInputRef(side), side -> !readsOuterRow(side));
+      if (key == null || !LogicalRewrites.plain(condition)) {
+        return null;
+      }
+      RexNode field = new RexInputRef(projects.size(), key.right().getType());
+      keys.add(key.withSides(key.left().accept(ONTO_ROW), field));
+      projects.add(key.right());
+    }
+    projects.addAll(values);
+    RelNode input = Conditions.filter(filter.getInput(), rest);
+    return new Decorrelated(
+        LogicalProject.create(input, List.of(), projects, (List<String>) null, Set.of()), keys);
+  }
+
+  /** A nested subquery with any correlation counts too. */
+  private static boolean readsOuterRow(RexNode node) {
+    return RexUtil.containsCorrelation(node) || References.of(node, Set.of()).correlated();
   }
 }

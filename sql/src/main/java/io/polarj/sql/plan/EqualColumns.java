@@ -81,6 +81,17 @@ final class EqualColumns {
             .findFirst();
   }
 
+  /** The columns that equal one of these fields. */
+  ImmutableBitSet equalTo(ImmutableBitSet fields) {
+    ImmutableBitSet.Builder equal = ImmutableBitSet.builder();
+    for (Set<RexInputRef> members : classes) {
+      if (members.stream().anyMatch(member -> fields.get(member.getIndex()))) {
+        members.forEach(member -> equal.set(member.getIndex()));
+      }
+    }
+    return equal.build();
+  }
+
   private static boolean equates(RexNode condition, RexInputRef column, List<RexInputRef> others) {
     return condition.isA(SqlKind.EQUALS)
         && ((RexCall) condition).getOperands().contains(column)

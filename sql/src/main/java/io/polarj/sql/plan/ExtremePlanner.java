@@ -198,7 +198,7 @@ final class ExtremePlanner {
             neededColumns(),
             order,
             columnsOf(aggregate.getGroupSet()));
-    if (loose == null) {
+    if (loose == null || !paths.allowsGrouping(loose.path())) {
       return null;
     }
     AccessPath path = loose.path();

@@ -15,18 +15,16 @@ import org.apache.calcite.util.ImmutableBitSet;
  * Estimates the selectivity of a join from the distinct values of its key columns. It assumes that
  * every key of the side with fewer distinct keys occurs on the other side.
  */
-record JoinEstimates(
-    PlanContext context, List<JoinPlanner.Leaf> leaves, EqualColumns equalColumns) {
+record JoinEstimates(PlanContext context, List<JoinInput> inputs, EqualColumns equalColumns) {
   /**
    * The fraction of row pairs that satisfy the conditions between {@code right} and the earlier
    * inputs. Empty unless they have an equality of columns for which statistics exist.
    */
-  OptionalDouble selectivity(
-      List<RexNode> conditions, ImmutableBitSet known, JoinPlanner.Leaf right) {
+  OptionalDouble selectivity(List<RexNode> conditions, ImmutableBitSet known, JoinInput right) {
     Map<Integer, Integer> partners = new HashMap<>();
     List<RexNode> others = new ArrayList<>();
     for (RexNode condition : conditions) {
-      if (condition.isA(SqlKind.EQUALS)
+      if ((condition.isA(SqlKind.EQUALS) || condition.isA(SqlKind.IS_NOT_DISTINCT_FROM))
           && ((RexCall) condition).getOperands().get(0) instanceof RexInputRef a
           && ((RexCall) condition).getOperands().get(1) instanceof RexInputRef b
           && right.fields().get(a.getIndex()) != right.fields().get(b.getIndex())) {
@@ -48,11 +46,11 @@ record JoinEstimates(
   /** Fields of several tables have no more combinations than equal fields of a single table. */
   private double distinctAmong(ImmutableBitSet fields, ImmutableBitSet known) {
     double fewest = distinct(fields);
-    for (JoinPlanner.Leaf leaf : leaves) {
-      if (fields.cardinality() > 1 && leaf.table() != null && known.contains(leaf.fields())) {
+    for (JoinInput input : inputs) {
+      if (fields.cardinality() > 1 && input.table() != null && known.contains(input.fields())) {
         List<Integer> equal =
             fields.asList().stream()
-                .flatMap(field -> equalColumns.equalField(field, leaf.fields()).stream().boxed())
+                .flatMap(field -> equalColumns.equalField(field, input.fields()).stream().boxed())
                 .toList();
         if (equal.size() == fields.cardinality()) {
           fewest = Math.min(fewest, distinct(ImmutableBitSet.of(equal)));
@@ -65,11 +63,13 @@ record JoinEstimates(
   /** The number of distinct combinations of the fields, or 0 if it is unknown. */
   private double distinct(ImmutableBitSet fields) {
     double combinations = 1;
-    for (JoinPlanner.Leaf leaf : leaves) {
-      ImmutableBitSet columns = fields.intersect(leaf.fields()).shift(-leaf.offset());
+    for (JoinInput input : inputs) {
+      ImmutableBitSet columns = fields.intersect(input.fields()).shift(-input.offset());
       if (!columns.isEmpty()) {
         combinations *=
-            leaf.table() == null ? 0 : context.estimates(leaf.table()).distinct(columns).orElse(0);
+            input.table() == null
+                ? 0
+                : context.estimates(input.table()).distinct(columns).orElse(0);
       }
     }
     return combinations;

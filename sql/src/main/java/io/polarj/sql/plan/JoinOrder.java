@@ -1,160 +1,107 @@
 package io.polarj.sql.plan;
 
-import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import org.apache.calcite.rex.RexNode;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /**
- * Orders the inputs of an inner join: all left-deep orders by dynamic programming up to {@link
- * #EXHAUSTIVE} inputs, above that the cheapest next input each time.
+ * Searches the left-deep orders of a join: all of them, by dynamic programming, for up to {@link
+ * #EXHAUSTIVE} significant inputs, and otherwise by adding the cheapest next input.
  */
 final class JoinOrder {
   private static final int EXHAUSTIVE = 8;
+  private static final double OUTPUT_ROW_COST = 0.1;
 
-  private record Partial(List<Integer> order, double rows, double cost) {}
+  /** The first inputs of an order. Its operators are made only if it is chosen. */
+  record Partial(ImmutableBitSet joined, double rows, double cost, Supplier<Planned> builder) {
+    /** {@code share}: the fraction of the input's rows that will be read. */
+    static Partial start(int input, Planned planned, double share) {
+      double rows = Math.max(Math.min(1, planned.rows()), planned.rows() * share);
+      return new Partial(ImmutableBitSet.of(input), rows, planned.cost() * share, () -> planned);
+    }
+
+    /** {@code lookup} is null for a hash join. {@code share} is as in {@link #start}. */
+    Partial extend(int input, JoinStep step, JoinStep.Lookup lookup, double share) {
+      double newRows = step.rows(rows) * share;
+      return new Partial(
+          joined.set(input),
+          newRows,
+          cost + step.cost(lookup, rows) * share + newRows * OUTPUT_ROW_COST,
+          () -> step.build(lookup, build()));
+    }
+
+    Planned build() {
+      return builder.get();
+    }
+  }
 
   private final JoinPlanner joins;
-  private final QueryPlanner planner;
-  private final List<JoinPlanner.Leaf> leaves;
-  private final int width;
-  private final Request request;
-  private final List<ImmutableBitSet> references = new ArrayList<>();
+  private final JoinGraph graph;
+  private final ImmutableBitSet significant;
 
-  JoinOrder(
-      JoinPlanner joins,
-      QueryPlanner planner,
-      List<JoinPlanner.Leaf> leaves,
-      int width,
-      Request request) {
+  JoinOrder(JoinPlanner joins) {
     this.joins = joins;
-    this.planner = planner;
-    this.leaves = leaves;
-    this.width = width;
-    this.request = request;
-    for (RexNode condition : request.conditions()) {
-      references.add(planner.compilation().references(condition).fields());
-    }
+    this.graph = joins.graph();
+    this.significant = graph.significantInputs();
   }
 
-  Planned plan() {
-    List<Integer> order = leaves.size() <= EXHAUSTIVE ? exhaustive() : greedy();
-    Needs needs = request.needs().plus(planner.fields(request.conditions()));
-    JoinPlanner.Leaf first = leaves.get(order.get(0));
-    boolean orderOnFirst =
-        !request.order().isEmpty()
-            && request.order().stream().allMatch(f -> first.fields().get(f.field()));
-    Planned planned =
-        joins.leaf(
-            first,
-            width,
-            new Request(
-                needs,
-                newConditions(ImmutableBitSet.of(), first),
-                orderOnFirst ? request.order() : List.of(),
-                request.rowsRead()));
-    boolean ordered = orderOnFirst && planned.ordered();
-    ImmutableBitSet known = first.fields();
-    for (int i = 1; i < order.size(); i++) {
-      JoinPlanner.Leaf next = leaves.get(order.get(i));
-      planned = joins.joined(planned, known, next, newConditions(known, next), needs, width, false);
-      known = known.union(next.fields());
+  /** The cheapest complete order with one of these beginnings, or null if there is none. */
+  Partial cheapest(List<Partial> starts) {
+    if (starts.isEmpty()) {
+      return null;
     }
-    return new Planned(planned.node(), planned.rows(), planned.cost(), ordered);
+    Partial partial =
+        significant.cardinality() <= EXHAUSTIVE
+            ? exhaustive(starts)
+            : greedy(Collections.min(starts, Comparator.comparingDouble(Partial::rows)));
+    ImmutableBitSet all = ImmutableBitSet.range(graph.inputs().size());
+    while (!partial.joined().equals(all)) {
+      partial = extensions(partial, all).findFirst().orElseThrow();
+    }
+    return partial;
   }
 
-  /** The conditions that can be evaluated once the input is there, and could not before. */
-  private List<RexNode> newConditions(ImmutableBitSet known, JoinPlanner.Leaf next) {
-    ImmutableBitSet after = known.union(next.fields());
-    List<RexNode> conditions = new ArrayList<>();
-    for (int i = 0; i < references.size(); i++) {
-      if (after.contains(references.get(i)) && !known.contains(references.get(i))) {
-        conditions.add(request.conditions().get(i));
-      }
-    }
-    conditions.addAll(joins.equalColumns().derived(known, next.fields(), conditions));
-    return conditions;
+  private Stream<Partial> extensions(Partial partial, ImmutableBitSet candidates) {
+    return candidates.asList().stream()
+        .filter(input -> graph.mayFollow(partial.joined(), input))
+        .map(input -> {
+          JoinStep step = joins.step(input, partial.joined());
+          return partial.extend(input, step, step.choose(partial.rows()), 1);
+        });
   }
 
-  private Partial start(int leaf) {
-    JoinPlanner.Leaf first = leaves.get(leaf);
-    Planned planned =
-        joins.leaf(
-            first,
-            width,
-            new Request(
-                request.needs().plus(planner.fields(request.conditions())),
-                newConditions(ImmutableBitSet.of(), first),
-                List.of(),
-                Double.POSITIVE_INFINITY));
-    return new Partial(List.of(leaf), planned.rows(), planned.cost());
+  private Partial exhaustive(List<Partial> starts) {
+    NavigableMap<ImmutableBitSet, Partial> best =
+        new TreeMap<>(
+            Comparator.comparingInt(ImmutableBitSet::cardinality)
+                .thenComparing(Comparator.naturalOrder()));
+    Consumer<Partial> offer =
+        partial ->
+            best.merge(
+                partial.joined().intersect(significant),
+                partial,
+                (old, found) -> found.cost() < old.cost() ? found : old);
+    starts.forEach(offer);
+    while (!best.firstKey().equals(significant)) {
+      extensions(best.pollFirstEntry().getValue(), significant).forEach(offer);
+    }
+    return best.get(significant);
   }
 
-  private Partial extend(Partial partial, int leaf) {
-    ImmutableBitSet known = ImmutableBitSet.of();
-    for (int i : partial.order()) {
-      known = known.union(leaves.get(i).fields());
+  private Partial greedy(Partial start) {
+    Partial partial = start;
+    while (!partial.joined().contains(significant)) {
+      partial =
+          extensions(partial, significant)
+              .min(Comparator.comparingDouble(Partial::cost))
+              .orElseThrow();
     }
-    JoinPlanner.Leaf next = leaves.get(leaf);
-    JoinPlanner.Step step =
-        joins.step(
-            partial.rows(),
-            known,
-            next,
-            newConditions(known, next),
-            request.needs().plus(planner.fields(request.conditions())),
-            width,
-            false);
-    List<Integer> order = new ArrayList<>(partial.order());
-    order.add(leaf);
-    return new Partial(order, step.rows(), partial.cost() + step.cost() + step.rows() * 0.1);
-  }
-
-  private List<Integer> exhaustive() {
-    int count = leaves.size();
-    Partial[] best = new Partial[1 << count];
-    for (int i = 0; i < count; i++) {
-      best[1 << i] = start(i);
-    }
-    for (int set = 1; set < best.length; set++) {
-      if (best[set] == null) {
-        continue;
-      }
-      for (int i = 0; i < count; i++) {
-        int larger = set | 1 << i;
-        if (larger == set) {
-          continue;
-        }
-        Partial extended = extend(best[set], i);
-        if (best[larger] == null || extended.cost() < best[larger].cost()) {
-          best[larger] = extended;
-        }
-      }
-    }
-    return best[best.length - 1].order();
-  }
-
-  private List<Integer> greedy() {
-    Partial partial = null;
-    for (int i = 0; i < leaves.size(); i++) {
-      Partial start = start(i);
-      if (partial == null || start.rows() < partial.rows()) {
-        partial = start;
-      }
-    }
-    while (partial.order().size() < leaves.size()) {
-      Partial best = null;
-      for (int i = 0; i < leaves.size(); i++) {
-        if (partial.order().contains(i)) {
-          continue;
-        }
-        Partial extended = extend(partial, i);
-        if (best == null || extended.cost() < best.cost()) {
-          best = extended;
-        }
-      }
-      partial = best;
-    }
-    return partial.order();
+    return partial;
   }
 }

@@ -146,15 +146,12 @@ final class LogicalRewrites {
     return matches || rel.getInputs().stream().anyMatch(LogicalRewrites::promising);
   }
 
-  /** Tables, filtered and joined: {@link JoinPlanner} takes their conditions apart itself. */
+  /** Tables, filtered and joined: {@link JoinGraph} takes their conditions apart itself. */
   private static boolean tables(RelNode rel) {
     return switch (rel) {
       case TableScan scan -> true;
       case Filter filter -> tables(filter.getInput());
-      case Join join ->
-          join.getJoinType() != JoinRelType.RIGHT
-              && tables(join.getLeft())
-              && tables(join.getRight());
+      case Join join -> tables(join.getLeft()) && tables(join.getRight());
       default -> false;
     };
   }
@@ -250,7 +247,7 @@ final class LogicalRewrites {
     }
   }
 
-  /** Leaves outer joins outer: {@link JoinPlanner} makes them inner without casts. */
+  /** Leaves outer joins outer: {@link JoinGraph} makes them inner without casts. */
   private static final class IntoJoin extends FilterJoinRule.FilterIntoJoinRule {
     IntoJoin() {
       super(

@@ -11,12 +11,14 @@ import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.VirtualRows;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
 
 /**
  * What the planning of one statement shares: the tables it found so far (their places in the list
@@ -40,6 +42,7 @@ public final class PlanContext {
   private boolean reusable = true;
   private final Map<ColumnOf, RexNode> generations = new HashMap<>();
   private int slots;
+  private final Map<RelNode, SubQueryPlan> subQueryPlans = new LinkedHashMap<>();
   private final Map<RelNode, Double> subQueryRows = new HashMap<>();
   private final Map<RelNode, Integer> sharedSlots = new HashMap<>();
 
@@ -139,6 +142,15 @@ public final class PlanContext {
       subQueryRows.put(subQuery, rows);
     }
     return rows;
+  }
+
+  /** Records the latest plan of a subquery. It is null if the subquery has become a join. */
+  void explain(RexSubQuery subQuery, SubQueryPlan plan) {
+    subQueryPlans.compute(subQuery.rel, (_, _) -> plan);
+  }
+
+  public List<SubQueryPlan> subQueryPlans() {
+    return List.copyOf(subQueryPlans.values());
   }
 
   int newSlot() {

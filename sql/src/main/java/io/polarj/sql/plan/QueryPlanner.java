@@ -30,6 +30,7 @@ import io.polarj.sql.validate.PolarTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -120,6 +121,19 @@ public final class QueryPlanner {
             new Request(Needs.evaluated(needed), List.of(), List.of(), rowsRead));
   }
 
+  /** Plans a part of this level that also reads the correlation variable. */
+  Planned nested(RelNode rel, int variable, Needs needs) {
+    Set<Integer> visible = new HashSet<>(compilation.outer());
+    visible.add(variable);
+    return new QueryPlanner(context, visible, false)
+        .plan(LogicalRewrites.rewrite(rel), Request.of(needs));
+  }
+
+  /** Whether the rows end with the stored row, for UPDATE or DELETE. */
+  boolean returnsStoredRows() {
+    return handle;
+  }
+
   PlanContext context() {
     return context;
   }
@@ -133,7 +147,7 @@ public final class QueryPlanner {
       case Filter filter -> filter(filter, request);
       case Project project -> project(project, request);
       case TableScan scan -> scan(scan, 0, width(scan), request);
-      case Join join -> new JoinPlanner(this).plan(join, request);
+      case Join join -> new JoinPlanner(this, join, request).plan();
       case Sort sort -> sort(sort, request);
       case WindowRel window -> WindowPlanner.plan(this, window, request);
       case LateralJoin join -> new DependentTables(this).lateral(join, request);
@@ -157,7 +171,9 @@ public final class QueryPlanner {
   private Planned filter(Filter filter, Request request) {
     List<RexNode> conditions = new ArrayList<>(Conditions.split(filter.getCondition()));
     conditions.addAll(request.conditions());
-    return plan(filter.getInput(), request.conditions(conditions));
+    return filter.getInput() instanceof Filter lower
+        ? filter(lower, request.conditions(conditions))
+        : new SemiJoins(this, filter.getInput(), request.conditions(conditions)).plan();
   }
 
   /** Evaluates what could not be pushed further. */
@@ -196,7 +212,7 @@ public final class QueryPlanner {
         StoredCalls.inAny(conditions)
             ? Comparator.comparing(c -> !isSimpleEquality(c))
             : Comparator.comparing(c -> compilation.references(c).hasSubQuery());
-    Expr[] parts = conditions.stream().sorted(order).map(compilation::compile).toArray(Expr[]::new);
+    Expr[] parts = conditions.stream().sorted(order).map(compilation::filter).toArray(Expr[]::new);
     if (parts.length == 1) {
       return parts[0];
     }
@@ -374,7 +390,7 @@ public final class QueryPlanner {
     boolean asAsked = begins(order, request.order());
     Planned planned;
     if (!collations.isEmpty() && !input.ordered()) {
-      double cost = SORT_COST * input.rows() * (1 + Math.log(Math.max(2, input.rows())));
+      double cost = sortCost(input.rows(), input.rows());
       planned =
           new Planned(
               new SortNode(input.node(), rowOrder(sort.getInput().getRowType(), order), limits),
@@ -386,6 +402,11 @@ public final class QueryPlanner {
       planned = new Planned(node, rows, input.cost(), input.ordered() && asAsked);
     }
     return filtered(planned, kept);
+  }
+
+  /** The cost of a sort that keeps only its first {@code kept} rows. */
+  static double sortCost(double rows, double kept) {
+    return SORT_COST * rows * (1 + Math.log(Math.max(2, kept)));
   }
 
   /** Whether rows in the one order are in the other too. */

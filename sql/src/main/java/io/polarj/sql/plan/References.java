@@ -39,7 +39,7 @@ final class References {
           "RELEASE_LOCK");
 
   private ImmutableBitSet fields = ImmutableBitSet.of();
-  private boolean subQuery;
+  private List<RexSubQuery> subQueries = List.of();
   private boolean storedFunction;
   private boolean correlated;
   private boolean outerField;
@@ -79,7 +79,12 @@ final class References {
   }
 
   boolean hasSubQuery() {
-    return subQuery;
+    return !subQueries.isEmpty();
+  }
+
+  /** The subqueries of the expression, without those nested in them. */
+  List<RexSubQuery> subQueries() {
+    return subQueries;
   }
 
   /** Whether a subquery in it refers to the row by a correlation variable. */
@@ -102,7 +107,7 @@ final class References {
 
   /** Whether it has one value throughout a statement, without running a subquery. */
   boolean constant() {
-    return fields.isEmpty() && !outerField && !subQuery && movable();
+    return fields.isEmpty() && !outerField && !hasSubQuery() && movable();
   }
 
   /** Whether MySQL would replace the subquery by its expressions, which call a stored function. */
@@ -142,12 +147,16 @@ final class References {
 
     @Override
     public Void visitSubQuery(RexSubQuery node) {
-      subQuery = true;
+
       if (callsWithoutTables(node.rel)) {
         volatileFunction |=
             ((Project) node.rel)
                 .getProjects().stream().anyMatch(item -> of(item, outer).volatileFunction);
       }
+      if (subQueries.isEmpty()) {
+        subQueries = new ArrayList<>();
+      }
+      subQueries.add(node);
       freeVariables(node.rel)
           .forEach((id, accessed) -> {
             if (!outer.contains(id)) {

@@ -27,6 +27,7 @@ public final class ScanLocking {
   private final ReadLocking locking;
   private final boolean locksReads;
   private final boolean updates;
+  private final PolarTable updated;
 
   public ScanLocking(BoundStatement statement, ReadLocking locking) {
     this.locking = locking;
@@ -50,6 +51,7 @@ public final class ScanLocking {
         };
     locksReads = shared && locking.statements() != ReadLocking.Statements.NONE;
     updates = statement instanceof BoundUpdate;
+    updated = statement instanceof BoundUpdate update ? update.table() : null;
   }
 
   /** Finds the scan whose columns begin at that field of the source's joined row. */
@@ -87,5 +89,10 @@ public final class ScanLocking {
   /** Whether the scan finds the rows of a single-table UPDATE. */
   boolean updates(TableScan scan) {
     return updates && targets.contains(scan);
+  }
+
+  /** Whether a single-table UPDATE changes the table while it evaluates expressions. */
+  boolean updates(PolarTable table) {
+    return table.equals(updated);
   }
 }

@@ -9,7 +9,6 @@ import io.polarj.sql.expr.SubQueryCompiler;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.SubQueryRows;
-import io.polarj.sql.operator.ValueOrder;
 import io.polarj.sql.rel.StoredCalls;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,9 +17,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
@@ -28,9 +27,6 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /** Plans the subqueries that stand in expressions of one query level. */
 final class SubQueries implements SubQueryCompiler {
-  /** A subquery that costs less for one outer row is run for each; else it is read once by hash. */
-  private static final double CHEAP_RUN = 30;
-
   private final PlanContext context;
   private final Set<Integer> outer;
 
@@ -39,51 +35,46 @@ final class SubQueries implements SubQueryCompiler {
     this.outer = outer;
   }
 
+  Set<Integer> outer() {
+    return outer;
+  }
+
   @Override
   public Expr compile(RexSubQuery subQuery, List<Expr> values) {
-    List<ComparisonType> types = comparisons(subQuery);
-    List<Expr> operands =
-        IntStream.range(0, values.size())
-            .mapToObj(i -> types.get(i).left().applyTo(values.get(i)))
-            .toList();
     return switch (subQuery.getKind()) {
-      case SCALAR_QUERY -> rows(subQuery.rel, 2).scalar();
-      case EXISTS -> {
-        Expr grouped = grouped(subQuery, operands);
-        yield grouped != null ? grouped : rows(subQuery.rel, singleRun(subQuery)).exists();
-      }
-      case IN -> in(subQuery, operands);
-      case NOT_IN -> {
-        Expr in = in(subQuery, operands);
-        yield (row, execution) -> {
-          Object result = in.eval(row, execution);
-          return result == null ? null : (Object) ((Long) result == 0 ? 1L : 0L);
-        };
-      }
+      case SCALAR_QUERY -> rows(subQuery.rel, explained(subQuery, 2)).scalar();
+      case EXISTS -> new Membership(context, this, subQuery, List.of(), false).compile();
+      case IN -> in(subQuery, values, true);
       case SOME, ALL ->
-          compared(
-              subQuery, operands, ((SqlQuantifyOperator) subQuery.getOperator()).comparisonKind);
+          compared(subQuery, values, ((SqlQuantifyOperator) subQuery.getOperator()).comparisonKind);
       default -> throw SqlError.NOT_SUPPORTED_YET.with(subQuery.getKind() + " (subquery)");
     };
   }
 
+  /** {@code nullAware}: whether the caller distinguishes NULL from false. */
+  Expr in(RexSubQuery subQuery, List<Expr> values, boolean nullAware) {
+    return comparisons(subQuery).stream().allMatch(ComparisonType::hashable)
+        ? new Membership(context, this, subQuery, operands(subQuery, values), nullAware).compile()
+        : compared(subQuery, values, SqlKind.EQUALS);
+  }
+
+  private static List<Expr> operands(RexSubQuery subQuery, List<Expr> values) {
+    List<ComparisonType> types = comparisons(subQuery);
+    return IntStream.range(0, values.size())
+        .mapToObj(i -> types.get(i).left().applyTo(values.get(i)))
+        .toList();
+  }
+
   /** An expression whose value is the list of the subquery's values. */
   Expr values(RexSubQuery subQuery) {
-    return comparands(subQuery.rel, comparisons(subQuery)).column();
+    return allRows(subQuery).column();
   }
 
   /** The correlation variables that are set while the subquery runs. */
-  private Set<Integer> visible(RelNode rel) {
+  Set<Integer> visible(RelNode rel) {
     Set<Integer> visible = new TreeSet<>(outer);
     visible.addAll(References.freeVariables(rel).keySet());
     return visible;
-  }
-
-  /** The plan for one outer row of an EXISTS or IN. */
-  private Planned singleRun(RexSubQuery subQuery) {
-    return subQuery.getKind() == SqlKind.EXISTS
-        ? QueryPlanner.existence(context, subQuery.rel, visible(subQuery.rel))
-        : QueryPlanner.subQuery(context, subQuery.rel, visible(subQuery.rel), 1);
   }
 
   double estimatedRows(RexSubQuery subQuery) {
@@ -91,22 +82,29 @@ final class SubQueries implements SubQueryCompiler {
         subQuery.rel, () -> plan(subQuery.rel, Double.POSITIVE_INFINITY).rows());
   }
 
-  private Planned plan(RelNode rel, double rowsRead) {
+  Planned plan(RelNode rel, double rowsRead) {
     return QueryPlanner.subQuery(context, rel, visible(rel), rowsRead);
   }
 
-  private SubQueryRows rows(RelNode rel, double rowsRead) {
-    return rows(rel, plan(rel, rowsRead));
+  /** Plans a subquery that has only one strategy. */
+  private Planned explained(RexSubQuery subQuery, double rowsRead) {
+    Planned planned = plan(subQuery.rel, rowsRead);
+    context.explain(
+        subQuery,
+        References.freeVariables(subQuery.rel).isEmpty()
+            ? new SubQueryPlan(null, planned.node())
+            : new SubQueryPlan(planned.node(), null));
+    return planned;
   }
 
-  private SubQueryRows rows(RelNode rel, Planned planned) {
+  SubQueryRows rows(RelNode rel, Planned planned) {
     Map<Integer, ImmutableBitSet> free = References.freeVariables(rel);
-    PlanNode node = planned.node();
     List<int[]> read = new ArrayList<>();
     free.forEach((id, fields) -> fields.forEach(f -> read.add(new int[] {id, f})));
     int[] own = free.keySet().stream().filter(id -> !outer.contains(id)).mapToInt(i -> i).toArray();
     boolean reruns = References.callsWithoutTables(rel) || (!free.isEmpty() && StoredCalls.in(rel));
-    return new SubQueryRows(node, context.newSlot(), own, read.toArray(int[][]::new), reruns);
+    return new SubQueryRows(
+        planned.node(), context.newSlot(), own, read.toArray(int[][]::new), reruns);
   }
 
   /** How each operand is compared with its column of the subquery. */
@@ -118,64 +116,34 @@ final class SubQueries implements SubQueryCompiler {
         .toList();
   }
 
-  /** All rows of a subquery, with each column converted as the right side of its comparison. */
-  private SubQueryRows comparands(RelNode rel, List<ComparisonType> types) {
-    SubQueryRows rows = rows(rel, Double.POSITIVE_INFINITY);
-    int[] computed = new int[types.size()];
-    Arrays.fill(computed, -1);
-    Expr[] columns = new Expr[types.size()];
-    Arrays.setAll(
-        columns,
-        i ->
-            new RexCompiler(null)
-                .comparand(RexInputRef.of(i, rel.getRowType()), types.get(i).right()));
-    return new SubQueryRows(
-        new ProjectNode(rows.node(), computed, columns),
-        rows.slot(),
-        rows.own(),
-        rows.read(),
-        rows.reruns());
+  private SubQueryRows allRows(RexSubQuery subQuery) {
+    Planned planned = explained(subQuery, Double.POSITIVE_INFINITY);
+    return comparands(subQuery.rel, planned, List.of(), comparisons(subQuery));
   }
 
-  private static ValueOrder[] orders(List<ComparisonType> types) {
-    return types.stream().map(ValueOrder::of).toArray(ValueOrder[]::new);
-  }
-
-  private Expr in(RexSubQuery subQuery, List<Expr> operands) {
-    List<ComparisonType> types = comparisons(subQuery);
-    if (!types.stream().allMatch(ComparisonType::hashable)) {
-      return compared(subQuery, operands, SqlKind.EQUALS);
+  /**
+   * The rows of a subquery. The first columns are replaced by {@code keys}, and each other one is
+   * converted as the right side of its comparison.
+   */
+  SubQueryRows comparands(
+      RelNode rel, Planned planned, List<Expr> keys, List<ComparisonType> types) {
+    List<Expr> columns = new ArrayList<>(keys);
+    for (ComparisonType type : types) {
+      RexNode field = RexInputRef.of(columns.size(), rel.getRowType());
+      columns.add(new RexCompiler(null).comparand(field, type.right()));
     }
-    Expr grouped = grouped(subQuery, operands);
-    return grouped != null ? grouped : comparands(subQuery.rel, types).in(operands, orders(types));
+    int[] computed = new int[columns.size()];
+    Arrays.fill(computed, -1);
+    PlanNode node = new ProjectNode(planned.node(), computed, columns.toArray(Expr[]::new));
+    return rows(rel, new Planned(node, planned.rows(), planned.cost(), false));
   }
 
   /** Compares the operands with one row of the subquery after another. */
-  private Expr compared(RexSubQuery subQuery, List<Expr> operands, SqlKind operator) {
-    List<ComparisonType> types = comparisons(subQuery);
-    return comparands(subQuery.rel, types)
+  private Expr compared(RexSubQuery subQuery, List<Expr> values, SqlKind operator) {
+    return allRows(subQuery)
         .quantified(
-            operands, Comparisons.ofHalves(operator, types), subQuery.getKind() == SqlKind.ALL);
-  }
-
-  /** EXISTS or IN whose outer fields stand in equalities only, if reading it once is better. */
-  private Expr grouped(RexSubQuery subQuery, List<Expr> operands) {
-    Decorrelated decorrelated = Decorrelated.of(subQuery, outer);
-    if (decorrelated == null || StoredCalls.in(subQuery.rel)) {
-      return null;
-    }
-    if (singleRun(subQuery).cost() <= CHEAP_RUN) {
-      return null;
-    }
-    RexCompiler compiler = new RexCompiler(this);
-    List<ComparisonType> keyTypes = decorrelated.comparisons();
-    List<Expr> keys =
-        IntStream.range(0, keyTypes.size())
-            .mapToObj(
-                i -> compiler.comparand(decorrelated.outerKeys().get(i), keyTypes.get(i).left()))
-            .toList();
-    List<ComparisonType> types = comparisons(subQuery);
-    return comparands(decorrelated.rel(), Stream.concat(keyTypes.stream(), types.stream()).toList())
-        .grouped(keys, orders(keyTypes), operands, orders(types));
+            operands(subQuery, values),
+            Comparisons.ofHalves(operator, comparisons(subQuery)),
+            subQuery.getKind() == SqlKind.ALL);
   }
 }

@@ -4,6 +4,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.ComparisonType;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.expr.MySqlFunction;
 import io.polarj.sql.operator.NameCondition;
 import io.polarj.sql.operator.VirtualRows;
 import io.polarj.sql.operator.VirtualScanNode;
@@ -58,8 +59,11 @@ final class VirtualAccess {
     this.unused = new ArrayList<>(conditions);
     for (int column = 0; column < def.columns().size(); column++) {
       int field = offset + column;
-      if (source.narrowing(column) != VirtualRows.Narrowing.NONE
-          && termsOfAll(conditions, field) instanceof List<Term> terms) {
+      List<Term> terms =
+          source.narrowing(column) == VirtualRows.Narrowing.NONE
+              ? null
+              : termsOfAll(conditions, field);
+      if (terms != null) {
         termsByColumn.put(column, terms);
         unused.removeIf(condition -> terms(condition, field) != null);
       }
@@ -73,7 +77,7 @@ final class VirtualAccess {
         .filter(Objects::nonNull)
         .min(
             Comparator.comparing((List<Term> terms) -> terms.getFirst().like())
-                .thenComparing(List::size))
+                .thenComparingInt(List::size))
         .orElse(null);
   }
 
@@ -95,7 +99,7 @@ final class VirtualAccess {
         }
         terms.addAll(own);
       }
-    } else if (call.isA(SqlKind.IN) || call.getOperator().getName().equals("$IN")) {
+    } else if (call.getOperator().equals(MySqlFunction.IN_LIST)) {
       operands.stream()
           .skip(1)
           .forEach(item -> terms.add(term(operands.getFirst(), item, false, field)));

@@ -604,8 +604,8 @@ public final class Session implements SessionContext, Client {
   }
 
   @Override
-  public void limitTime() {
-    statement.limitTime(variable(Variables.MAX_EXECUTION_TIME));
+  public void limitTime(long hintedMillis) {
+    statement.limitTime(hintedMillis > 0 ? hintedMillis : variable(Variables.MAX_EXECUTION_TIME));
   }
 
   @Override

@@ -112,8 +112,8 @@ public interface SessionContext extends EvalSettings, StatementEffects, DdlSessi
   /** Lets a proxied statement follow the lock that it waits for to the next primary. */
   void waitsForMovedLock();
 
-  /** Starts the timer of max_execution_time for a query. */
-  void limitTime();
+  /** Starts a query's timer, with max_execution_time if {@code hintedMillis} is 0. */
+  void limitTime(long hintedMillis);
 
   /** Null for a session without an executor. */
   StoredPrograms programs();

@@ -4,7 +4,9 @@ import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.ast.AccessHint;
 import io.polarj.sql.ast.IndexHint;
+import io.polarj.sql.ast.TableHints;
 import io.polarj.sql.ast.TableReference;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
@@ -28,6 +30,7 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
   private final List<String> names;
   private final TableReference reference;
   private final ViewAccess viewAccess;
+  private final String alias;
 
   /** {@code names}: database and table as they were looked up. */
   PolarTable(TableDef def, boolean virtual, RelDataTypeFactory types, List<String> names) {
@@ -37,20 +40,31 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
     this.virtual = virtual;
     this.reference = null;
     this.viewAccess = null;
+    this.alias = def.name();
   }
 
-  private PolarTable(PolarTable table, TableReference reference, ViewAccess viewAccess) {
+  private PolarTable(
+      PolarTable table, TableReference reference, ViewAccess viewAccess, String alias) {
     super(null, table.def.name(), table.getRowType());
     this.names = table.names;
     this.def = table.def;
     this.virtual = table.virtual;
     this.reference = reference;
     this.viewAccess = viewAccess;
+    this.alias = alias;
   }
 
   /** This table as the target of a statement that names a view. */
   public PolarTable through(ViewAccess access) {
-    return new PolarTable(this, reference, access);
+    return new PolarTable(this, reference, access, alias);
+  }
+
+  public PolarTable as(String newAlias) {
+    return new PolarTable(this, reference, viewAccess, newAlias);
+  }
+
+  public String alias() {
+    return alias;
   }
 
   /** Null unless the table is written through a view. */
@@ -61,7 +75,7 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
   /** This table with the locking clause and index hints of a name in FROM. */
   public PolarTable referencedBy(SqlIdentifier name) {
     return name instanceof TableReference written
-        ? new PolarTable(this, written, viewAccess)
+        ? new PolarTable(this, written, viewAccess, alias)
         : this;
   }
 
@@ -77,6 +91,14 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
 
   public List<IndexHint> indexHints() {
     return reference == null ? List.of() : reference.indexHints();
+  }
+
+  public List<AccessHint> accessHints() {
+    return reference == null ? List.of() : reference.accessHints();
+  }
+
+  public TableHints hints() {
+    return reference == null ? TableHints.NONE : reference.hints();
   }
 
   private static RelDataType rowType(TableDef def, RelDataTypeFactory types) {

@@ -11,6 +11,7 @@ import io.polarj.sql.ast.ProgramTables;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.ast.TableReference;
+import io.polarj.sql.ast.Trees;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.StatementLimits;
@@ -165,6 +166,9 @@ public final class ViewExpansion {
                 : definerPrivileges(view));
     SqlNode query = parse(view);
     ProgramTables.inherit(name, query);
+    if (name.hinted()) {
+      Trees.tables(query).forEach(table -> table.inheritHints(name));
+    }
     if (name.lock() != null) {
       new LockClause(name.lock(), List.of()).applyTo(query);
     }

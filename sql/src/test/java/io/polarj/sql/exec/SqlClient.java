@@ -16,9 +16,11 @@ final class SqlClient implements AutoCloseable {
   private final Connection connection;
 
   SqlClient(ServerFixture server) throws SQLException {
-    connection =
-        DriverManager.getConnection(
-            "jdbc:mysql://127.0.0.1:" + server.port() + "/test?user=root&sslMode=DISABLED");
+    this("jdbc:mysql://127.0.0.1:" + server.port() + "/test?user=root&sslMode=DISABLED");
+  }
+
+  SqlClient(String url) throws SQLException {
+    connection = DriverManager.getConnection(url);
   }
 
   void run(String sql) throws SQLException {

@@ -159,7 +159,7 @@ public abstract class DetachedSession implements SessionContext {
   public void refreshDatabaseCollation() {}
 
   @Override
-  public void limitTime() {}
+  public void limitTime(long hintedMillis) {}
 
   @Override
   public StoredPrograms programs() {
