@@ -1,6 +1,7 @@
 package io.polarj.bench.compare;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.polarj.bench.everyday.EverydayWorkload;
 import io.polarj.bench.jdbc.Arguments;
 import io.polarj.bench.jdbc.ClientOptions;
 import io.polarj.bench.jdbc.Dataset;
@@ -66,7 +67,8 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "NAME",
       split = ",",
       defaultValue = "oltp_point_select,oltp_read_only,oltp_read_write,oltp_write_only,tpcc",
-      description = "tpcc, tpch, large_table and any sysbench tests (default: ${DEFAULT-VALUE}).")
+      description =
+          "tpcc, tpch, large_table, everyday and any sysbench tests (default: ${DEFAULT-VALUE}).")
   private List<String> workloadNames;
 
   @Option(
@@ -119,6 +121,13 @@ public final class CompareCommand implements Callable<Integer> {
       defaultValue = "4000000",
       description = "Rows of the large_table workload (default: ${DEFAULT-VALUE}).")
   private int largeTableSize;
+
+  @Option(
+      names = "--everyday-size",
+      paramLabel = "ROWS",
+      defaultValue = "100000",
+      description = "Rows of the everyday workload's main table (default: ${DEFAULT-VALUE}).")
+  private int everydaySize;
 
   @Mixin private SysbenchOptions sysbench;
   @Mixin private TpccOptions tpcc;
@@ -209,8 +218,12 @@ public final class CompareCommand implements Callable<Integer> {
     List<Workload> available = new ArrayList<>(sysbench.workloads(arguments));
     available.add(tpcc.workload(arguments));
     int rows = arguments.between(1, 1_000_000_000, largeTableSize, "--large-table-size");
+    int orders = arguments.between(1000, 10_000_000, everydaySize, "--everyday-size");
     List<TimedWorkload> timed =
-        List.of(sysbench.largeTable(rows, arguments), tpch.workload(arguments));
+        List.of(
+            sysbench.largeTable(rows, arguments),
+            tpch.workload(arguments),
+            new EverydayWorkload(orders));
     List<String> names =
         Stream.concat(
                 available.stream().map(Workload::name), timed.stream().map(TimedWorkload::name))

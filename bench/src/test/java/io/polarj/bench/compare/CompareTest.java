@@ -1,6 +1,7 @@
 package io.polarj.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -19,7 +20,9 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -77,6 +80,35 @@ class CompareTest {
         .isEqualTo(
             update.at("/1/medianSeconds").asDouble() / update.at("/0/medianSeconds").asDouble());
     assertThat(Files.readString(html)).contains("CREATE INDEX in seconds", "b / a");
+  }
+
+  @Test
+  void everydayWorkGivesEqualResultsAndDropsItsDatabase(@TempDir Path data) throws Exception {
+    Path json = directory.resolve("report.json");
+    try (TestServer server = new TestServer(data)) {
+      int exitCode =
+          bench(
+              "compare",
+              "a=" + server.endpoint("first").url(),
+              "b=" + server.endpoint("second").url(),
+              "--workloads=everyday",
+              "--everyday-size=1000",
+              "--rounds=1",
+              "--warmup=0",
+              "--report=" + directory.resolve("report.html"),
+              "--json=" + json);
+      assertThat(exitCode).as("%s", errors).isZero();
+      assertThatThrownBy(() -> server.endpoint("first_everyday").connect())
+          .hasMessageContaining("Unknown database");
+    }
+    Map<String, String> results = new HashMap<>();
+    for (JsonNode step : new ObjectMapper().readTree(json.toFile()).at("/timings/0/steps")) {
+      results.put(step.get("name").asText(), step.at("/series/1/result").asText());
+    }
+    assertThat(results)
+        .containsEntry("latest page of a join", "20 rows")
+        .containsEntry("NOT IN", "1 rows")
+        .containsKeys("migrations", "catalog queries", "cascading delete", "DROP DATABASE");
   }
 
   @Test
