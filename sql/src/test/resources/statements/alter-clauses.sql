@@ -350,3 +350,33 @@ CREATE TABLE t (s VARCHAR(767), a INT, b BIGINT, KEY (s, a));
 = rows 0
 ALTER TABLE t ADD KEY (s, b);
 = error 1071 42000: Specified key was too long; max key length is 3072 bytes
+DROP TABLE t;
+= rows 0
+# A new primary key under the old one's name, on rows in another order.
+CREATE TABLE t (a INT PRIMARY KEY, b INT NOT NULL, s CHAR(1), d INT, KEY k (d));
+= rows 0
+INSERT INTO t VALUES (1, 30, 'x', 0), (2, 10, '1', 0), (3, 20, '1', 0);
+= rows 3
+ALTER TABLE t RENAME COLUMN a TO b, RENAME COLUMN b TO a, DROP PRIMARY KEY, ADD PRIMARY KEY (a);
+= rows 0
+SELECT a, b FROM t ORDER BY a;
+= a | b
+= 10 | 2
+= 20 | 3
+= 30 | 1
+# An added column inherits the key length of the dropped column whose name it takes.
+ALTER TABLE t DROP d, ADD d BIGINT;
+= error 1089 HY000: Incorrect prefix key; the used key part isn't a string, the used length is longer than the key part, or the storage engine doesn't support unique prefix keys
+ALTER TABLE t DROP d, ADD d VARCHAR(9), ALTER b SET DEFAULT (7), ALTER s SET DEFAULT ('y');
+= rows 0
+SHOW CREATE TABLE t;
+= Table | Create Table
+= t | CREATE TABLE `t` (\n  `b` int NOT NULL DEFAULT '7',\n  `a` int NOT NULL,\n  `s` char(1) DEFAULT 'y',\n  `d` varchar(9) DEFAULT NULL,\n  PRIMARY KEY (`a`),\n  KEY `k` (`d`(4))\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci
+ALTER TABLE t MODIFY s BIT(1);
+= error 1292 22007: Truncated incorrect INTEGER value: 'x'
+ALTER TABLE t CONVERT TO CHARACTER SET latin1, CONVERT TO CHARACTER SET ascii;
+= error 1302 HY000: Conflicting declarations: 'CHARACTER SET latin1' and 'CHARACTER SET ascii'
+ALTER TABLE t ALTER INDEX k INVISIBLE;
+= rows 0
+SELECT a FROM t FORCE INDEX (k);
+= error 1176 42000: Key 'k' doesn't exist in table 't'

@@ -29,9 +29,9 @@ public record TypeChange(ColumnType from, ColumnDef column, SessionContext sessi
     } else if (from.kind() != TypeKind.BIT && value instanceof Number && parsesText) {
       operand = ValueText.of(value, from);
     } else if (to.kind() == TypeKind.BIT && Values.isString(value) && from.members().isEmpty()) {
-      ColumnDef number = column.withType(MySqlTypes.UNSIGNED_BIGINT);
-      Object bits = StoreConversion.toColumn(value, from, number, session, rowNumber, false);
-      operand = StoreConversion.fromColumn(bits, number.type());
+      EvalContext context = new EvalContext(null, session);
+      context.strict(true);
+      operand = Values.unsigned((Long) Coercion.BITS.from(from).convert(value, context));
     } else {
       return StoreConversion.toColumn(value, from, column, session, rowNumber, false);
     }

@@ -24,7 +24,7 @@ record IndexChoice(List<IndexHint> hints, List<AccessHint> accessHints) {
     for (IndexHint hint : table.indexHints()) {
       for (String name : hint.indexes()) {
         if (table.def().indexes().stream()
-            .noneMatch(index -> index.name().equalsIgnoreCase(name))) {
+            .noneMatch(index -> index.options().visible() && index.name().equalsIgnoreCase(name))) {
           throw SqlError.KEY_DOES_NOT_EXIST.with(name, table.def().name());
         }
       }

@@ -5,10 +5,15 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.Statement.AlterAction;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.lex.Lexer;
+import io.polarj.sql.lex.LexerOptions;
+import io.polarj.sql.lex.Token;
+import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.session.SessionContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Resolves the column clauses of one ALTER TABLE. DROP, CHANGE, MODIFY, RENAME COLUMN and ALTER
@@ -29,6 +34,9 @@ final class ColumnAlteration {
           || (clause instanceof AlterAction.SetDefault && !def.generated());
     }
   }
+
+  private static final Set<TokenKind> LITERALS =
+      Set.of(TokenKind.STRING, TokenKind.INTEGER, TokenKind.DECIMAL, TokenKind.DOUBLE);
 
   private final TableDef old;
   private final Clauses clauses;
@@ -100,11 +108,34 @@ final class ColumnAlteration {
     };
   }
 
-  private static ColumnDef withDefault(ColumnDef column, String sql) {
-    boolean none =
-        column.autoIncrement()
-            || (column.nullable() && !column.generated() && "NULL".equalsIgnoreCase(sql));
-    return column.withDefault(none ? null : sql);
+  private ColumnDef withDefault(ColumnDef column, String written) {
+    if (written == null) {
+      return column.withDefault(null);
+    }
+    String sql = StorageSizes.isLarge(column.type()) ? written : withoutParentheses(written);
+    if (sql.equalsIgnoreCase("NULL")) {
+      boolean valid = column.autoIncrement() || (column.nullable() && !column.generated());
+      return column.withDefault(valid ? null : sql);
+    }
+    if (column.autoIncrement()) {
+      // CREATE TABLE refuses such a default, so the table's dump would not load.
+      session.warn(SqlError.INVALID_DEFAULT, column.name());
+      return column.withDefault(null);
+    }
+    return column.withDefault(sql);
+  }
+
+  /** Unlike a column definition, SET DEFAULT takes a literal in parentheses as a literal. */
+  private static String withoutParentheses(String sql) {
+    List<Token> tokens =
+        Lexer.tokens(sql, LexerOptions.DEFAULT).stream()
+            .filter(token -> token.kind() != TokenKind.END)
+            .toList();
+    boolean literal =
+        sql.startsWith("(")
+            && tokens.size() == 3
+            && (LITERALS.contains(tokens.get(1).kind()) || tokens.get(1).is("NULL"));
+    return literal ? sql.substring(1, sql.length() - 1).strip() : sql;
   }
 
   /**

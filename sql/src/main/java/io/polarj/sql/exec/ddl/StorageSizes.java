@@ -36,6 +36,15 @@ final class StorageSizes {
     return prefix > 0 ? prefix * characterBytes(type) : valueBytes(type);
   }
 
+  /** Whether MySQL keeps the values outside the row. Such a column has no literal default there. */
+  static boolean isLarge(ColumnType type) {
+    return switch (type.kind()) {
+      case TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, JSON -> true;
+      case TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY -> true;
+      default -> false;
+    };
+  }
+
   private static boolean isVarying(ColumnType type) {
     return type.kind() == TypeKind.VARCHAR || type.kind() == TypeKind.VARBINARY;
   }
