@@ -26,9 +26,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.Supplier;
 
 /** Converts values to what a column stores, with MySQL's errors and warnings. Stateless. */
@@ -154,8 +152,7 @@ public final class StoreConversion {
       case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT -> text(value);
       case JSON -> json(value);
       case GEOMETRY -> Geometries.forColumn(Values.toBytes(value), column);
-      case ENUM -> enumeration(value);
-      case SET -> set(value);
+      case ENUM, SET -> members(value);
       case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> bytes(value);
       case DATE, DATETIME, TIMESTAMP -> temporal(value);
       case TIME -> time(value);
@@ -354,7 +351,7 @@ public final class StoreConversion {
         : failed(SqlError.WARN_DATA_TRUNCATED, cut, column.name(), rowNumber);
   }
 
-  private static String trailing(String text) {
+  static String trailing(String text) {
     int end = text.length();
     while (end > 0 && text.charAt(end - 1) == ' ') {
       end--;
@@ -389,65 +386,11 @@ public final class StoreConversion {
     return type.kind() == TypeKind.BINARY ? Arrays.copyOf(bytes, limit) : bytes;
   }
 
-  private Object enumeration(Object value) {
-    List<String> members = type.members();
-    if (value instanceof Number number) {
-      long index = (long) number.doubleValue();
-      return index >= 1 && index <= members.size() ? members.get((int) index - 1) : truncated();
-    }
-    String text = trailing(decoded(value));
-    for (String member : members) {
-      if (io.polarj.engine.codec.CollationOrder.equal(type.collation(), member, text)) {
-        return member;
-      }
-    }
-    boolean place =
-        !text.isEmpty() && text.length() < 6 && text.chars().allMatch(Character::isDigit);
-    if (!place || Integer.parseInt(text) > members.size()) {
-      return truncated();
-    }
-    int index = Integer.parseInt(text);
-    return index == 0 ? "" : members.get(index - 1);
-  }
-
-  private Object truncated() {
-    return failed(SqlError.WARN_DATA_TRUNCATED, "", column.name(), rowNumber);
-  }
-
-  private Object set(Object value) {
-    long bits = 0;
-    boolean all = true;
-    if (value instanceof Number
-        || (member(Values.toText(value)) < 0 && Values.toText(value).matches("\\d{1,20}"))) {
-      bits = Values.toBits(Values.toDecimal(value).setScale(0, RoundingMode.DOWN));
-      all = type.members().size() == 64 || bits >>> type.members().size() == 0;
-      bits = all || value instanceof Number ? bits : 0;
-    } else {
-      String text = decoded(value);
-      for (String item : text.isEmpty() ? new String[0] : text.split(",", -1)) {
-        int index = member(trailing(item));
-        all &= index >= 0;
-        bits |= index < 0 ? 0 : 1L << index;
-      }
-    }
-    List<String> chosen = new ArrayList<>();
-    for (int i = 0; i < type.members().size(); i++) {
-      if ((bits >> i & 1) != 0) {
-        chosen.add(type.members().get(i));
-      }
-    }
-    String joined = SetValues.join(chosen);
-    return all ? joined : failed(SqlError.WARN_DATA_TRUNCATED, joined, column.name(), rowNumber);
-  }
-
-  private int member(String item) {
-    for (int i = 0; i < type.members().size(); i++) {
-      if (io.polarj.engine.codec.CollationOrder.equal(
-          type.collation(), type.members().get(i), item)) {
-        return i;
-      }
-    }
-    return -1;
+  private Object members(Object value) {
+    MemberMatch match = MemberMatch.of(value instanceof Number ? value : decoded(value), type);
+    return match.exact()
+        ? match.value()
+        : failed(SqlError.WARN_DATA_TRUNCATED, match.value(), column.name(), rowNumber);
   }
 
   /** What is no date or time is an error, or becomes the type's zero with a warning. */
