@@ -101,10 +101,10 @@ public record Privileges(
     }
   }
 
-  /** For a column that the statement does not name, so the error must not name it either. */
-  public void requireUnnamed(Privilege privilege, Resource column) {
+  /** For a statement that means all columns. As in MySQL, the error names only a first column. */
+  public void requireImplied(Privilege privilege, Resource column, int ordinal) {
     if (!allows(privilege, column)) {
-      throw denied(privilege, column.object());
+      throw denied(privilege, ordinal == 0 ? column : column.object());
     }
   }
 

@@ -85,10 +85,8 @@ final class TableMaintenance {
                 + index.name()
                 + "' has key version 1. Rebuild it with ALTER TABLE ... FORCE.");
       }
-    } else if (operation.equals("ANALYZE")) {
-      if (table.temporary()) {
-        result.row(full, named, "note", "Temporary tables have no stored statistics");
-      } else if (session.refusesWrites() || engine.readOnly()) {
+    } else if (operation.equals("ANALYZE") && !table.temporary()) {
+      if (session.refusesWrites() || engine.readOnly()) {
         result.row(
             full, named, "note", "Statistics come from the primary; run ANALYZE TABLE there");
       } else {

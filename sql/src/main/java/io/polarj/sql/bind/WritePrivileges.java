@@ -32,7 +32,8 @@ final class WritePrivileges {
 
   /** For an INSERT without a column list. */
   static void checkAllColumns(PolarTable table, List<Integer> columns, Privileges privileges) {
-    columns.forEach(column -> privileges.requireUnnamed(Privilege.INSERT, column(table, column)));
+    columns.forEach(
+        column -> privileges.requireImplied(Privilege.INSERT, column(table, column), column));
   }
 
   static void check(BoundStatement statement, Privileges privileges) {

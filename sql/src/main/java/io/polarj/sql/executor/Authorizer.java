@@ -243,14 +243,17 @@ final class Authorizer {
           when maintain.operation() == SessionCommand.Maintenance.CHECK ->
           maintain.tables().forEach(name -> privileges.requireVisible(tableOrTemporary(name)));
       case SessionCommand.Maintain maintain ->
-          maintain.tables().stream()
-              .filter(this::isPermanent)
-              .forEach(name -> require(name, SELECT, INSERT));
+          maintain.tables().forEach(name -> maintain(tableOrTemporary(name)));
       case SessionCommand.Standby _ -> {
         privileges.requireGlobal(REPLICATION_SLAVE);
         privileges.requireGlobal(SUPER);
       }
     }
+  }
+
+  private void maintain(Resource table) {
+    privileges.requireOnPart(List.of(SELECT), table);
+    privileges.requireOnPart(List.of(INSERT), table);
   }
 
   private void assignment(Assignment assignment) {

@@ -322,8 +322,8 @@ public final class MySqlValidator extends SqlValidatorImpl {
   SqlIdentifier starColumn(Column column) {
     Privileges privileges = catalog.privileges();
     if (!privileges.unrestricted() && column.item().resource() != null) {
-      privileges.requireUnnamed(
-          Privilege.SELECT, column.item().resource().withColumn(column.name()));
+      privileges.requireImplied(
+          Privilege.SELECT, column.item().resource().withColumn(column.name()), column.ordinal());
     }
     return fullName(column);
   }

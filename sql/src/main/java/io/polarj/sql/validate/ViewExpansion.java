@@ -137,7 +137,7 @@ public final class ViewExpansion {
   SqlNode expand(TableReference name, SqlShuttle rewriter) {
     ViewDefinition view = find(name);
     require(name, changed.getOrDefault(name, List.of(Privilege.SELECT)));
-    if (name.lock() != null && name.lock().lock() == LockMode.EXCLUSIVE) {
+    if (open.isEmpty() && name.lock() != null && name.lock().lock() == LockMode.EXCLUSIVE) {
       requireLockable(resource(name));
     }
     if (view == null) {
