@@ -149,3 +149,18 @@ ROLLBACK;
 SELECT COUNT(*) FROM log;
 = COUNT(*)
 = 0
+
+# A row that an earlier row's trigger has deleted through a cascade is not written again.
+CREATE TABLE owner (id INT PRIMARY KEY);
+= rows 0
+INSERT INTO owner VALUES (1), (2);
+= rows 2
+CREATE TABLE pet (id INT PRIMARY KEY, owner INT, n INT, FOREIGN KEY (owner) REFERENCES owner (id) ON DELETE CASCADE);
+= rows 0
+INSERT INTO pet VALUES (1, 1, 0), (2, 2, 1);
+= rows 2
+CREATE TRIGGER pet_changed AFTER UPDATE ON pet FOR EACH ROW DELETE FROM owner WHERE id = 2;
+= rows 0
+UPDATE pet SET owner = 1, n = n + 5 ORDER BY n;
+differs: MySQL ends the statement at the deleted row, without an error
+= error 1442 HY000: Can't update table 'pet' in stored function/trigger because it is already used by statement which invoked this stored function/trigger.

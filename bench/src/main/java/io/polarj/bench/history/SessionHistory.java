@@ -22,6 +22,8 @@ final class SessionHistory {
 
   private final Dice dice;
   private final Recording history;
+  private boolean hasForeignKey;
+  private int lastChildId = 100;
   private boolean hasFunction;
   private boolean hasProcedure;
 
@@ -81,10 +83,11 @@ final class SessionHistory {
 
   private void createTables() throws SQLException {
     history.run("CREATE TABLE stock (id INT PRIMARY KEY, n INT)");
+    hasForeignKey = dice.percent(30);
     String action = dice.pick("", " ON DELETE CASCADE", " ON DELETE SET NULL");
     history.run(
         "CREATE TABLE sale (id INT PRIMARY KEY, n INT, r INT%s)"
-            .formatted(dice.maybe(30, ", FOREIGN KEY (r) REFERENCES stock (id)" + action)));
+            .formatted(hasForeignKey ? ", FOREIGN KEY (r) REFERENCES stock (id)" + action : ""));
     history.run("INSERT INTO stock (id, n) VALUES (2, 1), (4, 2), (6, 3)");
     history.run("INSERT INTO sale (id, n, r) VALUES (2, 1, 2), (6, 2, 4)");
   }
@@ -160,11 +163,13 @@ final class SessionHistory {
   }
 
   private String insert(String table) {
-    String row =
-        table.equals("sale")
-            ? "sale (id, n, r) VALUES (%d, %s, %d)"
-                .formatted(key(), value(), 2 * dice.between(1, 3))
-            : "stock (id, n) VALUES (%d, %s)".formatted(key(), value());
+    String row = "%s (id, n) VALUES (%d, %s)".formatted(table, key(), value());
+    if (table.equals("sale") && hasForeignKey && dice.percent(70)) {
+      // The id is new, because PolarJ would lock the parent of a duplicate too.
+      row =
+          "sale (id, n, r) VALUES (%d, %s, %d)"
+              .formatted(++lastChildId, value(), 2 * dice.between(1, 3));
+    }
     return switch (dice.below(6)) {
       case 0 -> "REPLACE INTO " + row;
       case 1 -> "INSERT INTO " + row + " ON DUPLICATE KEY UPDATE n = n + 1";

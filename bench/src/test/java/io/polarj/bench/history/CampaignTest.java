@@ -90,8 +90,8 @@ class CampaignTest {
     assertThat(lines.subList(1, lines.size()))
         .containsExactly(
             "CREATE TABLE p (id INT PRIMARY KEY)",
-            "CREATE TABLE c (r INT, FOREIGN KEY (r) REFERENCES p (id))",
-            "B: INSERT INTO c (r) VALUES (1)");
+            "CREATE TABLE c (id INT, r INT, FOREIGN KEY (r) REFERENCES p (id))",
+            "B: INSERT INTO c (id, r) VALUES (1, 1)");
   }
 
   @Test

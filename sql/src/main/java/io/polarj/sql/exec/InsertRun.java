@@ -177,10 +177,14 @@ final class InsertRun implements AutoCloseable {
     System.arraycopy(row, 0, both, row.length, row.length);
     boolean adjusts = adjustsOnConflict();
     Object[] assigned = target.onDuplicate().convertedValues(both, execution, records, adjusts);
-    if (target.onDuplicate().set(assigned, changed)
+    boolean writes = target.onDuplicate().set(assigned, changed);
+    boolean changedBySet = !Arrays.deepEquals(existing.toArray(), changed);
+    if (writes
         && target.onDuplicate().writeAdjusting(writer, existing, changed, session, adjusts)) {
       countStored(2);
-    } else if (session.countsFoundRows() && Arrays.deepEquals(existing.toArray(), changed)) {
+    } else if ((changedBySet || session.countsFoundRows())
+        && Arrays.deepEquals(existing.toArray(), changed)) {
+      // MySQL also counts a row whose change a trigger has reverted.
       affected++;
     }
     return false;

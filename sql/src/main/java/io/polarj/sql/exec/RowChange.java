@@ -130,7 +130,7 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
     if (!mayBeUnchanged || differs(current, row)) {
       stamp(current, row, session);
     }
-    if (writer.triggers().any(Trigger.Point.BEFORE_UPDATE)) {
+    if (writer.triggers().any()) {
       writer.fireBefore(Trigger.Point.BEFORE_UPDATE, current, row);
       for (int i = 0; i < row.length; i++) {
         if (row[i] == null && !table.columns().get(i).generated()) {
