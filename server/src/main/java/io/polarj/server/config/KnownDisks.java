@@ -61,7 +61,7 @@ public final class KnownDisks {
           || Files.exists(entry.resolve(ClusterIdentity.FILE));
     }
     return name.equals("polarctrl")
-        || name.equals(DIRECTORY) && Files.exists(entry.resolve(ClusterIdentity.FILE));
+        || (name.equals(DIRECTORY) && Files.exists(entry.resolve(ClusterIdentity.FILE)));
   }
 
   /** Refuses an identity other than the one that the directory had, even if that file is lost. */

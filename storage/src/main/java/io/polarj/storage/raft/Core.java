@@ -17,6 +17,7 @@ final class Core {
   final ApplyQueue applies;
   final Roles roles;
   final CopyPace pace;
+  final TimerDelays delays;
 
   Core(Roles roles, ReplicaSetup setup, Journal journal, ApplyQueue applies) {
     this.roles = roles;
@@ -28,6 +29,7 @@ final class Core {
     this.transport = setup.transport();
     this.store = setup.store();
     this.pace = setup.pace();
+    this.delays = new TimerDelays(loop, settings);
     this.journal = journal;
     this.applies = applies;
   }

@@ -83,7 +83,7 @@ final class Feed {
     List<Long> wanted = new ArrayList<>();
     for (long index : indices) {
       if (index <= core.journal.snapshot().index()) {
-        peer.stuck = index <= peer.decided || peer.stuck && peer.copying();
+        peer.stuck = index <= peer.decided || (peer.stuck && peer.copying());
         startCopy(peer);
         return;
       }

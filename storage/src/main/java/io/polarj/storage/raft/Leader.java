@@ -169,7 +169,7 @@ final class Leader {
     }
     feed.tick();
     changeIfConfirmed();
-    timer = core.loop.schedule(core.settings.heartbeatMillis() * 1_000_000L, this::tick);
+    timer = core.delays.schedule(core.settings.heartbeatMillis() * 1_000_000L, this::tick);
   }
 
   /**
@@ -191,7 +191,7 @@ final class Leader {
   }
 
   private boolean quorumHeard() {
-    long limit = core.settings.electionMaxMillis() * 1_000_000L;
+    long limit = core.settings.electionMaxMillis() * 1_000_000L + core.delays.allowanceNanos();
     Predicate<Progress> heard = peer -> core.now() - peer.heardNanos < limit;
     return serving() ? quorum.majority(heard) : quorum.bothMajorities(heard);
   }

@@ -269,7 +269,7 @@ final class Roles {
     long min = core.settings.electionMinMillis();
     long spread = core.settings.electionMaxMillis() - min;
     long timeout = (min + core.random.nextLong(spread)) * 1_000_000L;
-    electionTimer = core.loop.schedule(timeout, () -> electionDue(timeout));
+    electionTimer = core.delays.schedule(timeout, () -> electionDue(timeout));
   }
 
   private void electionDue(long timeoutNanos) {
@@ -277,10 +277,10 @@ final class Roles {
       return;
     }
     boolean yields = damaged.getAsBoolean() || gaveWay;
-    long patience = yields ? YIELDS * timeoutNanos : timeoutNanos;
+    long patience = (yields ? YIELDS * timeoutNanos : timeoutNanos) + core.delays.allowanceNanos();
     long quiet = core.now() - Math.max(heardNanos, stoodNanos);
     if (leader == null && quiet < patience) {
-      electionTimer = core.loop.schedule(patience - quiet, () -> electionDue(timeoutNanos));
+      electionTimer = core.delays.schedule(patience - quiet, () -> electionDue(timeoutNanos));
       return;
     }
     if (leader == null && eligible()) {

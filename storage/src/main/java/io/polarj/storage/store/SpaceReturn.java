@@ -154,7 +154,7 @@ final class SpaceReturn {
 
   private void ended(boolean succeeded) {
     inFlight = false;
-    if (released != null || emergency && succeeded) {
+    if (released != null || (emergency && succeeded)) {
       releaseNext();
     }
   }
