@@ -32,6 +32,9 @@ import org.apache.calcite.util.ImmutableBitSet;
  * exceptions with {@link Materialized}. A tree without such calls stays as it is. Stateless.
  */
 final class FunctionTiming {
+  /** Merging copies an expression for each use, so nested queries could double it at each level. */
+  private static final int MAX_MERGED_NODES = 1000;
+
   private FunctionTiming() {}
 
   static RelNode arrange(RelNode rel) {
@@ -183,6 +186,7 @@ final class FunctionTiming {
     return rel instanceof Project project
         && project.getVariablesSet().isEmpty()
         && StoredCalls.inAny(project.getProjects())
+        && project.getProjects().stream().allMatch(item -> item.nodeCount() <= MAX_MERGED_NODES)
         && !callVolatileBuiltIn(project.getProjects());
   }
 

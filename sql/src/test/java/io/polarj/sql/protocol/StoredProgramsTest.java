@@ -226,6 +226,15 @@ class StoredProgramsTest {
   }
 
   @Test
+  void mergingDerivedTablesDoesNotMultiplyACallWithoutBound() throws IOException {
+    String query = "SELECT triple(n) AS c FROM (SELECT 1 AS n) one";
+    for (int level = 0; level < 40; level++) {
+      query = "SELECT c + c AS c FROM (" + query + ") doubled";
+    }
+    assertThat(root.run(query).values()).containsExactly(Long.toString(3L << 40));
+  }
+
+  @Test
   void triggersGiveConcurrentInvoicesDistinctNumbers() throws Exception {
     run(
         root,
