@@ -127,7 +127,10 @@ final class RangeGenerator {
     String name = column.name();
     String not = oneIn(3) ? " NOT" : "";
     if (column.equals(table.text()) && oneIn(2)) {
-      return name + (oneIn(8) ? " NOT" : "") + " LIKE " + pattern();
+      String binary = oneIn(5) ? "BINARY " : "";
+      return oneIn(8)
+          ? name + " = BINARY " + value(column)
+          : name + (oneIn(8) ? " NOT" : "") + " LIKE " + binary + pattern();
     }
     return switch (shapes.nextInt(9)) {
       case 0 -> name + " IS" + not + " NULL";
@@ -208,7 +211,7 @@ final class RangeGenerator {
   private String join() {
     String first = index.columns().getFirst().name();
     String other = pick(oneIn(2) ? index.columns() : anyIndex().columns()).name();
-    return "SELECT p.id, q.id FROM #table p JOIN #table q#hint%sp.id IN (3, 4) AND (%s %s %s))"
+    return "SELECT p.id, q.id FROM #table p JOIN #table q#hint ON p.id IN (3, 4)%s%s %s %s)"
         .formatted(
             WHERE,
             "q." + first + " = p." + first,

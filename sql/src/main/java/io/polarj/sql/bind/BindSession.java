@@ -37,6 +37,11 @@ final class BindSession {
   /** The first binding of each common table expression whose references share their rows. */
   final Map<SqlWithItem, RelNode> sharedTables = new HashMap<>();
 
+  boolean readsUserVariables;
+
+  /** Unless this is set, the planner takes user variables as constants, for index ranges. */
+  boolean assignsUserVariables;
+
   private final List<ParameterType> parameterTypes;
   private final List<PolarTable> lockedTables = new ArrayList<>();
   private int parameterCount;

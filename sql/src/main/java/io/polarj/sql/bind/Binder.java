@@ -43,6 +43,12 @@ public final class Binder {
       Statement statement, SessionContext session, List<ParameterType> parameterTypes) {
     BindSession bind = new BindSession(tables, session, parameterTypes);
     BoundStatement bound = bind(statement, bind);
+    if (bind.readsUserVariables && bind.assignsUserVariables) {
+      // A read may have been bound before the assignment was found.
+      bind = new BindSession(tables, session, parameterTypes);
+      bind.assignsUserVariables = true;
+      bound = bind(statement, bind);
+    }
     WritePrivileges.check(bound, session.privileges());
     return bound;
   }

@@ -183,6 +183,7 @@ final class ExpressionBinder {
               bind.validator.typeOf(e), MySqlFunction.COLLATE, List.of(bind(e.operand(0))));
       case "@" -> functions.userVariable(e);
       case "@:=" -> {
+        bind.assignsUserVariables = true;
         RexNode variable = bind.rex.constant(Expressions.text(e.operand(0)));
         yield bind.rex.call(bind.typeOf(e), MySqlFunction.find(name), variable, bind(e.operand(1)));
       }

@@ -26,17 +26,18 @@ final class FunctionBinder {
 
   RexNode userVariable(SqlCall e) {
     bind.notCacheable();
-    return variable(e, Expressions.text(e.operand(0)));
+    bind.readsUserVariables = true;
+    String function = bind.assignsUserVariables ? "@" : MySqlFunction.UNCHANGED_VARIABLE;
+    return variable(e, function, Expressions.text(e.operand(0)));
   }
 
   /** The name may have a scope and a point before it. */
   RexNode systemVariable(SqlCall e) {
     String name = Expressions.text(e.operand(0)).toLowerCase(Locale.ROOT);
-    return variable(e, name.replaceFirst("^local\\.", "session."));
+    return variable(e, "@@", name.replaceFirst("^local\\.", "session."));
   }
 
-  private RexNode variable(SqlCall e, String name) {
-    String function = e.getOperator().getName();
+  private RexNode variable(SqlCall e, String function, String name) {
     return bind.rex.call(bind.typeOf(e), MySqlFunction.find(function), bind.rex.constant(name));
   }
 

@@ -34,6 +34,9 @@ public final class MySqlFunction extends SqlFunction {
   /** The name of the function that applies the n of CAST(... AS CHAR(n)) and BINARY(n). */
   public static final String CAST_LENGTH = "$CAST";
 
+  /** The name of the function that reads a user variable in a statement that assigns none. */
+  public static final String UNCHANGED_VARIABLE = "$@";
+
   /** The name of JSON_VALUE with RETURNING, ON EMPTY or ON ERROR. */
   public static final String TYPED_JSON_VALUE = "JSON_VALUE RETURNING";
 

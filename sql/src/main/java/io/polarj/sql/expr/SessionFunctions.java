@@ -25,6 +25,12 @@ final class SessionFunctions {
 
   static void register() {
     unstable("@", 1, 1, text(255), (a, c) -> c.session().userVariable((String) a[0]));
+    unstable(
+        MySqlFunction.UNCHANGED_VARIABLE,
+        1,
+        1,
+        text(255),
+        (a, c) -> c.session().userVariable((String) a[0]));
     unstable("@:=", 2, 2, a -> a.get(1), (CallCompiler) SessionFunctions::assignment);
     unstable("@@", 1, 1, text(255), (a, c) -> c.session().systemVariable((String) a[0]));
     unstable("DATABASE", 0, 0, text(64), (a, c) -> c.session().currentSchema());

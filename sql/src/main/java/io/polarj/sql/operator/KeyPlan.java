@@ -17,7 +17,10 @@ public interface KeyPlan {
   }
 
   /** For a plan that names one whole key of a unique index: that key, or null if none matches. */
-  Object[] point(Object[] outer, EvalContext context);
+  default Object[] point(Object[] outer, EvalContext context) {
+    List<KeyRange> ranges = ranges(outer, context);
+    return ranges.isEmpty() ? null : ranges.getFirst().low();
+  }
 
   /** Disjoint ranges in index order that hold all matching rows, found without reading any. */
   List<KeyRange> ranges(Object[] outer, EvalContext context);

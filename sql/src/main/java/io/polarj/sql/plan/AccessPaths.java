@@ -7,9 +7,11 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.AccessType;
+import io.polarj.sql.operator.KeyPlan;
 import io.polarj.sql.operator.RowReader;
 import io.polarj.sql.operator.TableAccess;
 import io.polarj.sql.range.KeyLayout;
+import io.polarj.sql.range.UnlessImpossible;
 import io.polarj.sql.validate.PolarTable;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -375,13 +377,20 @@ final class AccessPaths {
 
   /** The physical form of a path. {@code wholeRows}: the stored rows are needed, to change them. */
   TableAccess access(AccessPath path, RowReader reader, Expr residual, boolean wholeRows) {
+    KeyPlan keys = path.ranges() == null ? null : path.ranges().compile(context, compilation);
+    boolean impossible = path.size().ranges() == 0;
+    if (path.type() == AccessType.SCAN) {
+      keys = RestrictionCompiler.unlessImpossible(keys, path.ranges().conditions(), def, compilation);
+      impossible =
+ context.parametersKnown() && keys instanceof UnlessImpossible check && check.isImpossible(context.peek());
+    }
     return new TableAccess(
         context.ordinal(def),
         def,
         alias,
         path.index(),
         path.type(),
-        path.ranges() == null ? null : path.ranges().compile(context, compilation),
+        keys,
         path.match() == null ? null : path.match().compile(compilation),
         path.union().stream().map(branch -> access(branch, reader, residual, true)).toList(),
         path.reverse(),
@@ -391,6 +400,6 @@ final class AccessPaths {
         reader,
         residual,
         path.rows(),
-        path.size().ranges() == 0 || (path.ranges() != null && sizes.isFalse(path.ranges())));
+        impossible);
   }
 }

@@ -164,11 +164,21 @@ final class ExtremePlanner {
       ends.add(path);
       cost += AccessPaths.total(path, order, 1);
     }
+    if (ends.size() > 1 && cost > costOfAllRows()) {
+      return null;
+    }
     List<PlanNode> scans = ends.stream().<PlanNode>map(path -> new ScanNode(access(path))).toList();
     PlanNode node =
         AggregatePlanner.aggregateNode(
             aggregate, ImmutableBitSet.of(), projected(new FirstRowsNode(scans)), 1);
     return new Planned(node, 1, cost, true);
+  }
+
+  private double costOfAllRows() {
+    AccessPath all =
+        paths.best(
+            conditions, ImmutableBitSet.of(), neededColumns(), List.of(), Double.POSITIVE_INFINITY);
+    return all.cost() + all.rows();
   }
 
   private List<RexNode> withoutNulls(int column) {
@@ -198,7 +208,9 @@ final class ExtremePlanner {
             neededColumns(),
             order,
             columnsOf(aggregate.getGroupSet()));
-    if (loose == null || !paths.allowsGrouping(loose.path())) {
+    if (loose == null
+        || !paths.allowsGrouping(loose.path())
+        || loose.path().cost() >= costOfAllRows()) {
       return null;
     }
     AccessPath path = loose.path();

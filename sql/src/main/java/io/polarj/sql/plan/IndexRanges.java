@@ -5,8 +5,6 @@ import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.AccessType;
 import io.polarj.sql.operator.KeyPlan;
 import io.polarj.sql.range.KeyColumn;
-import io.polarj.sql.range.KeyCondition;
-import io.polarj.sql.range.KeyConversion;
 import io.polarj.sql.range.KeyLayout;
 import io.polarj.sql.range.KeyLookup;
 import io.polarj.sql.range.KeyValue;
@@ -34,6 +32,7 @@ final class IndexRanges {
   /** The number of leading key columns that the ranges can use. */
   private final int used;
 
+  private final List<Term> conditions;
   private final List<Term> terms = new ArrayList<>();
   private final Restriction all;
   private final int maxRanges;
@@ -47,6 +46,7 @@ final class IndexRanges {
   IndexRanges(KeyLayout layout, List<Term> conditions, int skipped) {
     this.layout = layout;
     this.skipped = skipped;
+    this.conditions = conditions;
     this.used = usedColumns(Term.conjunction(conditions));
     ImmutableBitSet columns = leadingColumns(used);
     for (Term term : conditions) {
@@ -56,7 +56,7 @@ final class IndexRanges {
       }
     }
     this.all = Term.conjunction(terms);
-    this.maxRanges = (int) Math.max(RangePlan.MAX_RANGES, all.leaves().count() + 1);
+    this.maxRanges = (int) Math.max(RangePlan.MAX_RANGES, 2 * all.leaves().count());
     findExactTerms();
   }
 
@@ -157,6 +157,11 @@ final class IndexRanges {
 
   ImmutableBitSet skippedColumns() {
     return leadingColumns(skipped);
+  }
+
+  /** All conditions on the table, including those on other columns. */
+  List<Term> conditions() {
+    return conditions;
   }
 
   Restriction restriction() {
@@ -265,10 +270,7 @@ final class IndexRanges {
   IndexRanges peekable(Compilation compilation) {
     List<Term> known = new ArrayList<>();
     for (Term term : terms) {
-      if (term.restriction()
-          .leaves()
-          .flatMap(leaf -> leaf.operands().stream())
-          .allMatch(compilation::peekable)) {
+      if (term.peekable(compilation)) {
         known.add(term);
       } else if (!(term.restriction() instanceof Restriction.Constant)) {
         return null;
@@ -280,67 +282,30 @@ final class IndexRanges {
   /** Returns null if there are no conditions to evaluate. */
   KeyPlan compile(PlanContext context, Compilation compilation) {
     if (compiled == null && (skipped > 0 || !terms.isEmpty())) {
-      compiled = new Compiler(context, compilation).plan();
+      compiled = plan(new RestrictionCompiler(layout, compilation), context, compilation);
     }
     return compiled;
   }
 
-  private final class Compiler {
-    private final PlanContext context;
-    private final Compilation compilation;
-
-    Compiler(PlanContext context, Compilation compilation) {
-      this.context = context;
-      this.compilation = compilation;
+  private KeyPlan plan(RestrictionCompiler compiler, PlanContext context, Compilation compilation) {
+    if (skipped == 0 && terms.size() == used && allEqualities()) {
+      return new KeyLookup(
+          layout, IntStream.range(0, used).mapToObj(i -> compiler.value(equality(i))).toList());
     }
-
-    KeyPlan plan() {
-      if (skipped == 0 && terms.size() == used && allEqualities()) {
-        return new KeyLookup(
-            layout, IntStream.range(0, used).mapToObj(i -> value(equality(i))).toList());
-      }
-      RangePlan ranges =
-          new RangePlan(
-              layout,
-              condition(Term.conjunction(terms(true))),
-              condition(Term.conjunction(terms(false))),
-              maxRanges,
-              skipped);
-      Restriction.InSubQuery in = subQuery();
-      if (in == null) {
-        return ranges;
-      }
-      Expr rows =
-          new SubQueries(context, compilation.outer()).values((RexSubQuery) in.subQuery().node());
-      return new SubQueryKeys(
-          ranges, layout.find(in.column()), new KeyValue(rows, in.subQuery().conversion()));
+    RangePlan ranges =
+        new RangePlan(
+            layout,
+            compiler.condition(Term.conjunction(terms(true))),
+            compiler.condition(Term.conjunction(terms(false))),
+            maxRanges,
+            skipped);
+    Restriction.InSubQuery in = subQuery();
+    if (in == null) {
+      return ranges;
     }
-
-    private KeyCondition condition(Restriction restriction) {
-      return switch (restriction) {
-        case Restriction.Unknown _, Restriction.InSubQuery _ -> KeyCondition.ALWAYS;
-        case Restriction.Constant(RexNode condition) ->
-            KeyCondition.constant(compilation.compile(condition));
-        case Restriction.And(List<Restriction> parts) ->
-            KeyCondition.and(parts.stream().map(this::condition).toList());
-        case Restriction.Or(List<Restriction> branches) ->
-            KeyCondition.or(branches.stream().map(this::condition).toList());
-        case Restriction.Comparison(int column, SqlKind operator, Restriction.Operand operand) ->
-            KeyCondition.comparison(layout.find(column), operator, value(operand));
-        case Restriction.NullTest(int column, boolean isNull) ->
-            KeyCondition.nullTest(layout.find(column), isNull);
-        case Restriction.Like(int column, Restriction.Operand pattern, RexNode escape) ->
-            KeyCondition.like(
-                layout.find(column),
-                value(pattern).expr(),
-                escape == null ? (_, _) -> "\\" : compilation.compile(escape));
-      };
-    }
-
-    private KeyValue value(Restriction.Operand operand) {
-      KeyConversion conversion = operand.conversion();
-      return new KeyValue(
-          compilation.comparand(operand.node(), conversion.comparison().right()), conversion);
-    }
+    Expr rows =
+        new SubQueries(context, compilation.outer()).values((RexSubQuery) in.subQuery().node());
+    return new SubQueryKeys(
+        ranges, layout.find(in.column()), new KeyValue(rows, in.subQuery().conversion()));
   }
 }

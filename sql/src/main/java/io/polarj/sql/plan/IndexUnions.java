@@ -19,6 +19,9 @@ final class IndexUnions {
   /** The cost of remembering a row, so that no other branch returns it. */
   private static final double DEDUPLICATION_COST = 0.5;
 
+  /** Bounds the planning time for a conjunction of many ORs. */
+  private static final int MAX_ORS = 8;
+
   private final AccessPaths paths;
   private final AccessPaths.Goal goal;
 
@@ -30,8 +33,10 @@ final class IndexUnions {
   /** One path for each OR whose branches all have an index, and not all the same. */
   List<AccessPath> paths() {
     List<AccessPath> unions = new ArrayList<>();
+    int tried = 0;
     for (Term term : goal.terms()) {
-      if (term.restriction() instanceof Restriction.Or or && or.columns().cardinality() > 1) {
+      if (term.restriction() instanceof Restriction.Or or && or.columns().cardinality() > 1
+          && tried++ < MAX_ORS) {
         List<AccessPath> branches = branches(term.origin(), or, sharedTerms());
         if (branches != null && branches.stream().map(AccessPath::index).distinct().count() > 1) {
           unions.add(union(term, branches));

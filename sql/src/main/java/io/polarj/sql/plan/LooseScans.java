@@ -38,7 +38,7 @@ final class LooseScans {
     this.sizes = new RangeEstimates(paths.statistics().table().def(), context, compilation, false);
   }
 
-  /** Returns null if aggregating all matching rows is cheaper. */
+  /** Returns null if no index has those columns first, with enough rows in each group. */
   Scan cheapest(
       Columns columns,
       List<RexNode> conditions,
@@ -56,13 +56,10 @@ final class LooseScans {
         best = best == null || scan.path.cost() < best.path.cost() ? scan : best;
       }
     }
-    if (best == null) {
-      return null;
+    if (best != null) {
+      context.values().hasRival();
     }
-    context.values().hasRival();
-    AccessPath all =
-        paths.best(conditions, ImmutableBitSet.of(), needed, List.of(), Double.POSITIVE_INFINITY);
-    return all.match() == null && best.path.cost() < all.cost() + all.rows() ? best : null;
+    return best;
   }
 
   /**

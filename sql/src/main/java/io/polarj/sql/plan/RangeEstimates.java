@@ -2,7 +2,6 @@ package io.polarj.sql.plan;
 
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.operator.AccessType;
-import io.polarj.sql.operator.KeyPlan;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import org.apache.calcite.rex.RexSubQuery;
@@ -121,17 +120,5 @@ final class RangeEstimates {
       rows *= share(skipping, position);
     }
     return new RangeSize(rows, groups(skipping, plain) * (1 + skipping.dives()), false);
-  }
-
-  /** Whether the constant conditions of a scan without keys are false for the first execution. */
-  boolean isFalse(IndexRanges ranges) {
-    IndexRanges known =
-        ranges.keyed() || !context.parametersKnown() ? null : ranges.peekable(compilation);
-    KeyPlan keys = known == null ? null : known.compile(context, compilation);
-    RangeSize size =
-        keys == null
-            ? null
-            : RangeSize.measure(statistics.table(), ranges.index(), keys, context.peek());
-    return size != null && size.ranges() == 0;
   }
 }

@@ -28,6 +28,9 @@ final class References {
   private static final Set<String> VOLATILE =
       Set.of(
           "RAND",
+          "RANDOM_BYTES",
+          "BENCHMARK",
+          "RELEASE_ALL_LOCKS",
           "UUID",
           "UUID_SHORT",
           "SLEEP",

@@ -17,11 +17,17 @@ import org.apache.calcite.util.ImmutableBitSet;
  * execution, when {@link IndexRanges} has compiled it for an index.
  */
 sealed interface Restriction {
-  Restriction ALWAYS = new And(List.of());
-  Restriction NEVER = new Or(List.of());
+  static Restriction always() {
+    return new And(List.of());
+  }
 
-  /** A condition that gives no range, and that a filter must evaluate. */
-  Restriction UNKNOWN = new Unknown();
+  static Restriction never() {
+    return new Or(List.of());
+  }
+
+  static Restriction unknown() {
+    return new Unknown();
+  }
 
   /** The columns that it has predicates on. */
   default ImmutableBitSet columns() {
@@ -76,11 +82,11 @@ sealed interface Restriction {
         parts.stream()
             .flatMap(part -> part instanceof And and ? and.parts.stream() : Stream.of(part))
             .toList();
-    if (flat.contains(NEVER)) {
-      return NEVER;
+    if (flat.contains(never())) {
+      return never();
     }
-    if (!flat.isEmpty() && flat.stream().allMatch(UNKNOWN::equals)) {
-      return UNKNOWN;
+    if (!flat.isEmpty() && flat.stream().allMatch(Unknown.class::isInstance)) {
+      return unknown();
     }
     return flat.size() == 1 ? flat.getFirst() : new And(flat);
   }
@@ -91,14 +97,14 @@ sealed interface Restriction {
     for (T source : sources) {
       Restriction branch = branchOf.apply(source);
       if (branch instanceof Unknown) {
-        return UNKNOWN;
+        return unknown();
       }
       flat.addAll(branch instanceof Or or ? or.branches : List.of(branch));
     }
     return flat.size() == 1 ? flat.getFirst() : new Or(flat);
   }
 
-  /** See {@link #UNKNOWN}. */
+  /** A condition that gives no range, and that a filter must evaluate. */
   record Unknown() implements Restriction {}
 
   /** A condition whose value is known before the table is read. */
@@ -131,7 +137,7 @@ sealed interface Restriction {
 
     @Override
     default Restriction on(ImmutableBitSet columns) {
-      return columns.get(column()) ? this : UNKNOWN;
+      return columns.get(column()) ? this : unknown();
     }
 
     @Override
@@ -184,11 +190,18 @@ sealed interface Restriction {
       return operator == SqlKind.EQUALS || operator == SqlKind.IS_NOT_DISTINCT_FROM;
     }
 
+    private boolean isInequality() {
+      return operator == SqlKind.NOT_EQUALS || operator == SqlKind.IS_DISTINCT_FROM;
+    }
+
+    @Override
+    public double ranges() {
+      return isInequality() ? 2 : 1;
+    }
+
     @Override
     public double rangeShare(double shareOfValue) {
-      return operator == SqlKind.NOT_EQUALS || operator == SqlKind.IS_DISTINCT_FROM
-          ? 1 - shareOfValue
-          : SHARE_OF_BOUND;
+      return isInequality() ? 1 - shareOfValue : SHARE_OF_BOUND;
     }
 
     @Override
@@ -210,8 +223,13 @@ sealed interface Restriction {
     }
   }
 
-  /** {@code column LIKE pattern}; {@code escape} is null for the default. */
-  record Like(int column, Operand pattern, RexNode escape) implements OnColumn {
+  /**
+   * {@code column LIKE pattern}, in the column's collation or in a stricter one.
+   *
+   * @param escape null for the default
+   * @param literal whether this is an equality, whose value has no wildcards
+   */
+  record Like(int column, Operand pattern, RexNode escape, boolean literal) implements OnColumn {
     private static final double SHARE_OF_PREFIX = 0.1;
 
     @Override
@@ -221,7 +239,7 @@ sealed interface Restriction {
 
     @Override
     public boolean isEquality() {
-      return false;
+      return literal;
     }
 
     @Override

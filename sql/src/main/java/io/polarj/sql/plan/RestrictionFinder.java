@@ -75,7 +75,7 @@ final class RestrictionFinder {
 
   private Restriction ofCall(RexNode condition, boolean negated) {
     if (!(condition instanceof RexCall call) || condition instanceof RexSubQuery) {
-      return Restriction.UNKNOWN;
+      return Restriction.unknown();
     }
     List<RexNode> operands = call.getOperands();
     if (call.getOperator().equals(MySqlFunction.IN_LIST)) {
@@ -92,9 +92,9 @@ final class RestrictionFinder {
               call.isA(SqlKind.AND) != negated);
       case NOT -> of(operands.getFirst(), !negated);
       case IS_TRUE, IS_FALSE ->
-          negated ? Restriction.UNKNOWN : of(operands.getFirst(), call.isA(SqlKind.IS_FALSE));
+          negated ? Restriction.unknown() : of(operands.getFirst(), call.isA(SqlKind.IS_FALSE));
       case IS_NOT_TRUE, IS_NOT_FALSE ->
-          negated ? of(operands.getFirst(), call.isA(SqlKind.IS_NOT_FALSE)) : Restriction.UNKNOWN;
+          negated ? of(operands.getFirst(), call.isA(SqlKind.IS_NOT_FALSE)) : Restriction.unknown();
       case IS_NULL, IS_NOT_NULL ->
           nullTest(operands.getFirst(), call.isA(SqlKind.IS_NULL) != negated);
       case EQUALS,
@@ -108,8 +108,8 @@ final class RestrictionFinder {
               negated ? negation(call.getKind()) : call.getKind(),
               operands.get(0),
               operands.get(1));
-      case LIKE -> negated ? Restriction.UNKNOWN : like(operands);
-      default -> Restriction.UNKNOWN;
+      case LIKE -> negated ? Restriction.unknown() : like(operands);
+      default -> Restriction.unknown();
     };
   }
 
@@ -129,12 +129,12 @@ final class RestrictionFinder {
   private Restriction nullTest(RexNode operand, boolean isNull) {
     int column = column(operand);
     if (column < 0) {
-      return Restriction.UNKNOWN;
+      return Restriction.unknown();
     }
     if (table.columns().get(column).nullable()) {
       return new Restriction.NullTest(column, isNull);
     }
-    return isNull ? Restriction.NEVER : Restriction.ALWAYS;
+    return isNull ? Restriction.never() : Restriction.always();
   }
 
   /** An integer column as a condition, as in {@code WHERE NOT archived}. */
@@ -144,34 +144,38 @@ final class RestrictionFinder {
             negated ? SqlKind.EQUALS : SqlKind.NOT_EQUALS,
             operand,
             REX.makeExactLiteral(BigDecimal.ZERO))
-        : Restriction.UNKNOWN;
+        : Restriction.unknown();
   }
 
   private Restriction comparison(SqlKind operator, RexNode left, RexNode right) {
     if (column(left) < 0) {
-      return column(right) < 0 ? Restriction.UNKNOWN : comparison(operator.reverse(), right, left);
+      return column(right) < 0 ? Restriction.unknown() : comparison(operator.reverse(), right, left);
     }
     return isValue(right)
         ? comparison(column(left), operator, right, ComparisonType.of(left, right))
-        : Restriction.UNKNOWN;
+        : Restriction.unknown();
   }
 
   private Restriction comparison(int column, SqlKind operator, RexNode value, ComparisonType type) {
     boolean nullSafe =
         operator == SqlKind.IS_NOT_DISTINCT_FROM || operator == SqlKind.IS_DISTINCT_FROM;
     if (!nullSafe && MySqlTypes.isNull(value.getType())) {
-      return Restriction.NEVER;
+      return Restriction.never();
     }
     KeyConversion conversion = new KeyConversion(type(column), type);
-    return conversion.usable()
-        ? new Restriction.Comparison(column, operator, new Restriction.Operand(value, conversion))
-        : Restriction.UNKNOWN;
+    Restriction.Operand operand = new Restriction.Operand(value, conversion);
+    if (conversion.usable()) {
+      return new Restriction.Comparison(column, operator, operand);
+    }
+    return operator == SqlKind.EQUALS && conversion.stricter()
+        ? new Restriction.Like(column, operand, null, true)
+        : Restriction.unknown();
   }
 
   private Restriction in(RexNode left, List<RexNode> items, boolean negated) {
     int column = column(left);
     if (column < 0) {
-      return Restriction.UNKNOWN;
+      return Restriction.unknown();
     }
     SqlKind operator = negated ? SqlKind.NOT_EQUALS : SqlKind.EQUALS;
     List<ComparisonType> types = ComparisonType.ofList(left, items);
@@ -180,7 +184,7 @@ final class RestrictionFinder {
         i ->
             isValue(items.get(i))
                 ? comparison(column, operator, items.get(i), types.get(i))
-                : Restriction.UNKNOWN,
+                : Restriction.unknown(),
         negated);
   }
 
@@ -189,17 +193,19 @@ final class RestrictionFinder {
     if (column < 0
         || !type(column).members().isEmpty()
         || !operands.stream().skip(1).allMatch(this::isValue)) {
-      return Restriction.UNKNOWN;
+      return Restriction.unknown();
     }
     RexNode pattern = operands.get(1);
     KeyConversion conversion =
         new KeyConversion(type(column), ComparisonType.of(operands.getFirst(), pattern));
-    return conversion.comparison().domain() == ComparisonType.Domain.STRING && conversion.usable()
+    boolean text = conversion.comparison().domain() == ComparisonType.Domain.STRING;
+    return text && (conversion.usable() || conversion.stricter())
         ? new Restriction.Like(
             column,
             new Restriction.Operand(pattern, conversion),
-            operands.size() > 2 ? operands.get(2) : null)
-        : Restriction.UNKNOWN;
+            operands.size() > 2 ? operands.get(2) : null,
+            false)
+        : Restriction.unknown();
   }
 
   private Restriction inSubQuery(RexSubQuery in) {
@@ -208,13 +214,13 @@ final class RestrictionFinder {
             ? column(in.getOperands().getFirst())
             : -1;
     if (column < 0 || !compilation.references(in).movable()) {
-      return Restriction.UNKNOWN;
+      return Restriction.unknown();
     }
     KeyConversion conversion =
         new KeyConversion(type(column), SubQueries.comparisons(in).getFirst());
     return conversion.usable() && conversion.exact()
         ? new Restriction.InSubQuery(column, new Restriction.Operand(in, conversion))
-        : Restriction.UNKNOWN;
+        : Restriction.unknown();
   }
 
   private ColumnType type(int column) {

@@ -5,6 +5,14 @@ import org.apache.calcite.rex.RexNode;
 
 /** One of the conditions on a table that must all hold, and the restriction that it implies. */
 record Term(RexNode origin, Restriction restriction) {
+  /** Whether its values are known without an outer row and without running a subquery. */
+  boolean peekable(Compilation compilation) {
+    return restriction
+        .leaves()
+        .flatMap(leaf -> leaf.operands().stream())
+        .allMatch(compilation::peekable);
+  }
+
   static Restriction conjunction(List<Term> terms) {
     return Restriction.and(terms.stream().map(Term::restriction).toList());
   }

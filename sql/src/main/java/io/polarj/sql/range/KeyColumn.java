@@ -247,18 +247,47 @@ public final class KeyColumn {
     if (pattern == null) {
       return KeyTree.NONE;
     }
-    boolean binary = pattern instanceof byte[];
-    LikePattern.Prefix prefix =
-        LikePattern.prefix(
-            binary ? new String((byte[]) pattern, StandardCharsets.ISO_8859_1) : (String) pattern,
-            escape);
-    String text = prefix.text();
+    LikePattern.Prefix prefix = LikePattern.prefix(unitsOf(pattern), escape);
+    return startingWith(prefix.text(), prefix.complete(), pattern instanceof byte[]);
+  }
+
+  /** The keys of the texts that have this value's characters, and with {@code padded} spaces. */
+  KeyTree sameText(Object value, boolean padded) {
+    if (value == null) {
+      return KeyTree.NONE;
+    }
+    String units = unitsOf(value);
+    int end = units.length();
+    while (padded && end > 0 && units.charAt(end - 1) == ' ') {
+      end--;
+    }
+    boolean complete = !padded || collation().padSpace();
+    return startingWith(units.substring(0, end), complete, value instanceof byte[]);
+  }
+
+  /** A text, or one character for each byte. */
+  private static String unitsOf(Object value) {
+    return value instanceof byte[] bytes
+        ? new String(bytes, StandardCharsets.ISO_8859_1)
+        : (String) value;
+  }
+
+  private KeyTree startingWith(String units, boolean complete, boolean unitsAreBytes) {
+    boolean binary = collation() == Collation.BINARY;
+    String text = units;
+    if (unitsAreBytes && !binary) {
+      byte[] bytes = units.getBytes(StandardCharsets.ISO_8859_1);
+      text = new String(bytes, StandardCharsets.UTF_8);
+      if (!Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8))) {
+        return KeyTree.ALL;
+      }
+    }
     boolean truncated = !whole() && characters(text) >= part.prefixLength();
     if (truncated) {
       text = text.substring(0, text.offsetByCodePoints(0, part.prefixLength()));
     }
     Object value = binary ? text.getBytes(StandardCharsets.ISO_8859_1) : text;
-    if (truncated || prefix.complete()) {
+    if (truncated || complete) {
       return point(value);
     }
     if (text.isEmpty()) {

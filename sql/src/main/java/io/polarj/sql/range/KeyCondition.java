@@ -12,6 +12,7 @@ import org.apache.calcite.sql.SqlKind;
  */
 public final class KeyCondition {
   /** One evaluation. Columns from position {@code columns} on count as unrestricted. */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
   record Analysis(Object[] outer, EvalContext context, int columns, WorkLimit limit) {
     Object eval(Expr expr) {
       return expr.eval(outer, context);
@@ -65,6 +66,12 @@ public final class KeyCondition {
                     && (text.isEmpty() || (text.length() == 1 && text.charAt(0) < ASCII))
                 ? column.like(analysis.eval(pattern), text.isEmpty() ? -1 : text.charAt(0))
                 : KeyTree.ALL);
+  }
+
+  /** An equality whose conversion is {@link KeyConversion#stricter}. */
+  public static KeyCondition sameText(KeyColumn column, KeyValue value) {
+    boolean padded = value.conversion().comparison().collation().padSpace();
+    return on(column, analysis -> column.sameText(analysis.eval(value.expr()), padded));
   }
 
   public static KeyCondition and(List<KeyCondition> operands) {

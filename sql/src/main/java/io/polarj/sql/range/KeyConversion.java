@@ -2,6 +2,7 @@ package io.polarj.sql.range;
 
 import io.polarj.engine.api.EncodedKey;
 import io.polarj.engine.codec.CollationOrder;
+import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
@@ -48,6 +49,22 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
       case TIME -> true;
       case JSON -> false;
     };
+  }
+
+  /**
+   * Whether the comparison tells all characters of a text column apart, as {@code LIKE BINARY}
+   * does. Texts that match then also match in the column's collation.
+   */
+  public boolean stricter() {
+    if (comparison.domain() != ComparisonType.Domain.STRING
+        || !MySqlTypes.isText(column.kind())
+        || !column.members().isEmpty()) {
+      return false;
+    }
+    CharacterSet own = column.collation().characterSet();
+    return comparison.collation() == Collation.BINARY
+        ? own == CharacterSet.UTF8MB4 || own == CharacterSet.UTF8MB3
+        : comparison.collation().isBin() && comparison.collation().characterSet() == own;
   }
 
   /** An ENUM is ordered by position, so its members are compared with a value one by one. */

@@ -34,6 +34,12 @@ public final class KeyLayout {
     }
   }
 
+  /** The layout that an index on these columns would have. */
+  public static KeyLayout of(TableDef table, List<Integer> ordinals) {
+    List<IndexColumn> parts = ordinals.stream().map(column -> new IndexColumn(column, 0)).toList();
+    return new KeyLayout(table, new IndexDef(0, "", true, false, parts));
+  }
+
   private void add(TableDef table, IndexColumn part) {
     columns.add(new KeyColumn(columns.size(), part, table.columns().get(part.column())));
     parts.add(columns.getLast());

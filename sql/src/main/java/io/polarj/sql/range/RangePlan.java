@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 public record RangePlan(
     KeyLayout layout, KeyCondition exact, KeyCondition filtered, int maxRanges, int skipped)
     implements GroupedKeyPlan {
-  /** The limit on ranges, unless the conditions have more values than this. */
+  /** The limit on ranges, unless the conditions have more than half as many comparisons. */
   public static final int MAX_RANGES = 16_384;
 
   /** Merging n values takes about 2n log n steps. */
@@ -42,12 +42,6 @@ public record RangePlan(
       }
     }
     return keys;
-  }
-
-  @Override
-  public Object[] point(Object[] outer, EvalContext context) {
-    List<KeyRange> ranges = ranges(outer, context);
-    return ranges.isEmpty() ? null : ranges.getFirst().low();
   }
 
   @Override

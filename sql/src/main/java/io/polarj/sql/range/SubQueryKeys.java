@@ -20,11 +20,6 @@ import java.util.function.Supplier;
  * @param rows evaluates to a {@link RowBuffer} of converted operands
  */
 public record SubQueryKeys(RangePlan others, KeyColumn column, KeyValue rows) implements KeyPlan {
-  @Override
-  public Object[] point(Object[] outer, EvalContext context) {
-    throw new IllegalStateException("the rows of a subquery are not one key");
-  }
-
   /** Does not run the subquery, so these ranges are wider than those of {@link #open}. */
   @Override
   public List<KeyRange> ranges(Object[] outer, EvalContext context) {

@@ -93,6 +93,7 @@ class AccessPathsTest {
           1 = 0;                                                   0; Impossible WHERE
           id > 7 AND id < 5;                                       0; Impossible WHERE
           note = NULL OR state IS NULL;                            0; Impossible WHERE
+          note = 1 AND (note = 2 OR note > 7);                     0; Impossible WHERE
           id NOT IN (1, NULL);                                     0; Impossible WHERE
           77 IS NULL OR id = 77;                                   1; |PRIMARY|
           '' = '' AND ('' = '' OR opened > '') AND id = 5;         1; |const|
@@ -110,6 +111,9 @@ class AccessPathsTest {
           state IN (1, 2) AND (score < 2 OR score > 998);          6; |range|state_score|
           title LIKE 'title 499%';                                11; |range|title|
           title LIKE 'TITLE!_4%' ESCAPE '!';                       0; |range|title|
+          title LIKE BINARY 'Title 499%';                         11; |range|title|
+          title = BINARY 'title 7';                                1; |title|
+          title = 'Title 499 ' COLLATE utf8mb4_bin;               11; |title|
           path LIKE '/499/%';                                     10; |range|path|
           path = '/499/index' AND state = 2;                       2; |path|
           path > '/990';                                           0; |range|path|
@@ -179,6 +183,14 @@ class AccessPathsTest {
   }
 
   @Test
+  void userVariableIsAConstantUnlessTheStatementAssignsOne() throws SQLException {
+    client.run("SET @id = 7");
+    assertThat(examinedBy("SELECT note FROM ticket WHERE @id IS NULL OR id = @id")).isEqualTo(1);
+    assertThat(client.rows("SELECT id FROM ticket WHERE id = @id AND (@id := @id + 2) LIMIT 3"))
+        .containsExactly("7", "9", "11");
+  }
+
+  @Test
   void groupsOfFewRowsAreScanned() throws SQLException {
     assertThat(plan("SELECT DISTINCT opened FROM ticket")).doesNotContain("group-by");
   }
@@ -221,8 +233,8 @@ class AccessPathsTest {
 
   @Test
   void preparedStatementFollowsItsValues() throws SQLException {
-    String url = "jdbc:mariadb://127.0.0.1:%d/test?user=root&useServerPrepStmts=true";
-    try (Connection connection = DriverManager.getConnection(url.formatted(server.port()));
+    String url = "jdbc:mariadb://127.0.0.1:" + server.port() + "/test?useServerPrepStmts=true";
+    try (Connection connection = DriverManager.getConnection(url, "root", "");
         PreparedStatement statement =
             connection.prepareStatement("SELECT note FROM ticket WHERE team > ? AND id > ?")) {
       for (int[] values : new int[][] {{48, 0}, {-1, ROWS - 10}, {48, 0}}) {
