@@ -168,13 +168,15 @@ final class AccessPaths {
     return known.isEmpty() ? search(conditions).orElse(best) : best;
   }
 
-  /** A scan without keys or order is no rival, because no path costs much more than it. */
+  /** Whether other values could make this path cheaper than the best one. */
   @SuppressWarnings("ReferenceEquality")
-  private boolean isRival(AccessPath path, AccessPath best, Goal goal) {
+  private static boolean isRival(AccessPath path, AccessPath best, Goal goal) {
     boolean canBeKeyed = path.ranges() == null || path.ranges().keyed();
-    return path != best
-        ? canBeKeyed || (path.ordered() && !goal.order().isEmpty())
-        : canBeKeyed && !path.keyed();
+    if (path == best) {
+      // A table scan beats many row lookups, and ranges that are everything can become narrow.
+      return !path.indexOnly() || (canBeKeyed && !path.keyed());
+    }
+    return canBeKeyed || (path.ordered() && !goal.order().isEmpty());
   }
 
   private List<AccessPath> pathsOf(IndexRanges ranges, Goal goal) {
@@ -380,9 +382,12 @@ final class AccessPaths {
     KeyPlan keys = path.ranges() == null ? null : path.ranges().compile(context, compilation);
     boolean impossible = path.size().ranges() == 0;
     if (path.type() == AccessType.SCAN) {
-      keys = RestrictionCompiler.unlessImpossible(keys, path.ranges().conditions(), def, compilation);
+      keys =
+          RestrictionCompiler.unlessImpossible(keys, path.ranges().conditions(), def, compilation);
       impossible =
- context.parametersKnown() && keys instanceof UnlessImpossible check && check.isImpossible(context.peek());
+          context.parametersKnown()
+              && keys instanceof UnlessImpossible check
+              && check.isImpossible(context.peek());
     }
     return new TableAccess(
         context.ordinal(def),

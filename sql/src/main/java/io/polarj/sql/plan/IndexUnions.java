@@ -35,7 +35,8 @@ final class IndexUnions {
     List<AccessPath> unions = new ArrayList<>();
     int tried = 0;
     for (Term term : goal.terms()) {
-      if (term.restriction() instanceof Restriction.Or or && or.columns().cardinality() > 1
+      if (term.restriction() instanceof Restriction.Or or
+          && or.columns().cardinality() > 1
           && tried++ < MAX_ORS) {
         List<AccessPath> branches = branches(term.origin(), or, sharedTerms());
         if (branches != null && branches.stream().map(AccessPath::index).distinct().count() > 1) {

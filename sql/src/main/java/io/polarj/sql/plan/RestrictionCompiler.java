@@ -37,32 +37,32 @@ final class RestrictionCompiler {
         keys, new RestrictionCompiler(layout, compilation).condition(known));
   }
 
-    KeyCondition condition(Restriction restriction) {
-      return switch (restriction) {
-        case Restriction.Unknown _, Restriction.InSubQuery _ -> KeyCondition.ALWAYS;
-        case Restriction.Constant(RexNode condition) ->
-            KeyCondition.constant(compilation.compile(condition));
-        case Restriction.And(List<Restriction> parts) ->
-            KeyCondition.and(parts.stream().map(this::condition).toList());
-        case Restriction.Or(List<Restriction> branches) ->
-            KeyCondition.or(branches.stream().map(this::condition).toList());
-        case Restriction.Comparison(int column, SqlKind operator, Restriction.Operand operand) ->
-            KeyCondition.comparison(layout.find(column), operator, value(operand));
-        case Restriction.NullTest(int column, boolean isNull) ->
-            KeyCondition.nullTest(layout.find(column), isNull);
-        case Restriction.Like like when like.literal() ->
-            KeyCondition.sameText(layout.find(like.column()), value(like.pattern()));
-        case Restriction.Like like ->
-            KeyCondition.like(
-                layout.find(like.column()),
-                value(like.pattern()).expr(),
-                like.escape() == null ? (_, _) -> "\\" : compilation.compile(like.escape()));
-      };
-    }
+  KeyCondition condition(Restriction restriction) {
+    return switch (restriction) {
+      case Restriction.Unknown _, Restriction.InSubQuery _ -> KeyCondition.ALWAYS;
+      case Restriction.Constant(RexNode condition) ->
+          KeyCondition.constant(compilation.compile(condition));
+      case Restriction.And(List<Restriction> parts) ->
+          KeyCondition.and(parts.stream().map(this::condition).toList());
+      case Restriction.Or(List<Restriction> branches) ->
+          KeyCondition.or(branches.stream().map(this::condition).toList());
+      case Restriction.Comparison(int column, SqlKind operator, Restriction.Operand operand) ->
+          KeyCondition.comparison(layout.find(column), operator, value(operand));
+      case Restriction.NullTest(int column, boolean isNull) ->
+          KeyCondition.nullTest(layout.find(column), isNull);
+      case Restriction.Like like when like.literal() ->
+          KeyCondition.sameText(layout.find(like.column()), value(like.pattern()));
+      case Restriction.Like like ->
+          KeyCondition.like(
+              layout.find(like.column()),
+              value(like.pattern()).expr(),
+              like.escape() == null ? (_, _) -> "\\" : compilation.compile(like.escape()));
+    };
+  }
 
-    KeyValue value(Restriction.Operand operand) {
-      KeyConversion conversion = operand.conversion();
-      return new KeyValue(
-          compilation.comparand(operand.node(), conversion.comparison().right()), conversion);
-    }
+  KeyValue value(Restriction.Operand operand) {
+    KeyConversion conversion = operand.conversion();
+    return new KeyValue(
+        compilation.comparand(operand.node(), conversion.comparison().right()), conversion);
+  }
 }

@@ -149,7 +149,9 @@ final class RestrictionFinder {
 
   private Restriction comparison(SqlKind operator, RexNode left, RexNode right) {
     if (column(left) < 0) {
-      return column(right) < 0 ? Restriction.unknown() : comparison(operator.reverse(), right, left);
+      return column(right) < 0
+          ? Restriction.unknown()
+          : comparison(operator.reverse(), right, left);
     }
     return isValue(right)
         ? comparison(column(left), operator, right, ComparisonType.of(left, right))

@@ -221,6 +221,11 @@ class AccessPathsTest {
       assertThat(examinedBy(query.formatted("2020-04-14", 0))).isEqualTo(7);
       assertThat(examinedBy(query.formatted("2000-01-01", ROWS - 10))).isEqualTo(10);
     }
+    String recent = "SELECT note FROM ticket WHERE opened > '%s'";
+    assertThat(examinedBy(recent.formatted("2020-04-14"))).isEqualTo(7);
+    long scanned = client.status("Handler_read_rnd_next");
+    client.rows(recent.formatted("2000-01-01"));
+    assertThat(client.status("Handler_read_rnd_next") - scanned).isEqualTo(ROWS);
     String optional =
         "SELECT note FROM ticket WHERE (%d = 0 OR team = %1$d) AND (%d = 0 OR id = %2$d)";
     assertThat(examinedBy(optional.formatted(0, 0))).isEqualTo(ROWS);

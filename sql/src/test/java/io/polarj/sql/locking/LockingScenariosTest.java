@@ -46,6 +46,11 @@ class LockingScenariosTest {
   }
 
   @TestFactory
+  Stream<DynamicTest> rangesLockWhatMySqlLocks() throws IOException {
+    return scenarios("ranges.txt");
+  }
+
+  @TestFactory
   Stream<DynamicTest> statementsWaitWhereMySqlWaits() throws IOException {
     return scenarios("waits.txt");
   }
