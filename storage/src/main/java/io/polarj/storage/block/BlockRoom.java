@@ -19,6 +19,9 @@ public final class BlockRoom {
    */
   private static final int OVERDRAFT_BLOCKS = 512;
 
+  /** Discarded blocks start a checkpoint after this long, because an idle disk has no other. */
+  private static final long RECLAIM_NANOS = 5_000_000_000L;
+
   private final EventLoop loop;
   private final BlockTable table;
   private final Runnable reclaim;
@@ -29,6 +32,7 @@ public final class BlockRoom {
   private long unusable;
 
   private boolean exhausted;
+  private long noneRetiredNanos;
 
   /**
    * @param reclaim begins to make discarded blocks free; cheap when there are none
@@ -46,6 +50,16 @@ public final class BlockRoom {
     if (now != exhausted) {
       exhausted = now;
       unusable = now ? Math.max(0, table.free() - OVERDRAFT_BLOCKS) : 0;
+    }
+  }
+
+  /** Starts to free the blocks that were discarded long ago. Cheap; call it often. */
+  public void reclaimIfDue() {
+    long now = loop.clock().nanoTime();
+    if (!table.hasRetired()) {
+      noneRetiredNanos = now;
+    } else if (now - noneRetiredNanos >= RECLAIM_NANOS) {
+      reclaim.run();
     }
   }
 

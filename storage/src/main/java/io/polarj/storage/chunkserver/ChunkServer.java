@@ -349,17 +349,11 @@ public final class ChunkServer {
     boolean flooded = disk.dirtyBytes() > 2 * config.mostDirtyBytes();
     for (RaftMessage message : bundle.messages()) {
       Group group = groups.get(message.group());
-      if (group == null || (flooded && bringsData(message))) {
+      if (group == null || (flooded && PeerBundle.bringsData(message))) {
         continue; // as if lost on the way; the leader sends it again
       }
       group.replica().onMessage(message);
     }
-  }
-
-  private static boolean bringsData(RaftMessage message) {
-    return message instanceof RaftMessage.Append append && append.entries().length > 0
-        || message instanceof RaftMessage.Supply
-        || message instanceof RaftMessage.CopyPiece;
   }
 
   private long logRoom() {

@@ -21,6 +21,12 @@ public record PeerBundle(int node, long freeBlocks, long logRoom, List<RaftMessa
     messages = List.copyOf(messages);
   }
 
+  static boolean bringsData(RaftMessage message) {
+    return (message instanceof RaftMessage.Append append && append.entries().length > 0)
+        || message instanceof RaftMessage.Supply
+        || message instanceof RaftMessage.CopyPiece;
+  }
+
   /** Entries and what followers answer may (ParallelRaft); heartbeats keep to their order. */
   @Override
   public boolean mayOvertake() {

@@ -37,9 +37,6 @@ import java.util.function.Consumer;
  * room on the file system that holds the disk is no such error: it waits. One loop only.
  */
 public final class Disk {
-  /** Discarded blocks start a checkpoint after this long, because an idle disk has no other. */
-  private static final long RECLAIM_NANOS = 5_000_000_000L;
-
   final BlockDevice device;
   final EventLoop loop;
   final Superblock superblock;
@@ -61,7 +58,6 @@ public final class Disk {
   private long nextReplica = 1;
   private IOException failure;
   private boolean reclaiming;
-  private long noneRetiredNanos;
   private Consumer<IOException> failureWatcher = error -> {};
   private Runnable checkpointWatcher = () -> {};
 
@@ -149,12 +145,7 @@ public final class Disk {
     if (host.sparse()) {
       idle.goOn(dirty.lacksSpace(), freeBlocks() > table.emergencyBlocks());
     }
-    long now = loop.clock().nanoTime();
-    if (!table.hasRetired()) {
-      noneRetiredNanos = now;
-    } else if (now - noneRetiredNanos >= RECLAIM_NANOS) {
-      reclaim();
-    }
+    shared.room().reclaimIfDue();
   }
 
   /** Whether discarded blocks wait for a checkpoint. */
