@@ -14,9 +14,9 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /**
- * Plans a tree of joins. It first finds the cheapest order for all rows. If the rows are wanted in
- * an order, or only a few of them, it compares that plan with those that need no sort and can stop
- * early. One use.
+ * Plans a tree of joins. Unless unique keys select a single row, it first finds the cheapest order
+ * for all rows. If the rows are wanted in an order, or only a few of them, it compares that plan
+ * with those that need no sort and can stop early. One use.
  */
 final class JoinPlanner {
   /** A plan that stops early reads everything if rows are rarer than estimated. */
@@ -59,6 +59,12 @@ final class JoinPlanner {
   }
 
   Planned plan() {
+    JoinOrder.Partial constant = singleRow();
+    if (constant != null && constant.joined().cardinality() == alone.length) {
+      Planned row = constant.build();
+      return planner.filtered(
+          new Planned(row.node(), row.rows(), row.cost(), true), graph.afterJoin());
+    }
     JoinOrder search = new JoinOrder(this);
     JoinOrder.Partial complete =
         search.cheapest(
@@ -66,7 +72,7 @@ final class JoinPlanner {
     double rowsRead = request.rowsRead() / Conditions.selectivity(graph.afterJoin());
     double share = Math.min(1, EARLY_STOP_MARGIN * rowsRead / complete.rows());
     double cost = complete.cost() + sortCost(complete.rows(), rowsRead);
-    JoinOrder.Partial early = search.cheapest(streamingStarts(share));
+    JoinOrder.Partial early = search.cheapest(streamingStarts(constant, share));
     boolean streams = early != null && early.cost() < cost;
     Planned planned =
         new Planned(
@@ -86,7 +92,7 @@ final class JoinPlanner {
   }
 
   /** The beginnings that deliver rows in the requested order, costed for a share of their rows. */
-  private List<JoinOrder.Partial> streamingStarts(double share) {
+  private List<JoinOrder.Partial> streamingStarts(JoinOrder.Partial constant, double share) {
     List<JoinOrder.Partial> starts = new ArrayList<>();
     if (request.order().isEmpty() && share == 1) {
       return starts;
@@ -101,8 +107,7 @@ final class JoinPlanner {
         }
       }
     }
-    JoinOrder.Partial constant = request.order().isEmpty() ? null : singleRow();
-    if (constant != null) {
+    if (constant != null && !request.order().isEmpty()) {
       addOrderedLookups(constant, share, starts);
     }
     return starts;

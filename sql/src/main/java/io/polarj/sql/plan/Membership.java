@@ -145,7 +145,7 @@ final class Membership {
         || !subQuery.getOperands().stream().allMatch(LogicalRewrites::plain)
         || !isSearchable(body.rows())
         || !Subtree.allowsChoice(subQuery)
-        || Subtree.reads(subQuery.rel, context.locking()::updates)) {
+        || Subtree.reads(subQuery.rel, context::mayChange)) {
       return null;
     }
     List<RexNode> outerValues =

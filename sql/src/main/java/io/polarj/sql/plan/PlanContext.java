@@ -9,6 +9,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.TableExpressions;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.VirtualRows;
+import io.polarj.sql.validate.PolarTable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -151,6 +152,11 @@ public final class PlanContext {
 
   public List<SubQueryPlan> subQueryPlans() {
     return List.copyOf(subQueryPlans.values());
+  }
+
+  /** Whether the statement can change the table while a subquery is still probing it. */
+  boolean mayChange(PolarTable table) {
+    return locking.mayChange(table, engine.catalog());
   }
 
   int newSlot() {

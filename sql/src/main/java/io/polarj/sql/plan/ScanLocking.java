@@ -1,14 +1,18 @@
 package io.polarj.sql.plan;
 
+import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.LockWait;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.ReadMode;
+import io.polarj.engine.schema.ForeignKey;
 import io.polarj.sql.bind.BoundDelete;
 import io.polarj.sql.bind.BoundInsert;
 import io.polarj.sql.bind.BoundJoinChange;
 import io.polarj.sql.bind.BoundQuery;
 import io.polarj.sql.bind.BoundStatement;
 import io.polarj.sql.bind.BoundUpdate;
+import io.polarj.sql.program.TableTriggers;
 import io.polarj.sql.session.ReadLocking;
 import io.polarj.sql.validate.PolarTable;
 import java.util.HashSet;
@@ -27,7 +31,7 @@ public final class ScanLocking {
   private final ReadLocking locking;
   private final boolean locksReads;
   private final boolean updates;
-  private final PolarTable updated;
+  private final PolarTable written;
 
   public ScanLocking(BoundStatement statement, ReadLocking locking) {
     this.locking = locking;
@@ -51,7 +55,13 @@ public final class ScanLocking {
         };
     locksReads = shared && locking.statements() != ReadLocking.Statements.NONE;
     updates = statement instanceof BoundUpdate;
-    updated = statement instanceof BoundUpdate update ? update.table() : null;
+    written =
+        switch (statement) {
+          case BoundInsert insert -> insert.table();
+          case BoundUpdate update -> update.table();
+          case BoundDelete delete -> delete.table();
+          case BoundQuery _, BoundJoinChange _ -> null;
+        };
   }
 
   /** Finds the scan whose columns begin at that field of the source's joined row. */
@@ -91,8 +101,19 @@ public final class ScanLocking {
     return updates && targets.contains(scan);
   }
 
-  /** Whether a single-table UPDATE changes the table while it evaluates expressions. */
-  boolean updates(PolarTable table) {
-    return table.equals(updated);
+  /**
+   * Whether the statement can change the table between two of its rows: as the target of an UPDATE,
+   * through a trigger or by a cascade.
+   */
+  boolean mayChange(PolarTable table, Catalog catalog) {
+    return written != null
+        && ((updates && table.equals(written))
+            || !TableTriggers.of(written.def()).all().isEmpty()
+            || (table.def().foreignKeys().stream().anyMatch(ScanLocking::cascades)
+                && !catalog.referencesTo(ObjectName.of(written.def())).isEmpty()));
+  }
+
+  private static boolean cascades(ForeignKey key) {
+    return key.onDelete().changesChildren() || key.onUpdate().changesChildren();
   }
 }

@@ -121,6 +121,17 @@ class JoinPlansTest {
   }
 
   @Test
+  void subqueryDoesNotSeeTheStatementsCascades() throws SQLException {
+    client.run("CREATE TABLE parent (id INT PRIMARY KEY) SELECT id FROM team");
+    client.run(
+        "CREATE TABLE child (id INT PRIMARY KEY, parent INT,"
+            + " FOREIGN KEY (parent) REFERENCES parent (id) ON DELETE CASCADE)"
+            + " SELECT id, team AS parent FROM ticket WHERE id < 1000");
+    client.run("DELETE FROM parent WHERE id < 4 AND id - 1 IN (SELECT parent FROM child)");
+    assertThat(client.rows("SELECT id FROM parent WHERE id < 4")).containsExactly("0");
+  }
+
+  @Test
   void nullSafeEqualityIsAHashKey() throws SQLException {
     String join = "SELECT COUNT(*) FROM ticket a JOIN ticket b ON a.title <=> b.title";
     assertThat(plan(join)).contains("Inner hash join");
