@@ -16,6 +16,7 @@ import io.polarj.server.command.StandbyCommand;
 import io.polarj.server.command.StatusCommand;
 import io.polarj.server.command.SwitchoverCommand;
 import io.polarj.server.command.UpCommand;
+import io.polarj.server.command.UpgradeCommand;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.SupportedPlatform;
 import io.polarj.server.ctl.CtlCommand;
@@ -55,6 +56,7 @@ import picocli.CommandLine.Command;
       BackupCommand.class,
       RestoreCommand.class,
       BranchCommand.class,
+      UpgradeCommand.class,
       CertsCommand.class,
       SqlCommand.class,
       CtlCommand.class,

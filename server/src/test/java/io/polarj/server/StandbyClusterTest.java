@@ -102,6 +102,8 @@ class StandbyClusterTest {
       execute(east.port, "CREATE USER clerk", "GRANT SELECT ON app.t TO clerk");
       assertFollows(west, east, 2);
       assertClerkIsRestricted(west.port);
+      await().atMost(LIMIT).until(() -> east.tool("upgrade", "finalize").code() == 0);
+      assertThat(west.tool("upgrade", "finalize").err()).contains("finalize there");
 
       east.tool("switchover").done();
       assertFollows(west, east, 3);

@@ -1,11 +1,13 @@
 package io.polarj.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.polarj.server.embedded.EmbeddedPolarJ;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +31,12 @@ final class UpgradeTest {
       assertRows(cluster.port());
       assertRows(cluster.port() + 1);
       assertFiles();
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .until(() ->
+              Tool.run("upgrade", "status", "--data", data.toString())
+                  .out()
+                  .contains("the format level is 0.3"));
       assertThat(sql(cluster.port(), "INSERT INTO item (stock) VALUES (-1)").err())
           .startsWith("ERROR 3819");
       assertThat(sql(cluster.port(), "INSERT INTO town (name) VALUES ('КИЇВ')").err())

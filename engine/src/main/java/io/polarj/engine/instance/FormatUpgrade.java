@@ -2,8 +2,6 @@ package io.polarj.engine.instance;
 
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.kernel.Kernel;
-import io.polarj.engine.mtr.Mtr;
-import io.polarj.engine.space.DatabaseHeader;
 import io.polarj.platform.FormatLevel;
 
 /**
@@ -18,12 +16,6 @@ final class FormatUpgrade {
       return;
     }
     dictionary.markLeveled();
-    Mtr mtr = kernel.begin();
-    try {
-      DatabaseHeader.FORMAT_LEVEL.write(mtr, level.code());
-      kernel.log().waitDurable(mtr.commit());
-    } finally {
-      mtr.close();
-    }
+    kernel.writeFormatLevel(level);
   }
 }

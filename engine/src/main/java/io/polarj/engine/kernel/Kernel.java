@@ -37,6 +37,7 @@ import io.polarj.platform.FormatLevel;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
@@ -68,6 +69,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   private final TreeLatches treeLatches = new TreeLatches();
   private final PageHooks hooks = new PageHooks();
   private final ReadWriteLock dropping = new ReentrantReadWriteLock();
+  private final AtomicReference<FormatLevel> formatLevel = new AtomicReference<>();
   private final long recoveredLsn;
   private final PageRecovery recovery;
   private final SpaceMaintenance spaceMaintenance;
@@ -200,8 +202,24 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     return mtr.commit();
   }
 
+  /** Reads the page only once, so that it never waits for storage afterwards. */
   public FormatLevel formatLevel() {
-    return DatabaseHeader.formatLevel(this);
+    if (formatLevel.get() == null) {
+      formatLevel.compareAndSet(null, DatabaseHeader.formatLevel(this));
+    }
+    return formatLevel.get();
+  }
+
+  /** Takes effect once it is durable. */
+  public void writeFormatLevel(FormatLevel level) {
+    Mtr mtr = begin();
+    try {
+      DatabaseHeader.FORMAT_LEVEL.write(mtr, level.code());
+      log.waitDurable(mtr.commit());
+    } finally {
+      mtr.close();
+    }
+    formatLevel.set(level);
   }
 
   /** The history of the log, including the timeline that this start began. */

@@ -1,5 +1,6 @@
 package io.polarj.server.node;
 
+import io.polarj.platform.FormatLevel;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.polarctrl.topology.Member;
@@ -21,6 +22,14 @@ public record NodeReport(
 
   /** The detail that says why a primary's writes fail or hang. */
   static final String WRITE_ERROR = "write_error";
+
+  /**
+   * The details with the codes of the database's {@link FormatLevel}, and of the highest that a
+   * node reads.
+   */
+  static final String FORMAT_LEVEL = "format_level";
+
+  static final String MAX_FORMAT_LEVEL = "max_format_level";
 
   private static final int MAX_ERROR_CHARS = 400;
 
@@ -45,6 +54,8 @@ public record NodeReport(
   }
 
   ServiceInfo of(Member node, long volume) {
+    Map<String, String> all = new TreeMap<>(details);
+    all.put(MAX_FORMAT_LEVEL, String.valueOf(FormatLevel.NEWEST.code()));
     return new ServiceInfo(
         node.name(),
         kind,
@@ -56,6 +67,6 @@ public record NodeReport(
         appliedLsn,
         epoch,
         state,
-        details);
+        all);
   }
 }

@@ -2,6 +2,7 @@ package io.polarj.server.node;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
@@ -11,6 +12,8 @@ import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -30,6 +33,10 @@ public record NodeRow(
     Map<String, String> details) {
   private static final String PRIMARY = "primary";
   private static final String STANDBY = "standby";
+
+  /** The state already shows the lag, and {@code polarj upgrade status} the levels. */
+  private static final Set<String> JSON_ONLY =
+      Set.of("lag_millis", NodeReport.FORMAT_LEVEL, NodeReport.MAX_FORMAT_LEVEL);
 
   /** Joins the topology with the nodes' reports. The primary comes first. */
   public static List<NodeRow> of(TopologyView view, List<ServiceStatus> services) {
@@ -114,6 +121,22 @@ public record NodeRow(
         && !details.containsKey(NodeReport.WRITE_ERROR);
   }
 
+  /** The database's level, if this node is its primary. */
+  public Optional<FormatLevel> formatLevel() {
+    return role.equals(PRIMARY) ? Optional.of(level(NodeReport.FORMAT_LEVEL)) : Optional.empty();
+  }
+
+  /** The highest level that the node is known to read. */
+  public FormatLevel maxFormatLevel() {
+    return level(NodeReport.MAX_FORMAT_LEVEL);
+  }
+
+  /** An older release reports no level, and a newer one reads every level that this one knows. */
+  private FormatLevel level(String detail) {
+    return FormatLevel.ofCode(Integer.parseInt(details.getOrDefault(detail, "0")))
+        .orElse(FormatLevel.NEWEST);
+  }
+
   public String text() {
     String position =
         role.equals(PRIMARY)
@@ -123,7 +146,7 @@ public record NodeRow(
         new StringBuilder(
             "%-14s %-22s %s, %s, role %s".formatted(name, address, state, position, role));
     details.forEach((key, value) -> {
-      if (!key.equals("lag_millis")) { // The state already shows it.
+      if (!JSON_ONLY.contains(key)) {
         line.append(", ").append(key.replace('_', ' ')).append(' ').append(value);
       }
     });

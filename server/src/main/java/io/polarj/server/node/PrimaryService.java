@@ -131,6 +131,7 @@ final class PrimaryService implements WriterService {
 
   private Map<String, String> details() {
     Map<String, String> details = new TreeMap<>();
+    details.put(NodeReport.FORMAT_LEVEL, String.valueOf(engine.formatLevel().code()));
     PurgeStatus purge = engine.purgeStatus().orElseThrow();
     details.put("purge_backlog", String.valueOf(purge.backlog()));
     if (!purge.holder().isEmpty()) {

@@ -3,6 +3,7 @@ package io.polarj.server.node;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.pfs.file.FileSystem;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.MalformedMessageException;
 import io.polarj.polarctrl.protocol.ServiceInfo;
@@ -31,7 +32,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -54,13 +57,20 @@ final class StandbyRequests implements StandbyEndpoint {
   private final Supplier<Optional<RedoSource>> source;
   private final Optional<StandbyNode> standby;
   private final Function<Boolean, SiteState> state;
+  private final Consumer<FormatLevel> raiseLevel;
+
+  /** By name. A standby announces its level on every connection; an older release never does. */
+  private final Map<String, Integer> announcedLevels = new ConcurrentHashMap<>();
+
   private final AtomicBoolean changing = new AtomicBoolean();
 
   private StandbyRequests(
       WriterContext context,
       Supplier<Optional<RedoSource>> source,
       Optional<StandbyNode> standby,
-      Function<Boolean, SiteState> state) {
+      Function<Boolean, SiteState> state,
+      Consumer<FormatLevel> raiseLevel) {
+    this.raiseLevel = raiseLevel;
     this.context = context;
     this.source = source;
     this.standby = standby;
@@ -72,7 +82,8 @@ final class StandbyRequests implements StandbyEndpoint {
         context,
         () -> Optional.of(source),
         Optional.empty(),
-        changing -> SiteState.ofPrimary(engine.kernel().durableLsn(), changing));
+        changing -> SiteState.ofPrimary(engine.kernel().durableLsn(), changing),
+        engine::raiseFormatLevel);
   }
 
   static StandbyRequests ofStandby(WriterContext context, StandbyNode node) {
@@ -80,7 +91,10 @@ final class StandbyRequests implements StandbyEndpoint {
         context,
         node::downstream,
         Optional.of(node),
-        changing -> SiteState.ofStandby(node, changing));
+        changing -> SiteState.ofStandby(node, changing),
+        _ -> {
+          throw new StartException("a standby has the format level of its source; finalize there");
+        });
   }
 
   @Override
@@ -102,6 +116,11 @@ final class StandbyRequests implements StandbyEndpoint {
         case SWITCHOVER ->
             change(volume -> switchOver(volume, SiteClient.parseAddress(arguments.getFirst())));
         case RESEED -> change(this::reseed);
+        case SUPPORTS -> {
+          announcedLevels.put(arguments.getFirst(), Integer.valueOf(arguments.getLast()));
+          yield DONE;
+        }
+        case FINALIZE -> finalizeUpgrade(Integer.parseInt(arguments.getFirst()));
       };
     } catch (MalformedMessageException e) {
       throw new SqlException(SqlError.UNKNOWN, "invalid shipping request: " + e.getMessage(), e);
@@ -138,7 +157,30 @@ final class StandbyRequests implements StandbyEndpoint {
         remote.receivedLsn(),
         epoch,
         text,
-        Map.of("lag_millis", String.valueOf(remote.lagMillis())));
+        Map.of(
+            "lag_millis",
+            String.valueOf(remote.lagMillis()),
+            NodeReport.MAX_FORMAT_LEVEL,
+            String.valueOf(announcedLevels.getOrDefault(remote.name(), 0))));
+  }
+
+  /** Checks the standbys itself, because PolarCtrl may not have their reports yet. */
+  private byte[] finalizeUpgrade(int code) throws IOException {
+    FormatLevel level =
+        FormatLevel.ofCode(code)
+            .orElseThrow(() -> new IOException("the primary runs an older release"));
+    for (AttachedStandby remote : source().standbys()) {
+      if (announcedLevels.getOrDefault(remote.name(), 0) < code) {
+        throw new IOException(
+            remote.name()
+                + " is not known to read format level "
+                + level
+                + "; upgrade and start it, or remove it");
+      }
+    }
+    raiseLevel.accept(level);
+    LOG.info("the format level is {}", level);
+    return DONE;
   }
 
   private byte[] remove(String name) throws IOException {

@@ -43,7 +43,7 @@ final class StandbyService implements WriterService {
     standby =
         new StandbyNode(
             context.access().fileSystem(),
-            address -> SiteClient.forRedo(address, settings),
+            address -> SiteClient.forRedo(address, settings, node.cluster().clusterId()),
             context.shipping(),
             settings.get(Keys.REDO_AGE_MAX),
             replicas);

@@ -1,6 +1,8 @@
 package io.polarj.server.standby;
 
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.net.Address;
+import io.polarj.replication.shipping.RedoHold;
 import io.polarj.replication.standby.SourceConnection;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Keys;
@@ -32,6 +34,7 @@ public final class SiteClient implements SourceConnection {
   private static final int ACCESS_DENIED = 1045;
   private static final int UNKNOWN_DATABASE = 1049;
   private static final int WRONG_DATABASE_NAME = 1102;
+  private static final int UNKNOWN_ERROR = 1105;
   private static final int PRIVILEGE_MISSING = 1227;
   private static final long POLL_MILLIS = 100;
 
@@ -42,6 +45,9 @@ public final class SiteClient implements SourceConnection {
   private final Duration timeout;
   private final StandbyChannel channel;
   private Connection connection;
+
+  /** The name of the standby whose redo connection this is, or null. */
+  private String standbyName;
 
   private SiteClient(
       Address address,
@@ -78,6 +84,13 @@ public final class SiteClient implements SourceConnection {
   /** The connection of a standby's receiver. */
   public static SourceConnection forRedo(Address address, Settings settings) {
     return remote(address, settings, StandbyChannel.REDO);
+  }
+
+  /** The same for a running standby, which also tells its source the format level that it reads. */
+  public static SourceConnection forRedo(Address address, Settings settings, long clusterId) {
+    SiteClient client = remote(address, settings, StandbyChannel.REDO);
+    client.standbyName = RedoHold.name(clusterId);
+    return client;
   }
 
   /** A client of the cluster that runs in a data directory. */
@@ -142,13 +155,22 @@ public final class SiteClient implements SourceConnection {
   }
 
   public byte[] send(StandbyVerb verb, String... arguments) throws IOException {
+    try {
+      return execute(connection(), verb, arguments);
+    } catch (SQLException e) {
+      close();
+      throw translate(e);
+    }
+  }
+
+  private static byte[] execute(Connection connection, StandbyVerb verb, String... arguments)
+      throws SQLException {
     try (PreparedStatement statement =
-        connection()
-            .prepareStatement(
-                "STANDBY "
-                    + verb
-                    + " "
-                    + String.join(", ", Collections.nCopies(arguments.length, "?")))) {
+        connection.prepareStatement(
+            "STANDBY "
+                + verb
+                + " "
+                + String.join(", ", Collections.nCopies(arguments.length, "?")))) {
       for (int i = 0; i < arguments.length; i++) {
         statement.setString(i + 1, arguments[i]);
       }
@@ -156,9 +178,6 @@ public final class SiteClient implements SourceConnection {
         result.next();
         return result.getBytes(1);
       }
-    } catch (SQLException e) {
-      close();
-      throw translate(e);
     }
   }
 
@@ -197,8 +216,23 @@ public final class SiteClient implements SourceConnection {
                   .connectTimeout(millis)
                   .socketTimeout(millis)
                   .build());
+      if (standbyName != null) {
+        announceFormatLevel();
+      }
     }
     return connection;
+  }
+
+  private void announceFormatLevel() throws SQLException {
+    try {
+      execute(
+          connection, StandbyVerb.SUPPORTS, standbyName, String.valueOf(FormatLevel.NEWEST.code()));
+    } catch (SQLException e) {
+      if (e.getErrorCode() != UNKNOWN_ERROR) {
+        throw e;
+      }
+      LOG.debug("{} runs a release without format levels", address, e);
+    }
   }
 
   @Override

@@ -20,7 +20,11 @@ public enum StandbyVerb {
   /** Swaps roles with the source, which reaches this cluster at the given address. */
   SWITCHOVER(1),
   /** Replaces a standby's database with a new base copy. */
-  RESEED(0);
+  RESEED(0),
+  /** Tells the source a standby's name, and the code of the highest format level that it reads. */
+  SUPPORTS(2),
+  /** Raises the database's format level to the given code. */
+  FINALIZE(1);
 
   private final int arguments;
 
