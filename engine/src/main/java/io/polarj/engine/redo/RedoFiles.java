@@ -46,7 +46,7 @@ public final class RedoFiles implements AutoCloseable {
   private final FileSystem fileSystem;
   private final long fileBytes;
   private final BackgroundThreads threads = new BackgroundThreads();
-  private final BackgroundThread preparer = threads.essential("redo-files", this::prepareNext);
+  private final BackgroundThread preparer = threads.retrying("redo-files", this::prepareNext);
   private final Shortage shortage = new Shortage();
   private PolarFile current;
   private long currentNumber = -1;
@@ -54,6 +54,7 @@ public final class RedoFiles implements AutoCloseable {
   private long wanted;
   private volatile long ready; // also read without the lock
 
+  private Exception prepareFailure;
   private boolean closed;
 
   /** {@code first}: number of the file that the writer starts in. */
@@ -156,7 +157,7 @@ public final class RedoFiles implements AutoCloseable {
   /** Or until nothing comes of it any more. Under the lock. */
   private void waitWhile(BooleanSupplier notYet) {
     boolean interrupted = false;
-    while (notYet.getAsBoolean() && threads.failure() == null && !closed && !lacksNext()) {
+    while (notYet.getAsBoolean() && failure() == null && !closed && !lacksNext()) {
       try {
         wait();
       } catch (InterruptedException e) {
@@ -171,12 +172,22 @@ public final class RedoFiles implements AutoCloseable {
   private synchronized void awaitReady(long number) throws IOException {
     want(number + 1);
     waitWhile(() -> ready < number);
-    if (ready < number && threads.failure() == null && lacksNext()) {
+    if (ready < number && failure() == null && lacksNext()) {
       throw new PfsException(Errno.ENOSPC, "redo file " + number + " is not made yet");
     }
     if (ready < number) {
-      throw new IOException("redo file " + number + " could not be prepared", threads.failure());
+      throw new IOException("redo file " + number + " could not be prepared", failure());
     }
+  }
+
+  /** A failed preparation is retried, and fails the log only if the writer reaches that file. */
+  private synchronized Throwable failure() {
+    return prepareFailure != null ? prepareFailure : threads.failure();
+  }
+
+  private synchronized void prepareEnded(Exception error) {
+    prepareFailure = error;
+    notifyAll();
   }
 
   private boolean lacksNext() {
@@ -194,12 +205,18 @@ public final class RedoFiles implements AutoCloseable {
     if (preparer.stopping()) {
       return BackgroundThread.FINISHED;
     }
-    boolean prepared = prepare(number);
+    boolean prepared;
+    try {
+      prepared = prepare(number);
+    } catch (IOException | RuntimeException e) {
+      prepareEnded(e);
+      throw e;
+    }
     synchronized (this) {
       if (prepared) {
         ready = number;
       }
-      notifyAll();
+      prepareEnded(null);
       if (!prepared && !closed) {
         pause(Shortage.PAUSE_MILLIS); // or until old redo is removed
       }
