@@ -158,10 +158,18 @@ final class InsertRun implements AutoCloseable {
     return target.ignore() || (severalValueRows && !session.strictMode());
   }
 
+  /**
+   * As in MySQL, a generated NULL that an insert would have adjusted can fail a conflicting row.
+   */
+  private void validateGeneratedColumns(Object[] row) {
+    if (!session.strictMode() && !adjustsOnConflict()) {
+      target.rows().generated().compute(row, execution, records, false);
+    }
+  }
+
   private boolean replace(Row existing, Object[] row) {
     writer.reserveId(row);
-    // As in MySQL, a generated NULL that an insert would have adjusted can fail a replacement.
-    target.rows().generated().compute(row, execution, records, adjustsOnConflict());
+    validateGeneratedColumns(row);
     if (writer.delete(existing) && !replacesItself(existing, row)) {
       duplicates++;
       affected++;
@@ -170,6 +178,7 @@ final class InsertRun implements AutoCloseable {
   }
 
   private boolean update(Row existing, Object[] row) {
+    validateGeneratedColumns(row);
     Object[] changed = existing.toArray();
     lastRow = changed;
     Object[] both = Arrays.copyOf(changed, row.length * 2 + extraFields.size());
