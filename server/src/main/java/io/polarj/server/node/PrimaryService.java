@@ -114,7 +114,7 @@ final class PrimaryService implements WriterService {
             status.newestLsn(),
             epoch,
             "running",
-            details());
+            details(status));
     boolean stalled = stall.sample(status.newestLsn(), status.durableLsn(), System.nanoTime());
     Optional<String> failure = engine.kernel().writeFailure();
     if (failure.isPresent()) {
@@ -129,8 +129,12 @@ final class PrimaryService implements WriterService {
         : report.waitingForStorage();
   }
 
-  private Map<String, String> details() {
+  private Map<String, String> details(EngineStatus status) {
     Map<String, String> details = new TreeMap<>();
+    if (!status.backgroundErrors().isEmpty()) {
+      details.put(
+          "failing_threads", String.join(" ", new TreeMap<>(status.backgroundErrors()).keySet()));
+    }
     details.put(NodeReport.FORMAT_LEVEL, String.valueOf(engine.formatLevel().code()));
     PurgeStatus purge = engine.purgeStatus().orElseThrow();
     details.put("purge_backlog", String.valueOf(purge.backlog()));
