@@ -23,6 +23,12 @@ public interface RowCursor extends AutoCloseable {
   default void readSemiConsistently(Predicate<Row> matches) {}
 
   /**
+   * Makes a locking scan lock the rows that it returns without the gaps before them, as InnoDB does
+   * for foreign keys. Other transactions can then insert into the range.
+   */
+  default void lockRowsWithoutGaps() {}
+
+  /**
    * Removes the next few megabytes of rows from this cursor. The result opens cursors over those
    * rows, with the same snapshot, any number of times and on any thread; see {@link
    * Transaction#beginParallelReads}. Returns null at the end, or if the scan cannot be divided.

@@ -54,6 +54,7 @@ final class LockingCursor implements RowCursor {
   private int nextSlot;
 
   private Savepoint skipWrittenSince;
+  private boolean rowsWithoutGaps;
   private byte[] key;
   private byte[] value;
   private boolean ended;
@@ -86,6 +87,11 @@ final class LockingCursor implements RowCursor {
     if (!transaction.isolation().locksGaps() && index.def().primary() && !rules.unique()) {
       condition = matches;
     }
+  }
+
+  @Override
+  public void lockRowsWithoutGaps() {
+    rowsWithoutGaps = true;
   }
 
   @Override
@@ -198,7 +204,7 @@ final class LockingCursor implements RowCursor {
     value = leaf.value(slot);
     boolean deleted = index.deleted(value);
     boolean inRange = rules.bounds().contains(key);
-    RowLockMode lock = inRange ? rules.inRange(key, deleted) : rules.pastRange();
+    RowLockMode lock = inRange ? lockInRange(deleted) : rules.pastRange();
     if (lock != null
         && VersionReader.needsLock(transaction, value, deleted)
         && !transaction
@@ -208,6 +214,12 @@ final class LockingCursor implements RowCursor {
     }
     passRecord();
     return inRange && !deleted ? Step.LOCKED : Step.NO_RECORD;
+  }
+
+  private RowLockMode lockInRange(boolean deleted) {
+    return rowsWithoutGaps && !deleted
+        ? RowLockMode.record(mode.lock())
+        : rules.inRange(key, deleted);
   }
 
   private void passRecord() {

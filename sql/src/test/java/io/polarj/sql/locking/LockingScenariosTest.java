@@ -60,6 +60,11 @@ class LockingScenariosTest {
     return scenarios("programs.txt");
   }
 
+  @TestFactory
+  Stream<DynamicTest> foreignKeysLockAsInMySql() throws IOException {
+    return scenarios("foreign-keys.txt");
+  }
+
   private static Stream<DynamicTest> scenarios(String name) throws IOException {
     try (InputStream in = Scenario.class.getResourceAsStream("/locking/" + name)) {
       return Scenario.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8)).stream()

@@ -60,6 +60,7 @@ public final class KeyColumns {
     }
     try (RowCursor cursor =
         rows.scan(transaction, index(), KeyRange.prefix(key), false, true, ReadMode.FOR_SHARE)) {
+      cursor.lockRowsWithoutGaps();
       return cursor.next() != null;
     }
   }

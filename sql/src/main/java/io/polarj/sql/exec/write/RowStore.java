@@ -246,6 +246,7 @@ final class RowStore {
               false,
               false,
               ReadMode.FOR_UPDATE)) {
+        rows.lockRowsWithoutGaps();
         for (Row row = rows.next(); row != null; row = rows.next()) {
           beginChildChange(child.def());
           if (action == Action.CASCADE && after == null) {
