@@ -34,6 +34,7 @@ final class ServerFaults implements AutoCloseable {
 
   /** Gives each ChunkServer a file system of its own, in memory, before the cluster is created. */
   void mountDisks() throws IOException {
+    Runtime.getRuntime().addShutdownHook(new Thread(this::close, "unmount")); // For Ctrl-C.
     for (int server = 1; server <= SERVERS; server++) {
       Path directory = Files.createDirectories(directory(server));
       try {
@@ -147,7 +148,9 @@ final class ServerFaults implements AutoCloseable {
   }
 
   @Override
-  public void close() {
-    mounts.forEach(mount -> Programs.run("umount", "--lazy", mount.toString()));
+  public synchronized void close() {
+    while (!mounts.isEmpty()) {
+      Programs.run("umount", "--lazy", mounts.removeLast().toString());
+    }
   }
 }
