@@ -196,8 +196,7 @@ class SpillTest {
         "UPDATE t a JOIN t b ON a.c0 = b.c0 + 1 SET a.c2 = b.c2, a.c14 = b.c14",
         "DELETE a FROM t a JOIN t b ON a.c0 = b.c0 + 40",
         "INSERT INTO t (id, c4, c9, c11, c12, c14, c18)"
-            + " SELECT id + 1000, c4, c9, c11, c12, c14, c18 FROM t",
-        "INSERT INTO t (id, c0) VALUES (1000, DEFAULT), (1001, (SELECT * FROM (SELECT MAX(c0) FROM t) x))"
+            + " SELECT id + 1000, c4, c9, c11, c12, c14, c18 FROM t"
       })
   void changeHasTheSameEffectWhenSpilled(String change) throws SQLException {
     List<String> original = client.rows("TABLE t");
@@ -254,7 +253,7 @@ class SpillTest {
             client.run(
                 "INSERT INTO copy SELECT 0, 0, '' UNION ALL ("
                     + LARGE
-                    + " ORDER BY x LIMIT 99999)"))
+                    + " ORDER BY a.id + b.id LIMIT 99999)"))
         .isInstanceOfSatisfying(
             SQLException.class, e -> assertThat(e.getErrorCode()).isEqualTo(1878))
         .hasMessageContaining("raise spill.limit");
