@@ -315,7 +315,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
     if (!privileges.unrestricted() && column.item().resource() != null) {
       privileges.require(Privilege.SELECT, column.item().resource().withColumn(column.name()));
     }
-    return fullName(column);
+    return read(column);
   }
 
   /** Like {@link #identifier}, for a column of {@code *}. */
@@ -324,6 +324,13 @@ public final class MySqlValidator extends SqlValidatorImpl {
     if (!privileges.unrestricted() && column.item().resource() != null) {
       privileges.requireImplied(
           Privilege.SELECT, column.item().resource().withColumn(column.name()), column.ordinal());
+    }
+    return read(column);
+  }
+
+  private SqlIdentifier read(Column column) {
+    if (column.item().query() != null) {
+      column.item().query().requireReadable(column.ordinal());
     }
     return fullName(column);
   }

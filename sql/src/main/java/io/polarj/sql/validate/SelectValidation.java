@@ -2,7 +2,9 @@ package io.polarj.sql.validate;
 
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.validate.FromColumns.Column;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
@@ -31,6 +33,9 @@ final class SelectValidation {
 
   /** The tables to the left of the item of FROM that is being validated. */
   private FromColumns preceding = FromColumns.NONE;
+
+  /** By position in the select list, the columns whose SELECT privilege is not checked yet. */
+  private final Map<Integer, Column> unchecked = new HashMap<>(0);
 
   SelectValidation(MySqlValidator validator, SqlSelect select, SelectValidation enclosing) {
     this.validator = validator;
@@ -117,18 +122,38 @@ final class SelectValidation {
 
   private void item(SqlNode item) {
     if (item instanceof SqlCall as) {
-      items.add(as.<SqlIdentifier>operand(1).getSimple(), expand(as.operand(0)));
+      items.add(as.<SqlIdentifier>operand(1).getSimple(), selected(as.operand(0)));
       return;
     }
     ColumnName name = ColumnName.of((SqlIdentifier) item);
     if (!Expressions.isStar(item)) {
-      items.add(name.name(), expand(item));
+      items.add(name.name(), selected(item));
     } else if (select.getFrom() == null) {
       throw SqlError.NO_TABLES_USED.with();
     } else {
       for (Column column : name.table() == null ? scope.from.star() : scope.from.starOf(name)) {
         items.add(column.name(), validator.starColumn(column));
       }
+    }
+  }
+
+  private SqlNode selected(SqlNode expression) {
+    if (expression instanceof SqlIdentifier id && validator.views().writtenView(select) != null) {
+      List<Column> found = scope.from.candidates(ColumnName.of(id));
+      if (found.size() == 1) {
+        unchecked.put(items.items().size(), found.getFirst());
+        return validator.fullName(found.getFirst());
+      }
+    }
+    return expand(expression);
+  }
+
+  /** Checks the SELECT privilege for a column of a {@linkplain ViewExpansion#writtenView view}. */
+  void requireReadable(int ordinal) {
+    Column column = unchecked.get(ordinal);
+    if (column != null) {
+      ViewExpansion views = validator.views();
+      views.inside(views.writtenView(select), () -> validator.identifier(column));
     }
   }
 

@@ -29,6 +29,8 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlShuttle;
@@ -57,6 +59,7 @@ public final class ViewExpansion {
   private final List<ViewAlias> open = new ArrayList<>(0);
   private final List<ViewDefinition> used = new ArrayList<>(0);
   private final IdentityHashMap<TableReference, List<Privilege>> changed = new IdentityHashMap<>(2);
+  private final IdentityHashMap<SqlNode, ViewAlias> written = new IdentityHashMap<>(0);
 
   ViewExpansion(TableLookup lookup, SessionContext session) {
     this.lookup = lookup;
@@ -136,7 +139,8 @@ public final class ViewExpansion {
   /** The derived table for a view, or a copy of the name of a table. */
   SqlNode expand(TableReference name, SqlShuttle rewriter) {
     ViewDefinition view = find(name);
-    require(name, changed.getOrDefault(name, List.of(Privilege.SELECT)));
+    List<Privilege> needed = changed.getOrDefault(name, List.of(Privilege.SELECT));
+    require(name, needed);
     if (open.isEmpty() && name.lock() != null && name.lock().lock() == LockMode.EXCLUSIVE) {
       requireLockable(resource(name));
     }
@@ -173,10 +177,38 @@ public final class ViewExpansion {
       new LockClause(name.lock(), List.of()).applyTo(query);
     }
     List<SqlNode> operands = new ArrayList<>();
+    boolean writesThrough = !needed.contains(Privilege.SELECT) && listsColumnsOfOneTable(query);
+    if (writesThrough) {
+      changes(((SqlSelect) query).getFrom(), needed);
+    }
     inside(alias, () -> operands.add(query.accept(rewriter)));
+    if (writesThrough) {
+      written.put(operands.getFirst(), alias);
+    }
     operands.add(alias);
     view.columns().forEach(column -> operands.add(new SqlIdentifier(column, SqlParserPos.ZERO)));
     return SqlStdOperatorTable.AS.createCall(SqlParserPos.ZERO, operands);
+  }
+
+  /** Whether no part of the query uses the values of its select list. */
+  private static boolean listsColumnsOfOneTable(SqlNode query) {
+    return query instanceof SqlSelect select
+        && select.getFrom() != null
+        && SqlUtil.stripAs(select.getFrom()) instanceof TableReference
+        && !select.isDistinct()
+        && select.getGroup() == null
+        && select.getHaving() == null
+        && !select.hasOrderBy()
+        && select.getSelectList().stream()
+            .allMatch(item -> SqlUtil.stripAs(item) instanceof SqlIdentifier);
+  }
+
+  /**
+   * The view with this query if the statement writes through it, and else null. The columns that it
+   * lists need SELECT only if the statement reads them.
+   */
+  ViewAlias writtenView(SqlSelect query) {
+    return written.get(query);
   }
 
   /** Only an account that could repair the view learns the name of its missing definer. */
