@@ -9,8 +9,8 @@ import io.polarj.sql.type.MySqlTypes;
 
 /**
  * Converts the stored values of a column whose type ALTER TABLE changes. The rules are those of an
- * assignment, except that MySQL reads a number as its text for ENUM, SET and JSON, and a text as
- * its number for BIT.
+ * assignment, except that MySQL reads a number as its text for ENUM, SET and JSON, and a text, a
+ * date or a time as its number for BIT.
  */
 public record TypeChange(ColumnType from, ColumnDef column, SessionContext session) {
   /** {@code value} is not null. */
@@ -28,7 +28,7 @@ public record TypeChange(ColumnType from, ColumnDef column, SessionContext sessi
       operand = ValueText.string(value, from);
     } else if (from.kind() != TypeKind.BIT && value instanceof Number && parsesText) {
       operand = ValueText.of(value, from);
-    } else if (to.kind() == TypeKind.BIT && Values.isString(value) && from.members().isEmpty()) {
+    } else if (to.kind() == TypeKind.BIT && isReadAsNumber(value)) {
       EvalContext context = new EvalContext(null, session);
       context.strict(true);
       operand = Values.unsigned((Long) Coercion.BITS.from(from).convert(value, context));
@@ -36,6 +36,10 @@ public record TypeChange(ColumnType from, ColumnDef column, SessionContext sessi
       return StoreConversion.toColumn(value, from, column, session, rowNumber, false);
     }
     return StoreConversion.toColumn(operand, column, session, rowNumber, false);
+  }
+
+  private boolean isReadAsNumber(Object value) {
+    return MySqlTypes.isTemporal(from) || (Values.isString(value) && from.members().isEmpty());
   }
 
   private static boolean isLarge(ColumnType type) {

@@ -131,8 +131,10 @@ record ColumnMapping(
         .anyMatch(i -> {
           ColumnDef old = before.columns().get(sources.get(i));
           ColumnDef column = after.columns().get(i);
-          return !includes(column.type(), old.type())
-              || (column.autoIncrement() && !old.autoIncrement());
+          boolean inPlace =
+              includes(column.type(), old.type())
+                  || StringColumns.keepsBytes(old.type(), column.type(), isIndexed(i));
+          return !inPlace || (column.autoIncrement() && !old.autoIncrement());
         });
   }
 

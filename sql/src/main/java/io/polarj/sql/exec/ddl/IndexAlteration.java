@@ -40,7 +40,7 @@ final class IndexAlteration {
       } else if (clauses.take(
               AlterAction.DropIndex.class, AlterAction.DropIndex::name, index.name())
           != null) {
-        dropped.add(index);
+        drop(index);
       } else {
         keep(index, clauses);
       }
@@ -60,6 +60,15 @@ final class IndexAlteration {
       throw SqlError.KEY_DOES_NOT_EXIST.with(alter.name(), old.name());
     }
     indexes.addAll(added);
+  }
+
+  /** A primary key that is added again unchanged continues, unless its sort keys are outdated. */
+  private void drop(IndexDef index) {
+    if (index.primary() && KeyVersions.outdatedIndexes(old).isEmpty()) {
+      predecessors.put(index.name(), index);
+    } else {
+      dropped.add(index);
+    }
   }
 
   /** An index disappears with its last column. */

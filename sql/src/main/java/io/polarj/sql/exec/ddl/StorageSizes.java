@@ -23,12 +23,17 @@ final class StorageSizes {
         throw SqlError.TOO_BIG_FIELDLENGTH.with(
             column.name(), MAX_ROW_BYTES / characterBytes(type));
       }
-      bytes += valueBytes(type) + (!isVarying(type) ? 0 : valueBytes(type) < 256 ? 1 : 2);
+      bytes += valueBytes(type) + lengthBytes(type);
     }
     long nullBytes = Math.ceilDiv(columns.stream().filter(ColumnDef::nullable).count(), Byte.SIZE);
     if (bytes + nullBytes > MAX_ROW_BYTES) {
       throw SqlError.TOO_BIG_ROWSIZE.with(MAX_ROW_BYTES);
     }
+  }
+
+  /** The size of the length that precedes a VARCHAR or VARBINARY value. */
+  static int lengthBytes(ColumnType type) {
+    return !isVarying(type) ? 0 : valueBytes(type) < 256 ? 1 : 2;
   }
 
   /** {@code prefix} is 0 for the whole column. */

@@ -1,6 +1,7 @@
 package io.polarj.sql.exec.ddl;
 
 import io.polarj.engine.codec.CollationOrder;
+import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
@@ -11,6 +12,7 @@ import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.MySqlTypes;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -83,5 +85,39 @@ final class StringColumns {
         session.note(SqlError.DUPLICATED_VALUE_IN_TYPE, column, earlier, type.kind());
       }
     }
+  }
+
+  /** Whether MySQL gives a column another collation or character set without copying the table. */
+  static boolean keepsBytes(ColumnType from, ColumnType to, boolean indexed) {
+    CharacterSet before = from.collation().characterSet();
+    CharacterSet after = to.collation().characterSet();
+    if (!from.members().isEmpty()) {
+      boolean ascii = String.join("", from.members()).chars().allMatch(c -> c < 0x80);
+      return from.kind() == to.kind()
+          && Collections.indexOfSubList(to.members(), from.members()) == 0
+          && (before == after || (ascii && before.minBytes() == after.minBytes()));
+    }
+    boolean sameEncoding =
+        before == after
+            || after == CharacterSet.BINARY
+            || (before == CharacterSet.UTF8MB3 && after == CharacterSet.UTF8MB4);
+    return !indexed && sameEncoding && keepsLayout(from, to);
+  }
+
+  private static boolean keepsLayout(ColumnType from, ColumnType to) {
+    TypeKind kind = to.kind();
+    return switch (from.kind()) {
+      case CHAR -> kind == TypeKind.CHAR && to.length() == from.length();
+      case VARCHAR ->
+          (kind == TypeKind.VARCHAR || kind == TypeKind.VARBINARY)
+              && to.length() >= from.length()
+              && StorageSizes.keyBytes(to, 0) >= StorageSizes.keyBytes(from, 0)
+              && StorageSizes.lengthBytes(to) == StorageSizes.lengthBytes(from);
+      case TINYTEXT -> kind == TypeKind.TINYTEXT || kind == TypeKind.TINYBLOB;
+      case TEXT -> kind == TypeKind.TEXT || kind == TypeKind.BLOB;
+      case MEDIUMTEXT -> kind == TypeKind.MEDIUMTEXT || kind == TypeKind.MEDIUMBLOB;
+      case LONGTEXT -> kind == TypeKind.LONGTEXT || kind == TypeKind.LONGBLOB;
+      default -> false;
+    };
   }
 }
