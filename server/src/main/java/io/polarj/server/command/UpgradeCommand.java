@@ -3,7 +3,6 @@ package io.polarj.server.command;
 import io.polarj.platform.FormatLevel;
 import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.config.StartException;
-import io.polarj.server.ctl.TextTable;
 import io.polarj.server.node.NodeRow;
 import io.polarj.server.standby.SiteClient;
 import io.polarj.server.standby.StandbyVerb;
@@ -24,9 +23,10 @@ public final class UpgradeCommand {
       description = "Show the format level, and the highest one that each node and standby reads.")
   void status(@Mixin DataOption data) {
     List<NodeRow> nodes = nodes(data);
-    TextTable table = new TextTable("NODE", "ROLE", "READS UP TO");
-    nodes.forEach(node -> table.row(node.name(), node.role(), node.maxFormatLevel()));
-    System.out.print(table);
+    nodes.forEach(node ->
+        System.out.printf(
+            "%-26s %-10s reads up to format level %s%n",
+            node.name(), node.role(), node.maxFormatLevel()));
     nodes.forEach(node ->
         node.formatLevel().ifPresent(level -> System.out.println("the format level is " + level)));
   }
