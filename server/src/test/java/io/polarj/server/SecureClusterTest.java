@@ -161,13 +161,21 @@ class SecureClusterTest {
   void aRenewalNeedsNoRestart() throws Exception {
     try (SqlSession open = connect(port, "")) {
       authority.issue("east", List.of(), Duration.ofDays(901).minusHours(12));
-      String token = Settings.read(data).get(Keys.CTRL_HTTP_TOKEN);
-      await()
-          .atMost(LIMIT)
-          .until(() -> get("/metrics", token).body().contains("days{node=\"primary\"} 900"));
+      foreign.issue("public", List.of(), Duration.ofDays(501).minusHours(12));
+      awaitCertificateDays(500);
+      foreign.issue("public", List.of(), Duration.ofDays(1000));
+      awaitCertificateDays(900);
       assertThat(tool(data, "status").done().out()).contains("certificate days 900");
       assertThat(open.run("SELECT note FROM app.t")).isEqualTo("first");
     }
+  }
+
+  /** The metric covers the host's certificate and the clients', whichever expires first. */
+  private void awaitCertificateDays(int days) {
+    String token = Settings.read(data).get(Keys.CTRL_HTTP_TOKEN);
+    await()
+        .atMost(LIMIT)
+        .until(() -> get("/metrics", token).body().contains("days{node=\"primary\"} " + days));
   }
 
   @Test
