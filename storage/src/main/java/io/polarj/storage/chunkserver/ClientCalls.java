@@ -24,8 +24,8 @@ import java.util.SortedMap;
 
 /**
  * Reads and writes of clients. Whatever can be refused is refused before the group hears of it: a
- * write whose new blocks a majority has no space for. One that the log has no room for waits in the
- * {@link Backlog}. One loop only.
+ * write whose new blocks a majority has no space for. One for which the log has no space waits in
+ * the {@link Backlog}. One loop only.
  */
 final class ClientCalls {
   private static final byte[] NOTHING = new byte[0];
