@@ -14,7 +14,9 @@
     <module>pfs</module>
     <module>engine</module>
     <module>replication</module>
+    <module>backup</module>
     <module>sql</module>
+    <module>proxy</module>
     <module>sim</module>
     <module>bench</module>
     <module>server</module>
@@ -83,7 +85,9 @@
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-pfs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-replication</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.polarj</groupId><artifactId>polarj-backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-sql</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.polarj</groupId><artifactId>polarj-proxy</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-sim</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-server</artifactId><version>${project.version}</version></dependency>

@@ -15,7 +15,9 @@
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-pfs</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-engine</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-replication</artifactId></dependency>
+    <dependency><groupId>io.polarj</groupId><artifactId>polarj-backup</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-sql</artifactId></dependency>
+    <dependency><groupId>io.polarj</groupId><artifactId>polarj-proxy</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-sim</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-bench</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
@@ -23,9 +25,6 @@
     <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId></dependency>
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>chart.js</artifactId><scope>runtime</scope></dependency>

@@ -41,7 +41,9 @@ class ArchitectureTest {
     MODULES.put("pfs", List.of("polarctrl", "storage", "platform"));
     MODULES.put("engine", List.of("pfs", "polarctrl", "storage", "platform"));
     MODULES.put("replication", List.of("engine", "pfs", "polarctrl", "storage", "platform"));
+    MODULES.put("backup", List.of("engine", "pfs", "platform"));
     MODULES.put("sql", List.of("replication", "engine", "pfs", "polarctrl", "storage", "platform"));
+    MODULES.put("proxy", List.of("sql", "polarctrl", "platform"));
     MODULES.put(
         "sim", List.of("sql", "replication", "engine", "pfs", "polarctrl", "storage", "platform"));
     MODULES.put(
@@ -52,7 +54,9 @@ class ArchitectureTest {
         List.of(
             "bench",
             "sim",
+            "proxy",
             "sql",
+            "backup",
             "replication",
             "engine",
             "pfs",
@@ -99,7 +103,7 @@ class ArchitectureTest {
     "io.polarj.polarctrl.state..",
     "io.polarj.polarctrl.protocol..",
     "io.polarj.polarctrl.topology..",
-    "io.polarj.server.proxy.routing..",
+    "io.polarj.proxy.routing..",
     "io.polarj.replication.protocol..",
     "io.polarj.replication.shipping.."
   };
@@ -138,8 +142,7 @@ class ArchitectureTest {
   @Test
   void everyModuleIsSeenHere() {
     // A rule over classes that were not found would hold of nothing.
-    for (String module :
-        List.of("platform", "storage", "polarctrl", "pfs", "engine", "sql", "sim")) {
+    for (String module : MODULES.keySet()) {
       assertThat(CLASSES.stream().filter(type -> in(type, module)).count())
           .as("classes of module %s", module)
           .isGreaterThan(5);
@@ -282,7 +285,10 @@ class ArchitectureTest {
     noClasses()
         .that()
         .resideOutsideOfPackages(
-            "io.polarj.platform.net..", "io.polarj.sql.protocol..", "io.polarj.server..")
+            "io.polarj.platform.net..",
+            "io.polarj.sql.protocol..",
+            "io.polarj.proxy..",
+            "io.polarj.server..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.netty..")

@@ -3,9 +3,9 @@ package io.polarj.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.polarj.platform.disk.Directories;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.cluster.Branch;
-import io.polarj.server.config.Directories;
 import io.polarj.server.config.Settings;
 import io.polarj.server.embedded.EmbeddedPolarJ;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package io.polarj.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.platform.disk.Directories;
 import io.polarj.platform.net.tls.MutualTls;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Directories;
 import io.polarj.server.security.ClusterSecurity;
 import java.io.IOException;
 import java.net.Socket;

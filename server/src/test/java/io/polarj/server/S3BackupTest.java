@@ -3,7 +3,8 @@ package io.polarj.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.polarj.server.backup.store.ObjectStore;
+import io.polarj.backup.store.ObjectStore;
+import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.config.Settings;
 import java.io.IOException;
 import java.io.StringReader;
@@ -65,7 +66,7 @@ class S3BackupTest {
       ObjectStore store = store(BUCKET + "/broken/", relay.port(), SeaweedServer.SECRET);
       relay.breaksLeft.set(Integer.MAX_VALUE);
       try (ObjectStore impatient =
-          ObjectStore.open(
+          BackupTargets.open(
               store.location(),
               settings(relay.port(), SeaweedServer.SECRET),
               Duration.ofSeconds(2))) {
@@ -89,7 +90,7 @@ class S3BackupTest {
   }
 
   private static ObjectStore store(String target, int port, String secret) throws IOException {
-    return ObjectStore.open(target, settings(port, secret));
+    return BackupTargets.open(target, settings(port, secret));
   }
 
   private static Settings settings(int port, String secret) throws IOException {

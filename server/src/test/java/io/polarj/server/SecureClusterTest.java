@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.polarj.platform.disk.Directories;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.tls.ClusterTrust;
@@ -12,7 +13,6 @@ import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Directories;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.security.CertificateAuthority;

@@ -1,6 +1,6 @@
 package io.polarj.server.backup;
 
-import io.polarj.server.config.ByteSize;
+import io.polarj.platform.disk.ByteSize;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Setting;
 import io.polarj.server.config.Settings;

@@ -1,2 +1,2 @@
-/** Backups, the redo archive and point-in-time restore. docs/BACKUP.md describes the design. */
+/** Connects the backup module to the settings and the data directory. */
 package io.polarj.server.backup;

@@ -1,12 +1,12 @@
 package io.polarj.server.branch;
 
+import io.polarj.platform.disk.Directories;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.cluster.Branch;
 import io.polarj.server.command.DataOption;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
-import io.polarj.server.config.Directories;
 import io.polarj.server.config.StartException;
 import io.polarj.server.ctl.TextTable;
 import io.polarj.server.ctl.VolumeAdmin;

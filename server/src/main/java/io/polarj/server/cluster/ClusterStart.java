@@ -1,7 +1,7 @@
 package io.polarj.server.cluster;
 
 import io.polarj.platform.net.Address;
-import io.polarj.server.backup.RedoArchiver;
+import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
@@ -62,7 +62,7 @@ public record ClusterStart(
     try {
       Settings settings = Settings.read(data);
       settings.warnings().forEach(LOG::warn);
-      RedoArchiver.target(settings)
+      BackupTargets.archive(settings)
           .ifPresent(store -> progress.accept("redo archive " + store.location()));
       RestoredDatabase restored = new RestoredDatabase(data);
       List<Branch> branches = Branch.list(data);

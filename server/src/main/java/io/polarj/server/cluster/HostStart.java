@@ -1,7 +1,8 @@
 package io.polarj.server.cluster;
 
 import io.polarj.platform.net.Address;
-import io.polarj.server.backup.RedoArchiver;
+import io.polarj.proxy.LinkSockets;
+import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
@@ -13,7 +14,6 @@ import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.SupportedPlatform;
 import io.polarj.server.config.TopologyFile;
-import io.polarj.server.proxy.LinkSockets;
 import io.polarj.server.proxy.ProxyRole;
 import io.polarj.server.security.ClusterSecurity;
 import io.polarj.server.standby.StandbySetup;
@@ -64,7 +64,7 @@ public record HostStart(
       checkRoles(cluster, settings);
       Ports ports = new Ports(settings.get(Keys.MYSQL_HOST), cluster.primaryPort(), 1);
       checkPorts(cluster, settings, ports);
-      RedoArchiver.target(settings)
+      BackupTargets.archive(settings)
           .ifPresent(store -> progress.accept("redo archive " + store.location()));
       List<Branch> branches = Branch.list(data);
       record(directory, cluster);

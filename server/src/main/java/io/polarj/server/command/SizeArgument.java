@@ -1,6 +1,6 @@
 package io.polarj.server.command;
 
-import io.polarj.server.config.ByteSize;
+import io.polarj.platform.disk.ByteSize;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 

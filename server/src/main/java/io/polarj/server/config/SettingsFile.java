@@ -1,5 +1,6 @@
 package io.polarj.server.config;
 
+import io.polarj.platform.disk.ByteSize;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;

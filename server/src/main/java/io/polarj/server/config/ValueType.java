@@ -1,5 +1,6 @@
 package io.polarj.server.config;
 
+import io.polarj.platform.disk.ByteSize;
 import java.io.File;
 import java.math.BigDecimal;
 import java.time.Duration;

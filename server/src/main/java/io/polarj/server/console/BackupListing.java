@@ -1,8 +1,9 @@
 package io.polarj.server.console;
 
-import io.polarj.server.backup.Inventory;
-import io.polarj.server.backup.Repository;
-import io.polarj.server.backup.store.ObjectStore;
+import io.polarj.backup.Inventory;
+import io.polarj.backup.Repository;
+import io.polarj.backup.store.ObjectStore;
+import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
@@ -20,12 +21,12 @@ record BackupListing(
   record Backup(String id, long millis, long endLsn, long dataBytes, long storedBytes) {}
 
   static BackupListing read(Settings settings) {
-    String target = Repository.defaultTarget(settings);
+    String target = BackupTargets.defaultTarget(settings);
     BackupListing empty = new BackupListing(target, List.of(), List.of(), List.of());
     if (target.isEmpty()) {
       return empty;
     }
-    try (ObjectStore store = ObjectStore.open(target, settings, RETRY_LIMIT)) {
+    try (ObjectStore store = BackupTargets.open(target, settings, RETRY_LIMIT)) {
       Repository repository = new Repository(store);
       if (!repository.exists()) {
         return empty;

@@ -8,7 +8,7 @@ import io.polarj.polarctrl.admin.AdminExtension;
 import io.polarj.polarctrl.admin.Answer;
 import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.state.RefusedException;
-import io.polarj.server.backup.Repository;
+import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
@@ -126,7 +126,7 @@ public final class WebConsole implements AdminExtension {
   }
 
   private Answer backUp(JsonNode body) throws IOException {
-    String target = Repository.defaultTarget(settings);
+    String target = BackupTargets.defaultTarget(settings);
     if (target.isEmpty() || !body.isEmpty()) {
       throw new RefusedException(
           CtrlStatus.INVALID,

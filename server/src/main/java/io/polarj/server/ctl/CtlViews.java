@@ -1,7 +1,7 @@
 package io.polarj.server.ctl;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.polarj.server.config.ByteSize;
+import io.polarj.platform.disk.ByteSize;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

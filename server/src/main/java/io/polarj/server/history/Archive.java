@@ -1,14 +1,15 @@
 package io.polarj.server.history;
 
-import io.polarj.server.backup.BackupWriter;
-import io.polarj.server.backup.Inventory;
-import io.polarj.server.backup.Repository;
-import io.polarj.server.backup.RestorePlan;
-import io.polarj.server.backup.RestorePoint;
+import io.polarj.backup.BackupWriter;
+import io.polarj.backup.Inventory;
+import io.polarj.backup.Repository;
+import io.polarj.backup.RestorePlan;
+import io.polarj.backup.RestorePoint;
+import io.polarj.backup.Retention;
+import io.polarj.backup.store.ObjectStore;
+import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.backup.RestoredDatabase;
-import io.polarj.server.backup.Retention;
 import io.polarj.server.backup.command.SnapshotBackup;
-import io.polarj.server.backup.store.ObjectStore;
 import io.polarj.server.config.Settings;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -25,7 +26,7 @@ final class Archive {
 
   Archive(Path directory) {
     this.directory = directory;
-    repository = new Repository(ObjectStore.open(directory.toString(), Settings.defaults()));
+    repository = new Repository(BackupTargets.open(directory.toString(), Settings.defaults()));
   }
 
   Path directory() {

@@ -1,12 +1,12 @@
 package io.polarj.server.history;
 
+import io.polarj.platform.disk.Directories;
 import io.polarj.platform.net.Address;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.OfflineEngine;
 import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Directories;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;

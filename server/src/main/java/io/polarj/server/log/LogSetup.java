@@ -36,7 +36,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
           "io.polarj.replication.failover",
           "io.polarj.engine.space",
           "io.polarj.platform.net.tls",
-          "io.polarj.server.backup",
+          "io.polarj.backup",
           "io.polarj.server.node",
           "io.polarj.server.security");
 

@@ -15,7 +15,7 @@ import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.monitor.SnapshotService;
-import io.polarj.server.proxy.LinkSockets;
+import io.polarj.server.proxy.ProxyRole;
 import io.polarj.server.role.Await;
 import io.polarj.server.role.Reporter;
 import io.polarj.server.role.VolumeAccess;
@@ -141,7 +141,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
           new LinkServer(
               () -> accepts(Endpoint.PRIMARY) ? server(Endpoint.PRIMARY) : null, replica::server);
       stopLinks =
-          new LinkSockets(node.cluster(), node.settings()).listen(node.replicationAddress(), links);
+          ProxyRole.acceptLinks(node.cluster(), node.settings(), node.replicationAddress(), links);
     }
     node.loop().execute(agent::start);
     var _ =

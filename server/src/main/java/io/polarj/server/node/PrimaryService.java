@@ -1,5 +1,6 @@
 package io.polarj.server.node;
 
+import io.polarj.backup.RedoArchiver;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.PurgeStatus;
@@ -11,7 +12,7 @@ import io.polarj.platform.FormatLevel;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.replication.primary.PrimaryReplication;
 import io.polarj.replication.standby.RedoSource;
-import io.polarj.server.backup.RedoArchiver;
+import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
 import java.time.Duration;
@@ -42,7 +43,7 @@ final class PrimaryService implements WriterService {
       archiver =
           node.cluster().isBranch()
               ? Optional.empty()
-              : RedoArchiver.start(
+              : BackupTargets.startArchiver(
                   engine.kernel(),
                   context.access().fileSystem(),
                   context.access().volume().sizeBytes(),

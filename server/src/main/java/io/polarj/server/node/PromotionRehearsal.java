@@ -3,7 +3,7 @@ package io.polarj.server.node;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.pfs.local.LocalFileSystem;
-import io.polarj.server.config.Directories;
+import io.polarj.platform.disk.Directories;
 import io.polarj.sql.protocol.WarmUp;
 import java.io.IOException;
 import java.nio.file.Files;

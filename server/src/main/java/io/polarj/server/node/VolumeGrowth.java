@@ -2,8 +2,8 @@ package io.polarj.server.node;
 
 import io.polarj.pfs.file.SpaceStat;
 import io.polarj.platform.clock.Clock;
+import io.polarj.platform.disk.ByteSize;
 import io.polarj.polarctrl.client.PolarCtrlClient;
-import io.polarj.server.config.ByteSize;
 import io.polarj.server.role.VolumeAccess;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;

@@ -6,7 +6,7 @@ import io.polarj.pfs.file.FileStat;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.mount.RemoteVolume;
-import io.polarj.server.config.ByteSize;
+import io.polarj.platform.disk.ByteSize;
 import io.polarj.server.config.ChunkSize;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.StartException;

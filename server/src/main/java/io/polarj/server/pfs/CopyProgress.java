@@ -1,7 +1,7 @@
 // How far a copy is, in one line on standard error that is written over and over.
 package io.polarj.server.pfs;
 
-import io.polarj.server.config.ByteSize;
+import io.polarj.platform.disk.ByteSize;
 
 final class CopyProgress {
   private final boolean shown;

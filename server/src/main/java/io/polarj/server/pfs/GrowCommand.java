@@ -1,12 +1,12 @@
 package io.polarj.server.pfs;
 
 import io.polarj.pfs.volume.PfsVolume;
+import io.polarj.platform.disk.ByteSize;
 import io.polarj.polarctrl.client.BlockingPolarCtrl;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.protocol.VolumeReply;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.command.SizeArgument;
-import io.polarj.server.config.ByteSize;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
 import java.time.Duration;

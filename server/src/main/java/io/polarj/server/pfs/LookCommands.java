@@ -9,7 +9,7 @@ import io.polarj.pfs.file.PolarFile;
 import io.polarj.pfs.file.SpaceStat;
 import io.polarj.pfs.volume.FileExtent;
 import io.polarj.pfs.volume.VolumeDump;
-import io.polarj.server.config.ByteSize;
+import io.polarj.platform.disk.ByteSize;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;

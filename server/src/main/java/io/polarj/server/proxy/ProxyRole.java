@@ -9,16 +9,23 @@ import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.client.TopologyClient;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
+import io.polarj.proxy.LinkSockets;
+import io.polarj.proxy.ProxyServer;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.Reporter;
 import io.polarj.server.role.Role;
+import io.polarj.server.security.ClusterSecurity;
 import io.polarj.server.security.SqlTls;
+import io.polarj.sql.protocol.LinkServer;
+import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,12 +50,12 @@ public final class ProxyRole implements Role {
   public ProxyRole(ClusterIdentity cluster, Settings settings, Networks networks, int port) {
     address = new Address(settings.sqlHost(), port);
     name = cluster.multiHost() ? "proxy-" + cluster.hosts().orElseThrow().self().name() : "proxy";
-    server = new ProxyServer(new LinkSockets(cluster, settings), SqlTls.forClients(settings));
+    server = new ProxyServer(sockets(cluster, settings), SqlTls.forClients(settings));
     try {
       server.listen(settings.get(Keys.MYSQL_HOST), port);
-    } catch (RuntimeException e) {
+    } catch (IOException e) {
       server.close();
-      throw e;
+      throw new StartException(e.getMessage(), e);
     }
     loop = ThreadLoop.start("proxy-topology", IdleMode.BLOCK);
     network = networks.forNode(loop);
@@ -77,6 +84,23 @@ public final class ProxyRole implements Role {
     }
     int configured = settings.get(Keys.PROXY_PORT);
     return OptionalInt.of(configured == 0 ? primaryPort + DEFAULT_PORT_OFFSET : configured);
+  }
+
+  /** Accepts the proxies' links for a node. Returns the action that stops listening. */
+  public static Runnable acceptLinks(
+      ClusterIdentity cluster, Settings settings, Address replicationAddress, LinkServer links) {
+    try {
+      return sockets(cluster, settings).listen(replicationAddress, cluster.bindHost(), links);
+    } catch (IOException e) {
+      throw new StartException(e.getMessage(), e);
+    }
+  }
+
+  private static LinkSockets sockets(ClusterIdentity cluster, Settings settings) {
+    return new LinkSockets(
+        cluster.multiHost()
+            ? Optional.of(ClusterSecurity.tls(settings).orElseThrow())
+            : Optional.empty());
   }
 
   private ServiceInfo report() {

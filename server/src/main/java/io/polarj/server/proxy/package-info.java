@@ -1,2 +1,2 @@
-/** The cluster endpoint: its sockets, its event loops and its role. */
+/** Runs the proxy module as a role of the cluster. */
 package io.polarj.server.proxy;

@@ -2,11 +2,11 @@ package io.polarj.server.role;
 
 import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.disk.BlockDevices;
+import io.polarj.platform.disk.ByteSize;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Network;
 import io.polarj.platform.random.RandomStream;
-import io.polarj.server.config.ByteSize;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.Settings;

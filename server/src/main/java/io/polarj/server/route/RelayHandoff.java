@@ -11,6 +11,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.polarj.platform.net.Address;
+import io.polarj.platform.net.DeadPeerWatch;
 import io.polarj.platform.net.tls.MutualTls;
 import java.net.InetSocketAddress;
 import java.util.HashSet;

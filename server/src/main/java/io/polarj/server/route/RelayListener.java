@@ -17,6 +17,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.polarj.platform.net.Address;
+import io.polarj.platform.net.DeadPeerWatch;
 import io.polarj.platform.net.tls.MutualTls;
 import io.polarj.server.config.StartException;
 import io.polarj.sql.protocol.MySqlServer;

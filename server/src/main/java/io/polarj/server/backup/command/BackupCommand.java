@@ -1,13 +1,13 @@
 package io.polarj.server.backup.command;
 
-import io.polarj.server.backup.BackupWriter;
-import io.polarj.server.backup.Inventory;
-import io.polarj.server.backup.Manifest;
-import io.polarj.server.backup.Retention;
-import io.polarj.server.backup.SchemaChange;
-import io.polarj.server.backup.Verification;
+import io.polarj.backup.BackupWriter;
+import io.polarj.backup.Inventory;
+import io.polarj.backup.Manifest;
+import io.polarj.backup.Retention;
+import io.polarj.backup.SchemaChange;
+import io.polarj.backup.Verification;
+import io.polarj.platform.disk.ByteSize;
 import io.polarj.server.command.SizeArgument;
-import io.polarj.server.config.ByteSize;
 import io.polarj.server.config.StartException;
 import io.polarj.server.ctl.TextTable;
 import java.io.IOException;

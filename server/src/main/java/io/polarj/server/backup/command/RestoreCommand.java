@@ -1,11 +1,12 @@
 package io.polarj.server.backup.command;
 
+import io.polarj.backup.Inventory;
+import io.polarj.backup.RestorePlan;
+import io.polarj.backup.RestorePoint;
 import io.polarj.engine.replay.LogSummary;
-import io.polarj.server.backup.Inventory;
-import io.polarj.server.backup.RestorePlan;
-import io.polarj.server.backup.RestorePoint;
 import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
@@ -43,10 +44,7 @@ public final class RestoreCommand implements Runnable {
 
   @Override
   public void run() {
-    RestorePoint point =
-        until == null
-            ? new RestorePoint.Latest()
-            : RestorePoint.parse(until, ZoneId.systemDefault());
+    RestorePoint point = until == null ? new RestorePoint.Latest() : parse(until);
     target.run(repository -> {
       RestoredDatabase database = new RestoredDatabase(target.data());
       database.requireUnused();
@@ -68,5 +66,13 @@ public final class RestoreCommand implements Runnable {
           "A backup omits the passwords, TLS and archive settings of polarj.conf. Review %s,%nthen run `polarj up --data %s`.%n",
           target.data().resolve(Settings.FILE), target.data());
     });
+  }
+
+  private static RestorePoint parse(String until) {
+    try {
+      return RestorePoint.parse(until, ZoneId.systemDefault());
+    } catch (IllegalArgumentException e) {
+      throw new StartException(e.getMessage(), e);
+    }
   }
 }

@@ -1,11 +1,11 @@
 package io.polarj.server.backup.command;
 
+import io.polarj.backup.BackupWriter;
+import io.polarj.backup.Manifest;
+import io.polarj.backup.Repository;
 import io.polarj.pfs.mount.ClusterAddress;
 import io.polarj.pfs.mount.RemoteVolume;
 import io.polarj.polarctrl.view.SnapshotView;
-import io.polarj.server.backup.BackupWriter;
-import io.polarj.server.backup.Manifest;
-import io.polarj.server.backup.Repository;
 import io.polarj.server.backup.SourceSettings;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;

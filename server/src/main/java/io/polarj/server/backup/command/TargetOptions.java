@@ -1,8 +1,9 @@
 package io.polarj.server.backup.command;
 
+import io.polarj.backup.Repository;
+import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.error.EngineException;
-import io.polarj.server.backup.Repository;
-import io.polarj.server.backup.store.ObjectStore;
+import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.command.DataOption;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
@@ -33,11 +34,11 @@ final class TargetOptions {
 
   void run(Action action) {
     Settings settings = Settings.read(data());
-    String location = target != null ? target : Repository.defaultTarget(settings);
+    String location = target != null ? target : BackupTargets.defaultTarget(settings);
     if (location.isEmpty()) {
       throw new StartException("name the backup target with --to or --from, or set backup.target");
     }
-    try (ObjectStore store = ObjectStore.open(location, settings)) {
+    try (ObjectStore store = BackupTargets.open(location, settings)) {
       action.run(new Repository(store));
     } catch (FileSystemException e) {
       throw new StartException("cannot access a file: " + e, e);

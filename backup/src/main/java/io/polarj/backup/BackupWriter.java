@@ -1,0 +1,234 @@
+package io.polarj.backup;
+
+import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.recovery.Checkpoint;
+import io.polarj.engine.recovery.CheckpointFile;
+import io.polarj.engine.redo.RedoGroup;
+import io.polarj.engine.redo.RedoReader;
+import io.polarj.engine.replay.BaseCopy;
+import io.polarj.engine.replay.LogSummary;
+import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.pfs.file.FileSystem;
+import io.polarj.platform.disk.ByteSize;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Copies a snapshot into a repository. Blocks are named by their content, so neither an incremental
+ * nor a resumed backup writes a block that the repository already has.
+ */
+public final class BackupWriter {
+  private static final long REDO_BLOCK_BYTES = 1 << 20;
+
+  private final Repository repository;
+  private final FileSystem snapshot;
+  private final Options options;
+  private final Consumer<String> output;
+  private final Set<String> listed = ConcurrentHashMap.newKeySet();
+  private final Set<String> intact = ConcurrentHashMap.newKeySet();
+  private final AtomicLong storedBytes = new AtomicLong();
+  private final AtomicLong nextReadNanos = new AtomicLong(System.nanoTime());
+
+  /**
+   * The options of one backup.
+   *
+   * @param bytesPerSecond the limit for reading the snapshot, or 0
+   * @param checkReused whether existing blocks are read back, and replaced if they are damaged
+   * @param init whether the archive's target may be created again after it was emptied
+   */
+  public record Options(long bytesPerSecond, boolean checkReused, boolean init) {}
+
+  public BackupWriter(
+      Repository repository, FileSystem snapshot, Options options, Consumer<String> output) {
+    this.repository = repository;
+    this.snapshot = snapshot;
+    this.options = options;
+    this.output = output;
+  }
+
+  /** See {@link Manifest} for the parameters. */
+  public Manifest write(long millis, Map<String, String> settings) throws IOException {
+    if (!PrimaryEngine.exists(snapshot)
+        || !StandbyMarker.read(snapshot).map(StandbyMarker::consistent).orElse(true)) {
+      throw new IOException("the cluster has no complete database yet; wait until it is ready");
+    }
+    Checkpoint checkpoint = CheckpointFile.read(snapshot);
+    if (!options.init()) {
+      ArchiveTarget.requirePresentIfRecorded(repository, snapshot);
+    }
+    repository.claim(checkpoint);
+    try (RepositoryLock lock = RepositoryLock.acquire(repository, "backup")) {
+      listed.addAll(repository.store().list(Repository.BLOCKS));
+      List<BaseCopy.DataFile> files = BaseCopy.list(snapshot);
+      long dataBytes =
+          files.stream().mapToLong(BaseCopy.DataFile::pages).sum() * PageLayout.PAGE_BYTES;
+      List<Extent> extents =
+          copyPages(files, lock, new Progress("copying pages", dataBytes, output));
+      List<String> redo = new ArrayList<>();
+      LogSummary end = copyRedo(checkpoint, lock, redo);
+      String contents = store(new Contents(extents, redo).encode());
+      // The primary may run on a host whose clock is ahead of this one's.
+      long takenMillis = Math.max(millis, end.commitMillis());
+      Manifest manifest =
+          new Manifest(
+              Manifest.idAt(takenMillis),
+              takenMillis,
+              Manifest.Start.of(checkpoint),
+              end.endLsn(),
+              end.timelines(),
+              dataBytes,
+              storedBytes.get(),
+              settings,
+              contents);
+      lock.renew();
+      repository.writeJson(manifest.key(), manifest);
+      return manifest;
+    }
+  }
+
+  private List<Extent> copyPages(
+      List<BaseCopy.DataFile> files, RepositoryLock lock, Progress progress) throws IOException {
+    Map<Long, Integer> pageCounts = new TreeMap<>();
+    for (BaseCopy.DataFile file : files) {
+      for (long page = 0; page < file.pages(); page += Extent.PAGES) {
+        pageCounts.put(
+            PageId.of(file.spaceId(), (int) page),
+            (int) Math.min(Extent.PAGES, file.pages() - page));
+      }
+    }
+    Map<Long, Extent> previous = previousExtents();
+    Queue<Extent> extents = new ConcurrentLinkedQueue<>();
+    Workers.forEach(
+        pageCounts.keySet(),
+        Workers.VOLUME_COPIES,
+        pageId -> {
+          lock.renew();
+          pace((long) pageCounts.get(pageId) * PageLayout.PAGE_BYTES);
+          byte[] pages = BaseCopy.read(snapshot, pageId, pageCounts.get(pageId));
+          extents.add(storeExtent(pageId, pages, previous.get(pageId)));
+          progress.add(pages.length);
+        });
+    return extents.stream().sorted(Comparator.comparingLong(Extent::firstPageId)).toList();
+  }
+
+  private Map<Long, Extent> previousExtents() throws IOException {
+    for (String key : Manifest.keys(repository).reversed()) {
+      try {
+        return Contents.read(repository, repository.readJson(key, Manifest.class))
+            .extents()
+            .stream()
+            .collect(Collectors.toMap(Extent::firstPageId, extent -> extent));
+      } catch (DamagedObjectException e) {
+        warn(e);
+      }
+    }
+    return Map.of();
+  }
+
+  private Extent storeExtent(long pageId, byte[] pages, Extent previous) throws IOException {
+    String hash = Repository.hash(pages);
+    if (previous != null
+        && previous.hash().equals(hash)
+        && reusable(previous.base())
+        && (previous.delta() == null || reusable(previous.delta()))) {
+      return previous;
+    }
+    if (previous != null && !reusable(hash)) {
+      Optional<byte[]> delta = readBack(previous.base()).map(base -> Extent.xor(pages, base));
+      if (delta.isPresent() && Extent.nonZeroBytes(delta.get()) < Extent.nonZeroBytes(pages) / 4) {
+        return new Extent(pageId, hash, previous.base(), store(delta.get()));
+      }
+    }
+    return new Extent(pageId, hash, store(hash, pages), null);
+  }
+
+  /** Blocks end at fixed LSN boundaries, so backups with overlapping redo share them. */
+  private LogSummary copyRedo(Checkpoint checkpoint, RepositoryLock lock, List<String> blocks)
+      throws IOException {
+    LogSummary end = LogSummary.at(checkpoint);
+    ByteArrayOutputStream block = new ByteArrayOutputStream();
+    try (RedoReader reader =
+        new RedoReader(snapshot, checkpoint.redoFileBytes(), checkpoint.lsn())) {
+      for (RedoGroup group; (group = reader.next(Long.MAX_VALUE)) != null; ) {
+        end = end.after(group);
+        block.writeBytes(group.bytes());
+        if (group.startLsn() / REDO_BLOCK_BYTES != group.endLsn() / REDO_BLOCK_BYTES) {
+          lock.renew();
+          pace(block.size());
+          blocks.add(store(block.toByteArray()));
+          block.reset();
+        }
+      }
+      reader.checkEndIsPlausible();
+    }
+    if (block.size() > 0) {
+      blocks.add(store(block.toByteArray()));
+    }
+    output.accept("copied " + ByteSize.format(end.endLsn() - checkpoint.lsn()) + " of redo");
+    return end;
+  }
+
+  private String store(byte[] content) throws IOException {
+    return store(Repository.hash(content), content);
+  }
+
+  private String store(String hash, byte[] content) throws IOException {
+    if (!reusable(hash)) {
+      storedBytes.addAndGet(repository.write(Repository.blockKey(hash), content));
+      intact.add(hash);
+    }
+    return hash;
+  }
+
+  private boolean reusable(String hash) throws IOException {
+    return intact.contains(hash)
+        || (options.checkReused()
+            ? readBack(hash).isPresent()
+            : listed.contains(Repository.blockKey(hash)));
+  }
+
+  private Optional<byte[]> readBack(String hash) throws IOException {
+    if (!listed.contains(Repository.blockKey(hash))) {
+      return Optional.empty();
+    }
+    try {
+      byte[] content = repository.readBlock(hash);
+      intact.add(hash);
+      return Optional.of(content);
+    } catch (DamagedObjectException e) {
+      listed.remove(Repository.blockKey(hash));
+      warn(e);
+      return Optional.empty();
+    }
+  }
+
+  private void warn(DamagedObjectException damage) {
+    output.accept("warning: " + damage.getMessage() + "; this backup does not reuse it");
+  }
+
+  private void pace(long bytes) {
+    if (options.bytesPerSecond() > 0) {
+      long nanos = bytes * 1_000_000_000L / options.bytesPerSecond();
+      long due = nextReadNanos.getAndUpdate(next -> Math.max(next, System.nanoTime()) + nanos);
+      for (long wait; (wait = due - System.nanoTime()) > 0; ) {
+        LockSupport.parkNanos(wait);
+      }
+    }
+  }
+}

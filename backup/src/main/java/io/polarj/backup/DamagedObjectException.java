@@ -1,0 +1,12 @@
+package io.polarj.backup;
+
+import java.io.IOException;
+
+/** An object is missing or fails its checksum, although the target itself is reachable. */
+final class DamagedObjectException extends IOException {
+  private static final long serialVersionUID = 1;
+
+  DamagedObjectException(Repository repository, String key, String defect) {
+    super("object " + repository.location() + "/" + key + " " + defect);
+  }
+}

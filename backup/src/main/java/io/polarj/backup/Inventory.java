@@ -1,0 +1,220 @@
+package io.polarj.backup;
+
+import io.polarj.engine.redo.RedoGroup;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The backups, timelines and redo segments in a repository at one moment. */
+public final class Inventory {
+  private static final int SEGMENTS_SEARCHED_FOR_TIME = 16;
+
+  private final Repository repository;
+  private final List<String> damage = new ArrayList<>();
+  private final List<Manifest> backups;
+  private final List<String> timelineKeys;
+  private final List<TimelineHead> archives;
+  private final List<Segment> segments;
+  private final Map<Long, TimelineHead> heads = new LinkedHashMap<>();
+
+  /** An unbroken range of restorable points in the history of a timeline. */
+  public record Window(String timeline, long fromMillis, long fromLsn, long toMillis, long toLsn) {}
+
+  public Inventory(Repository repository) throws IOException {
+    this(repository, true);
+  }
+
+  /**
+   * Merges adjacent segments, so it takes little memory but cannot be used to read redo. Servers
+   * use it.
+   */
+  public static Inventory ofRanges(Repository repository) throws IOException {
+    return new Inventory(repository, false);
+  }
+
+  private Inventory(Repository repository, boolean listSegments) throws IOException {
+    repository.requireExists();
+    this.repository = repository;
+    backups = readAll(Manifest.keys(repository), Manifest.class);
+    timelineKeys = TimelineHead.keys(repository);
+    archives = readAll(timelineKeys, TimelineHead.class);
+    // Listed after the heads, because a running archiver writes them in the opposite order.
+    segments = listSegments ? Segment.list(repository) : Segment.ranges(repository);
+    Set<Long> known = new HashSet<>();
+    Stream.concat(archives.stream(), backups.stream().map(TimelineHead::of))
+        .forEach(head -> {
+          heads.merge(
+              head.id(), head, (first, later) -> first.advance(later.endLsn(), later.endMillis()));
+          head.timelines().entries().forEach(timeline -> known.add(timeline.id()));
+        });
+    for (Segment segment : segments) {
+      heads.computeIfPresent(segment.timeline(), (_, head) -> head.advance(segment.endLsn(), 0));
+      if (known.add(segment.timeline())) {
+        damage.add(
+            new DamagedObjectException(
+                    repository,
+                    TimelineHead.PREFIX + TimelineHead.name(segment.timeline()),
+                    "is missing or damaged")
+                .getMessage());
+      }
+    }
+  }
+
+  private <T> List<T> readAll(List<String> keys, Class<T> type) throws IOException {
+    List<T> values = new ArrayList<>();
+    ReadAhead objects = new ReadAhead(repository, keys.iterator());
+    for (String key : keys) {
+      try {
+        values.add(repository.parseJson(key, objects.next(), type));
+      } catch (DamagedObjectException e) {
+        damage.add(e.getMessage());
+      }
+    }
+    return List.copyOf(values);
+  }
+
+  Repository repository() {
+    return repository;
+  }
+
+  /** The readable backups, oldest first. */
+  public List<Manifest> backups() {
+    return backups;
+  }
+
+  /** One message for each manifest or timeline that cannot be read. */
+  public List<String> damage() {
+    return List.copyOf(damage);
+  }
+
+  /** The keys of all heads, including damaged ones. */
+  List<String> timelineKeys() {
+    return timelineKeys;
+  }
+
+  /** The heads as the archivers wrote them. */
+  List<TimelineHead> archives() {
+    return archives;
+  }
+
+  List<Segment> segments() {
+    return segments;
+  }
+
+  /** The furthest known point of each timeline, in the order in which the timelines began. */
+  List<TimelineHead> heads() {
+    return heads.values().stream()
+        .sorted(Comparator.comparingLong(TimelineHead::startMillis))
+        .toList();
+  }
+
+  /** The heads that no later timeline continues. The most recently active one comes last. */
+  List<TimelineHead> leaves() {
+    List<TimelineHead> leaves = new ArrayList<>();
+    for (TimelineHead head : heads()) {
+      leaves.removeIf(head::includes);
+      leaves.add(head);
+    }
+    leaves.sort(Comparator.comparingLong(head -> Math.max(head.startMillis(), head.endMillis())));
+    return leaves;
+  }
+
+  /** The backups in the history of a head, oldest first. */
+  List<Manifest> backupsOf(TimelineHead head) {
+    return backups.stream().filter(backup -> head.includes(TimelineHead.of(backup))).toList();
+  }
+
+  /** The damage, and the gaps that keep the end of a history from being restored. */
+  public List<String> problems() {
+    List<String> problems = new ArrayList<>(damage);
+    for (TimelineHead head : leaves()) {
+      afterNewestBackup(head)
+          .flatMap(ArchivedRedo::gap)
+          .ifPresent(gap -> problems.add(gap.getMessage()));
+    }
+    return problems;
+  }
+
+  /** Empty if the head's history has no backup. */
+  Optional<ArchivedRedo> afterNewestBackup(TimelineHead head) {
+    return backupsOf(head).reversed().stream()
+        .findFirst()
+        .map(newest -> new ArchivedRedo(this, head, newest.endLsn()));
+  }
+
+  /**
+   * Each window begins at a backup, and ends at the next gap or at the head. A backup that no redo
+   * continues has none, unless it is the head.
+   */
+  public List<Window> windows() throws IOException {
+    List<Window> windows = new ArrayList<>();
+    for (TimelineHead head : leaves()) {
+      long covered = 0;
+      for (Manifest backup : backupsOf(head)) {
+        if (backup.endLsn() <= covered) {
+          continue;
+        }
+        Optional<Segment> gap = new ArchivedRedo(this, head, backup.endLsn()).missing();
+        covered = gap.map(Segment::startLsn).orElse(head.endLsn());
+        if (gap.isEmpty() || covered > backup.endLsn()) {
+          long toMillis = gap.isEmpty() ? head.endMillis() : timeBefore(head, covered);
+          windows.add(
+              new Window(
+                  head.name(),
+                  backup.millis(),
+                  backup.endLsn(),
+                  Math.max(backup.millis(), toMillis),
+                  covered));
+        }
+      }
+    }
+    return windows;
+  }
+
+  /**
+   * The last time that is known to be complete before a gap, or 0. Further commits may share the
+   * millisecond of the last archived one.
+   */
+  private long timeBefore(TimelineHead head, long gapLsn) throws IOException {
+    TreeMap<Long, Segment> last = new TreeMap<>();
+    Segment.forEach(
+        repository,
+        segment -> {
+          if (segment.endLsn() <= gapLsn
+              && head.timelines().contains(segment.timeline(), segment.endLsn())) {
+            last.put(segment.endLsn(), segment);
+            if (last.size() > SEGMENTS_SEARCHED_FOR_TIME) {
+              last.pollFirstEntry();
+            }
+          }
+        });
+    for (Segment segment : last.reversed().values()) {
+      long millis = newestTime(segment);
+      if (millis != 0) {
+        return millis - 1;
+      }
+    }
+    return 0;
+  }
+
+  private long newestTime(Segment segment) throws IOException {
+    try {
+      return RedoGroup.split(segment.startLsn(), repository.read(segment.key())).stream()
+          .flatMap(group -> LogicalRecord.of(group).stream())
+          .mapToLong(LogicalRecord::millis)
+          .max()
+          .orElse(0);
+    } catch (DamagedObjectException e) {
+      damage.add(e.getMessage());
+      return 0;
+    }
+  }
+}

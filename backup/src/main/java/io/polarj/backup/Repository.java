@@ -1,0 +1,164 @@
+package io.polarj.backup;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.github.luben.zstd.Zstd;
+import io.polarj.backup.store.ObjectStore;
+import io.polarj.engine.recovery.Checkpoint;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * The compressed and checksummed objects of one database in a backup target. An object is the bytes
+ * {@code PJB}, a format byte, a SHA-256 and a Zstandard frame. The hash covers the key too, so a
+ * misplaced object is detected. Thread-safe.
+ */
+public final class Repository {
+  static final String BLOCKS = "blocks/";
+  private static final String IDENTITY = ObjectStore.MARKER;
+  private static final byte[] MAGIC = {'P', 'J', 'B', 1};
+  private static final int HEADER_BYTES = MAGIC.length + 32;
+  private static final int COMPRESSION_LEVEL = 1;
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final ObjectStore store;
+  private volatile long responseNanos = System.nanoTime();
+
+  record Identity(UUID database) {}
+
+  public Repository(ObjectStore store) {
+    this.store = store;
+  }
+
+  /** False until a backup or an archiver has written to the target. */
+  public boolean exists() throws IOException {
+    return store.get(IDENTITY).isPresent();
+  }
+
+  public String location() {
+    return store.location();
+  }
+
+  ObjectStore store() {
+    return store;
+  }
+
+  /** Creates the repository if needed. Refuses one that belongs to another database. */
+  void claim(Checkpoint checkpoint) throws IOException {
+    Identity own = new Identity(new UUID(checkpoint.clusterIdHigh(), checkpoint.clusterIdLow()));
+    if (!exists()) {
+      writeJson(IDENTITY, own);
+    }
+    if (!readJson(IDENTITY, Identity.class).equals(own)) {
+      throw new IOException(
+          location() + " holds backups of another database; use a separate directory or prefix");
+    }
+  }
+
+  void requireExists() throws IOException {
+    if (!exists()) {
+      throw new IOException(
+          "there are no backups in %s: object %s is missing".formatted(location(), IDENTITY));
+    }
+    readJson(IDENTITY, Identity.class);
+  }
+
+  /** The time since a write or a listing last made progress. */
+  long nanosSinceResponse() {
+    return System.nanoTime() - responseNanos;
+  }
+
+  void forEachKey(String prefix, Consumer<String> visitor) throws IOException {
+    store.forEachKey(
+        prefix,
+        key -> {
+          responseNanos = System.nanoTime();
+          visitor.accept(key);
+        });
+  }
+
+  static String blockKey(String hash) {
+    return BLOCKS + hash.substring(0, 2) + "/" + hash;
+  }
+
+  static String hash(byte[] content) {
+    return HexFormat.of().formatHex(sha256().digest(content));
+  }
+
+  byte[] readBlock(String hash) throws IOException {
+    return read(blockKey(hash));
+  }
+
+  /** Returns the stored size. */
+  int write(String key, byte[] content) throws IOException {
+    byte[] frame = Zstd.compress(content, COMPRESSION_LEVEL);
+    byte[] object =
+        ByteBuffer.allocate(HEADER_BYTES + frame.length)
+            .put(MAGIC)
+            .put(checksum(key, MAGIC, frame))
+            .put(frame)
+            .array();
+    store.put(key, object);
+    responseNanos = System.nanoTime();
+    return object.length;
+  }
+
+  byte[] read(String key) throws IOException {
+    byte[] object =
+        store.get(key).orElseThrow(() -> new DamagedObjectException(this, key, "is missing"));
+    if (object.length <= HEADER_BYTES) {
+      throw new DamagedObjectException(this, key, "is damaged: it is truncated");
+    }
+    byte[] magic = Arrays.copyOf(object, MAGIC.length);
+    byte[] frame = Arrays.copyOfRange(object, HEADER_BYTES, object.length);
+    if (!Arrays.equals(
+        checksum(key, magic, frame), Arrays.copyOfRange(object, MAGIC.length, HEADER_BYTES))) {
+      throw new DamagedObjectException(this, key, "is damaged: its checksum is wrong");
+    }
+    if (!Arrays.equals(magic, MAGIC)) {
+      throw new IOException(
+          "%s/%s has backup format %d; use a newer version of PolarJ"
+              .formatted(location(), key, magic[3]));
+    }
+    return Zstd.decompress(frame, Math.toIntExact(Zstd.getFrameContentSize(frame)));
+  }
+
+  void writeJson(String key, Object value) throws IOException {
+    write(key, JSON.writeValueAsBytes(value));
+  }
+
+  <T> T readJson(String key, Class<T> type) throws IOException {
+    return parseJson(key, read(key), type);
+  }
+
+  <T> T parseJson(String key, byte[] content, Class<T> type) throws IOException {
+    try {
+      return JSON.readValue(content, type);
+    } catch (JacksonException e) {
+      throw new IOException(
+          "cannot parse %s/%s: %s".formatted(location(), key, e.getOriginalMessage()), e);
+    }
+  }
+
+  private static byte[] checksum(String key, byte[] magic, byte[] frame) {
+    MessageDigest digest = sha256();
+    digest.update(key.getBytes(StandardCharsets.UTF_8));
+    digest.update(magic);
+    return digest.digest(frame);
+  }
+
+  private static MessageDigest sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK provides SHA-256", e);
+    }
+  }
+}

@@ -1,0 +1,141 @@
+package io.polarj.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.KeyRange;
+import io.polarj.engine.api.ReadMode;
+import io.polarj.engine.api.Row;
+import io.polarj.engine.api.RowCursor;
+import io.polarj.engine.api.Transaction;
+import io.polarj.engine.buffer.FlushBound;
+import io.polarj.engine.instance.EngineConfig;
+import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.recovery.RedoRetention;
+import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.IndexColumn;
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.pfs.file.FileSystem;
+import io.polarj.pfs.local.LocalFileSystem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+/** An engine on a local directory, with one table of numbered rows. */
+final class LocalDatabase implements AutoCloseable {
+  private final FileSystem files;
+  private PrimaryEngine engine;
+
+  /** Applies from the next restart on. */
+  EngineConfig config = EngineConfig.small();
+
+  LocalDatabase(Path directory) throws IOException {
+    files = new LocalFileSystem(Files.createDirectories(directory), false);
+    engine = PrimaryEngine.create(files, EngineConfig.small());
+    engine.createSchema("s");
+    engine.createTable(
+        new TableDef(
+            0,
+            0,
+            "s",
+            "t",
+            List.of(
+                ColumnDef.of("id", ColumnType.of(TypeKind.BIGINT), false),
+                ColumnDef.of(
+                    "noise",
+                    new ColumnType(TypeKind.VARBINARY, false, 1000, 0, Collation.BINARY, List.of()),
+                    false)),
+            List.of(new IndexDef(0, "PRIMARY", true, true, List.of(new IndexColumn(0, 0)))),
+            Map.of()));
+  }
+
+  LocalDatabase(RestoredFiles restored) throws IOException {
+    files = restored.open();
+    engine = PrimaryEngine.open(files, EngineConfig.small());
+    engine.awaitRollbackOfLosers();
+    assertThat(engine.check()).isEmpty();
+  }
+
+  PrimaryEngine engine() {
+    return engine;
+  }
+
+  /** Commits rows of 1,000 incompressible bytes, and returns the commit's LSN. */
+  long insert(long firstId, int count) {
+    Transaction transaction = engine.begin(IsolationLevel.REPEATABLE_READ, false);
+    for (long id = firstId; id < firstId + count; id++) {
+      engine.openTable(transaction, "s", "t").insert(transaction, new Object[] {id, noise(id)});
+    }
+    transaction.commit();
+    return transaction.commitLsn();
+  }
+
+  private static byte[] noise(long id) {
+    byte[] bytes = new byte[1000];
+    new Random(id).nextBytes(bytes);
+    return bytes;
+  }
+
+  /** Also checks the content of each row. */
+  List<Long> ids() {
+    Transaction transaction = engine.begin(IsolationLevel.REPEATABLE_READ, true);
+    var table = engine.openTable(transaction, "s", "t");
+    List<Long> ids = new ArrayList<>();
+    try (RowCursor rows =
+        table.scan(
+            transaction, table.def().primary(), KeyRange.ALL, false, false, ReadMode.SNAPSHOT)) {
+      for (Row row; (row = rows.next()) != null; ) {
+        assertThat((byte[]) row.get(1)).isEqualTo(noise(row.getLong(0)));
+        ids.add(row.getLong(0));
+      }
+    }
+    transaction.rollback();
+    return ids;
+  }
+
+  /** The files of the stopped engine stand in for a snapshot. */
+  Manifest backUp(Repository repository) throws IOException {
+    return backUp(repository, false);
+  }
+
+  Manifest backUp(Repository repository, boolean init) throws IOException {
+    engine.close();
+    try {
+      return new BackupWriter(repository, files, new BackupWriter.Options(0, true, init), _ -> {})
+          .write(System.currentTimeMillis(), Map.of());
+    } finally {
+      reopen();
+    }
+  }
+
+  void crash() {
+    engine.abandon();
+    reopen();
+  }
+
+  /** As on a primary, all redo is held until the archive has started. */
+  private void reopen() {
+    engine = PrimaryEngine.openHeld(files, config);
+    engine.flushBound(FlushBound.NONE);
+  }
+
+  RedoArchive archive(Repository repository, long maxHeldBytes) {
+    RedoArchive archive = new RedoArchive(engine.kernel(), files, repository, maxHeldBytes);
+    engine.redoRetention(RedoRetention.NONE);
+    return archive;
+  }
+
+  @Override
+  public void close() throws IOException {
+    engine.abandon();
+    files.close();
+  }
+}

@@ -1,0 +1,16 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>io.polarj</groupId><artifactId>polarj-parent</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <artifactId>polarj-proxy</artifactId>
+  <name>PolarJ proxy</name>
+  <dependencies>
+    <dependency><groupId>io.polarj</groupId><artifactId>polarj-platform</artifactId></dependency>
+    <dependency><groupId>io.polarj</groupId><artifactId>polarj-polarctrl</artifactId></dependency>
+    <dependency><groupId>io.polarj</groupId><artifactId>polarj-sql</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,46 @@
+package io.polarj.proxy.routing;
+
+import io.polarj.polarctrl.topology.Member;
+
+/** One run of a node in one role. A node that restarts or changes its role is a new backend. */
+public final class Backend {
+  enum State {
+    SERVING,
+    /** Alive, but not to be given new work. */
+    PAUSED,
+    GONE
+  }
+
+  private static final long PRIMARY_BACKOFF_NANOS = 100_000_000L;
+  private static final long REPLICA_BACKOFF_NANOS = 1_000_000_000L;
+
+  private final Member member;
+  private final boolean primary;
+  private Long failedAtNanos;
+  State state = State.PAUSED;
+
+  /** The number of sessions that have a command running or a transaction open here. */
+  int load;
+
+  Backend(Member member, boolean primary) {
+    this.member = member;
+    this.primary = primary;
+  }
+
+  public Member member() {
+    return member;
+  }
+
+  boolean primary() {
+    return primary;
+  }
+
+  boolean available(long nowNanos) {
+    long backoff = primary ? PRIMARY_BACKOFF_NANOS : REPLICA_BACKOFF_NANOS;
+    return state == State.SERVING && (failedAtNanos == null || nowNanos - failedAtNanos >= backoff);
+  }
+
+  void failed(long nowNanos) {
+    failedAtNanos = nowNanos;
+  }
+}

@@ -1,0 +1,102 @@
+package io.polarj.proxy.routing;
+
+import io.polarj.sql.protocol.link.LinkFrame;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A session's open links: at most one to the primary, and one to each replica that it has used. */
+final class Legs {
+  /** A link with the session's instance at its other end. */
+  static final class Leg {
+    final Backend backend;
+    final SessionIo.Link link;
+    final SessionStore.Copy state;
+
+    /** Whether the node has accepted the session. */
+    boolean ready;
+
+    /** When the link was opened or last given a command. */
+    long usedNanos;
+
+    private boolean loaded;
+
+    private Leg(Backend backend, SessionIo.Link link, SessionStore.Copy state) {
+      this.backend = backend;
+      this.link = link;
+      this.state = state;
+    }
+
+    boolean home() {
+      return backend.primary();
+    }
+
+    /** Sets whether this session counts towards the backend's load. */
+    void loaded(boolean value) {
+      backend.load += (value ? 1 : 0) - (loaded ? 1 : 0);
+      loaded = value;
+    }
+  }
+
+  private final List<Leg> open = new ArrayList<>();
+  private final SessionIo io;
+  private final SessionStore store;
+  private Leg home;
+
+  Legs(SessionIo io, SessionStore store) {
+    this.io = io;
+    this.store = store;
+  }
+
+  Leg open(Backend backend, long nowNanos) {
+    Leg leg = new Leg(backend, io.connect(backend), store.newCopy());
+    leg.usedNanos = nowNanos;
+    open.add(leg);
+    if (leg.home()) {
+      home = leg;
+    }
+    return leg;
+  }
+
+  /** Null while the session has no link to a primary. */
+  Leg home() {
+    return home;
+  }
+
+  /** Null if there is none. */
+  Leg to(Backend backend) {
+    for (Leg leg : open) {
+      if (leg.backend == backend) {
+        return leg;
+      }
+    }
+    return null;
+  }
+
+  /** Null if the leg was closed. */
+  Leg of(SessionIo.Link link) {
+    for (Leg leg : open) {
+      if (leg.link == link) {
+        return leg;
+      }
+    }
+    return null;
+  }
+
+  List<Leg> all() {
+    return List.copyOf(open);
+  }
+
+  /** A node counts a link that does not end in an orderly way as an aborted client. */
+  void close(Leg leg, boolean orderly) {
+    if (orderly) {
+      leg.link.send(LinkFrame.Signal.CLOSE);
+    }
+    leg.link.close();
+    leg.state.close();
+    leg.loaded(false);
+    open.remove(leg);
+    if (leg == home) {
+      home = null;
+    }
+  }
+}

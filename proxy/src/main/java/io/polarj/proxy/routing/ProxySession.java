@@ -1,0 +1,452 @@
+package io.polarj.proxy.routing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.polarj.platform.clock.Clock;
+import io.polarj.proxy.routing.Legs.Leg;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.protocol.PacketFramer.Packet;
+import io.polarj.sql.protocol.link.LinkFrame;
+import io.polarj.sql.protocol.link.LinkFrame.Outcome;
+import io.polarj.sql.protocol.link.LinkFrame.Purpose;
+import io.polarj.sql.protocol.link.LinkFrame.Report;
+import io.polarj.sql.protocol.link.LinkFrame.Signal;
+import io.polarj.sql.session.StateChange;
+import java.net.InetAddress;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Routes the commands of one client, one at a time, and moves its session between nodes.
+ *
+ * <p>A command runs again only if its node said that it had no effect, or if it cannot have had a
+ * durable one. If a node is lost together with a transaction, with state that the proxy lacks, or
+ * with any other command, the client's connection is closed. Confined to one event loop.
+ */
+public final class ProxySession {
+  /** The limit on waiting for a primary. */
+  static final long PRIMARY_WAIT_NANOS = 30_000_000_000L;
+
+  static final long OPEN_TIMEOUT_NANOS = 5_000_000_000L;
+  static final long IDLE_REPLICA_LINK_NANOS = 60_000_000_000L;
+
+  /** A read on a replica appears in the primary's process list after this time. */
+  static final long SLOW_READ_NANOS = 300_000_000L;
+
+  /** Among equally loaded replicas, a session moves on after this many reads. */
+  static final int READS_PER_TURN = 16;
+
+  /** What the proxy knows of a client before its login. */
+  public record Client(InetAddress address, boolean tlsOffered, LongSupplier connectionIds) {}
+
+  private final SessionIo io;
+  private final Backends backends;
+  private final Clock clock;
+  private final Client client;
+  private final SessionStore store = new SessionStore();
+  private final Legs legs;
+  private final ArrayDeque<Packet> queue = new ArrayDeque<>();
+  private long connectionId;
+  private long reads;
+  private boolean greeted;
+  private boolean closed;
+
+  /** The most recent one; null before the login has ended. */
+  private LinkFrame.Status status;
+
+  private boolean primaryWithholds;
+  private Request request;
+
+  /** When the session began to wait for its client or for a primary. */
+  private long sinceNanos;
+
+  /** The leg that was chosen for the request and is still being opened. */
+  private Leg chosen;
+
+  /** The leg that runs the login or the request. */
+  private Leg running;
+
+  /** The leg with the open transaction or table lock. */
+  private Leg holder;
+
+  private boolean packetWanted;
+  private boolean activityShown;
+  private SessionIo.Link cancellation;
+  private long cancelledNanos;
+
+  public ProxySession(SessionIo io, Backends backends, Clock clock, Client client) {
+    this.io = io;
+    this.backends = backends;
+    this.clock = clock;
+    this.client = client;
+    legs = new Legs(io, store);
+    sinceNanos = clock.nanoTime();
+  }
+
+  /** Takes over the packet's payload. */
+  public void received(Packet packet) {
+    if (closed) {
+      packet.payload().release();
+    } else {
+      queue.add(packet);
+      advance();
+    }
+  }
+
+  /** The number of client packets that wait for their turn. */
+  public int backlog() {
+    return queue.size();
+  }
+
+  public void received(SessionIo.Link link, LinkFrame frame) {
+    Leg leg = legs.of(link);
+    switch (frame) {
+      case LinkFrame.Data data when leg == null -> data.bytes().release();
+      case LinkFrame _ when leg == null -> {}
+      case LinkFrame.Data data -> {
+        greeted = true;
+        if (request != null) {
+          request.answered = true;
+        }
+        io.sendToClient(data.bytes());
+      }
+      case Report report -> reported(leg, report);
+      case Signal.WANT_PACKET -> packetWanted = true;
+      case Signal.START_TLS -> io.startTls();
+      case Signal.INTERRUPTED -> cancelOffloaded();
+      case Signal.CLOSE -> close(true);
+      default -> throw new IllegalStateException("a node sent " + frame.getClass().getSimpleName());
+    }
+    advance();
+  }
+
+  public void linkClosed(SessionIo.Link link) {
+    Leg leg = legs.of(link);
+    if (link == cancellation) {
+      cancellation = null;
+    } else if (leg != null) {
+      lost(leg);
+    }
+    advance();
+  }
+
+  public void clientClosed() {
+    close(!queue.isEmpty() && new Request(queue.getLast()).quits());
+  }
+
+  /** Call after each change of the backends, and several times per second. */
+  public void tick() {
+    long now = clock.nanoTime();
+    for (Leg leg : legs.all()) {
+      if (!closed) {
+        inspect(leg, now);
+      }
+    }
+    if (!closed && status != null) {
+      home(); // KILL, the process list and user locks need the session on the primary.
+    }
+    advance();
+    if (cancellation != null && now - cancelledNanos > OPEN_TIMEOUT_NANOS) {
+      cancellation.close();
+      cancellation = null;
+    }
+    if (!closed && running == null) {
+      checkTimeouts(now);
+    }
+  }
+
+  private void inspect(Leg leg, long now) {
+    boolean gone = leg.backend.state == Backend.State.GONE;
+    boolean stuck = !leg.ready && leg != running && now - leg.usedNanos > OPEN_TIMEOUT_NANOS;
+    if (stuck || (gone && leg.home())) {
+      lost(leg);
+    } else if (leg.home()) {
+      return;
+    } else if (leg == running) {
+      if (gone && leg != holder && !request.answered) {
+        lost(leg);
+      } else if (now - leg.usedNanos > SLOW_READ_NANOS) {
+        showActivity(leg, now);
+      }
+    } else if (leg != holder
+        && (leg.backend.state != Backend.State.SERVING
+            || now - leg.usedNanos > IDLE_REPLICA_LINK_NANOS)) {
+      release(leg, true);
+    }
+  }
+
+  private void checkTimeouts(long now) {
+    if (status == null || request != null) {
+      if (now - sinceNanos > PRIMARY_WAIT_NANOS) {
+        fail(
+            SqlError.SERVER_SHUTDOWN,
+            "No primary is available, and nothing was executed. Retry, or check `polarj status`.");
+      }
+    } else if (now - sinceNanos > TimeUnit.SECONDS.toNanos(status.waitTimeoutSeconds())) {
+      close(false);
+    }
+  }
+
+  private void advance() {
+    if (closed) {
+      return;
+    }
+    if (running != null) {
+      forwardWantedPacket();
+    } else if (status == null) {
+      running = home();
+    } else if (request != null || takeRequest()) {
+      dispatch();
+    }
+  }
+
+  private void forwardWantedPacket() {
+    if (packetWanted && !queue.isEmpty()) {
+      packetWanted = false;
+      Packet packet = queue.remove();
+      send(running, packet, false, List.of());
+      packet.payload().release();
+    }
+  }
+
+  private boolean takeRequest() {
+    if (queue.isEmpty()) {
+      return false;
+    }
+    request = new Request(queue.remove());
+    sinceNanos = clock.nanoTime();
+    if (request.quits()) {
+      close(true);
+    }
+    return !closed;
+  }
+
+  private void dispatch() {
+    // A late cancellation must not hit the next statement.
+    Leg leg = chosen != null || cancellation != null ? chosen : choose();
+    if (leg == null) {
+      return;
+    }
+    leg.loaded(true);
+    if (!leg.ready) {
+      chosen = leg;
+      return;
+    }
+    chosen = null;
+    running = leg;
+    leg.usedNanos = clock.nanoTime();
+    send(leg, request.packet, holder != null && holder != leg, leg.state.catchUp());
+  }
+
+  private static void send(Leg leg, Packet packet, boolean aside, List<StateChange> changes) {
+    leg.link.send(
+        new LinkFrame.Command(
+            packet.payload(), packet.sequence(), packet.tooLarge(), aside, changes));
+  }
+
+  /** Returns null if the request must wait for a primary. */
+  private Leg choose() {
+    if (request.primaryOnly) {
+      return home();
+    }
+    if (holder != null) {
+      return holder;
+    }
+    if (primaryWithholds || store.pinnedToPrimary() || !request.intent(store).offloads(status)) {
+      return home();
+    }
+    Backend replica = backends.replica(connectionId + reads++ / READS_PER_TURN, clock.nanoTime());
+    if (replica == null) {
+      return home();
+    }
+    Leg leg = legs.to(replica);
+    return leg != null ? leg : open(replica, Purpose.OFFLOAD);
+  }
+
+  /** The leg to the primary, opened if necessary; null if there is no primary. */
+  private Leg home() {
+    Backend primary = legs.home() == null ? backends.primary(clock.nanoTime()) : null;
+    if (primary == null) {
+      return legs.home();
+    }
+    if (status != null) {
+      return open(primary, Purpose.HOME);
+    }
+    connectionId = client.connectionIds().getAsLong();
+    return open(primary, Purpose.LOGIN);
+  }
+
+  private Leg open(Backend backend, Purpose purpose) {
+    Leg leg = legs.open(backend, clock.nanoTime());
+    leg.link.send(
+        new LinkFrame.Open(
+            purpose, connectionId, client.address(), client.tlsOffered(), leg.state.catchUp()));
+    return leg;
+  }
+
+  private void reported(Leg leg, Report report) {
+    if (!leg.ready && status != null) {
+      leg.ready = true; // The node only confirms the state that it was sent.
+      return;
+    }
+    leg.state.report(report.changes());
+    if (report.outcome() == Outcome.LEAVING) {
+      left(leg);
+      return;
+    }
+    if (status == null || status.maxPacketBytes() != report.status().maxPacketBytes()) {
+      io.limitPackets(report.status().maxPacketBytes());
+    }
+    status = report.status();
+    if (leg.home()) {
+      primaryWithholds = status.withholds();
+    }
+    trackHolder(leg, report);
+    leg.ready = true;
+    stopRunning();
+    if (request != null) {
+      finish(leg, report);
+    }
+  }
+
+  private void left(Leg leg) {
+    leg.backend.failed(clock.nanoTime());
+    if (leg.home()) {
+      primaryWithholds = false;
+    }
+    release(leg, true);
+  }
+
+  private void trackHolder(Leg leg, Report report) {
+    if (report.endedTransaction() && holder != null && holder != leg) {
+      release(holder, true);
+    }
+    if (status.holdsNode()) {
+      holder = leg;
+    } else if (holder == leg) {
+      holder = null;
+    }
+    leg.loaded(holder == leg);
+  }
+
+  private void finish(Leg leg, Report report) {
+    if (report.outcome() == Outcome.DONE) {
+      backends.completed(leg.backend);
+      request.packet.payload().release();
+      request = null;
+      return;
+    }
+    if (report.rest() != null) {
+      request.packet.payload().release();
+      request =
+          new Request(
+              new Packet(Unpooled.wrappedBuffer(report.rest()), report.restSequence(), false));
+    }
+    request.primaryOnly = report.outcome() != Outcome.REROUTE;
+    if (report.outcome() == Outcome.UNAVAILABLE) {
+      leg.backend.failed(clock.nanoTime());
+    } else if (holder == null && request.statement() != null) {
+      store.needsPrimary(request.statement());
+    }
+  }
+
+  private void stopRunning() {
+    running = null;
+    packetWanted = false;
+    sinceNanos = clock.nanoTime();
+    if (activityShown && legs.home() != null) {
+      legs.home().link.send(new LinkFrame.Activity("", null, 0));
+    }
+    activityShown = false;
+  }
+
+  private void showActivity(Leg leg, long now) {
+    Leg home = legs.home();
+    if (!activityShown && home != null && home.ready) {
+      activityShown = true;
+      home.link.send(
+          new LinkFrame.Activity(
+              leg.backend.member().name(),
+              request.describe(store),
+              TimeUnit.NANOSECONDS.toMillis(now - leg.usedNanos)));
+    }
+  }
+
+  private void cancelOffloaded() {
+    if (running != null && !running.home() && cancellation == null) {
+      cancellation = io.connect(running.backend);
+      cancelledNanos = clock.nanoTime();
+      cancellation.send(new LinkFrame.Cancel(connectionId));
+    }
+  }
+
+  /** The link has broken, or its node was replaced. */
+  private void lost(Leg leg) {
+    leg.backend.failed(clock.nanoTime());
+    if (leg == holder
+        || (leg.home() && primaryWithholds)
+        || (leg == running && !mayRunAgain(leg))) {
+      fail(
+          SqlError.NET_ERROR_ON_WRITE,
+          "The connection to node "
+              + leg.backend.member().name()
+              + " was lost. The outcome of the statement is unknown; check it before you retry.");
+    } else {
+      release(leg, false);
+    }
+  }
+
+  private boolean mayRunAgain(Leg leg) {
+    if (request == null) {
+      return !greeted;
+    }
+    return !request.answered && (!leg.home() || request.intent(store).repeatable());
+  }
+
+  /** Closes a leg. A request that it was given is routed again. */
+  private void release(Leg leg, boolean orderly) {
+    legs.close(leg, orderly);
+    if (leg == running && status == null) {
+      running = null; // The login keeps its deadline.
+    } else if (leg == running) {
+      stopRunning();
+    }
+    if (leg == chosen) {
+      chosen = null;
+    }
+    if (leg == holder) {
+      holder = null;
+    }
+  }
+
+  /** Sends the error if the client is waiting for a reply, and ends the session. */
+  private void fail(SqlError error, String message) {
+    if (request == null ? !greeted : !request.answered) {
+      byte[] text = ((greeted ? "#" + error.sqlState() : "") + message).getBytes(UTF_8);
+      ByteBuf packet = Unpooled.buffer().writeMediumLE(3 + text.length);
+      packet.writeByte(request == null ? 0 : request.packet.sequence() + 1);
+      io.sendToClient(packet.writeByte(0xff).writeShortLE(error.code()).writeBytes(text));
+    }
+    close(false);
+  }
+
+  private void close(boolean orderly) {
+    if (closed) {
+      return;
+    }
+    closed = true;
+    cancelOffloaded();
+    legs.all().forEach(leg -> legs.close(leg, orderly || !leg.home()));
+    if (request != null) {
+      request.packet.payload().release();
+      request = null;
+    }
+    queue.forEach(packet -> packet.payload().release());
+    queue.clear();
+    io.closeClient();
+  }
+}

@@ -1,0 +1,92 @@
+package io.polarj.proxy.routing;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.buffer.ByteBuf;
+import io.polarj.sql.protocol.PacketFramer.Packet;
+import io.polarj.sql.session.StateKey;
+import java.nio.charset.Charset;
+
+/** The command that a session is routing or running, kept until it can no longer be repeated. */
+final class Request {
+  private static final int QUIT = 0x01;
+  private static final int INIT_DB = 0x02;
+  private static final int QUERY = 0x03;
+  private static final int PING = 0x0e;
+  private static final int STMT_PREPARE = 0x16;
+  private static final int STMT_EXECUTE = 0x17;
+  private static final int STMT_CLOSE = 0x19;
+  private static final int STMT_RESET = 0x1a;
+  private static final int RESET_CONNECTION = 0x1f;
+
+  /** The command byte, the statement ID and the cursor flags. */
+  private static final int EXECUTE_HEADER_BYTES = 6;
+
+  /** Intents and the process list use only this much of a statement. */
+  private static final int MAX_INSPECTED_BYTES = 4096;
+
+  final Packet packet;
+
+  /** Whether a replica has declined or failed the command. */
+  boolean primaryOnly;
+
+  /** Whether the client has received a part of the reply. */
+  boolean answered;
+
+  Request(Packet packet) {
+    this.packet = packet;
+  }
+
+  private int command() {
+    ByteBuf payload = packet.payload();
+    return payload.isReadable() ? payload.getUnsignedByte(payload.readerIndex()) : -1;
+  }
+
+  boolean quits() {
+    return command() == QUIT;
+  }
+
+  Intent intent(SessionStore store) {
+    return switch (command()) {
+      case QUIT -> Intent.QUIT;
+      case QUERY -> {
+        Intent intent = Intent.of(text(ISO_8859_1));
+        boolean complete = packet.payload().readableBytes() <= MAX_INSPECTED_BYTES;
+        yield !packet.tooLarge() && (complete || intent == Intent.READ) ? intent : Intent.OTHER;
+      }
+      case STMT_EXECUTE ->
+          statement() == null || opensCursor() ? Intent.OTHER : store.intent(statement());
+      case INIT_DB, PING, STMT_PREPARE, STMT_CLOSE, STMT_RESET, RESET_CONNECTION ->
+          Intent.REPEATABLE;
+      default -> Intent.OTHER;
+    };
+  }
+
+  /** The prepared statement that the command executes, or null. */
+  StateKey statement() {
+    ByteBuf payload = packet.payload();
+    return command() == STMT_EXECUTE && payload.readableBytes() >= EXECUTE_HEADER_BYTES
+        ? StateKey.Kind.STATEMENT.key(Integer.toString(payload.getIntLE(payload.readerIndex() + 1)))
+        : null;
+  }
+
+  private boolean opensCursor() {
+    return (packet.payload().getByte(packet.payload().readerIndex() + EXECUTE_HEADER_BYTES - 1) & 1)
+        != 0;
+  }
+
+  /** The text for the process list. */
+  String describe(SessionStore store) {
+    if (statement() != null) {
+      return store.text(statement());
+    }
+    return command() == QUERY || command() == STMT_PREPARE ? text(UTF_8) : "";
+  }
+
+  private String text(Charset charset) {
+    ByteBuf payload = packet.payload();
+    int length = Math.min(payload.readableBytes(), MAX_INSPECTED_BYTES) - 1;
+    return payload.toString(payload.readerIndex() + 1, length, charset);
+  }
+}

@@ -1,0 +1,28 @@
+package io.polarj.proxy.routing;
+
+import io.netty.buffer.ByteBuf;
+import io.polarj.sql.protocol.link.LinkFrame;
+
+/**
+ * The effects of a {@link ProxySession}. No method calls back into the session before it returns.
+ */
+public interface SessionIo {
+  /** A connection to a node. Frames may be sent before it is established. */
+  interface Link {
+    void send(LinkFrame frame);
+
+    void close();
+  }
+
+  /** The session receives the link's frames and its end, also if it cannot be established. */
+  Link connect(Backend backend);
+
+  /** Takes over the buffer. */
+  void sendToClient(ByteBuf bytes);
+
+  void startTls();
+
+  void limitPackets(int bytes);
+
+  void closeClient();
+}

@@ -1,0 +1,404 @@
+package io.polarj.proxy.routing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.polarj.platform.clock.Clock;
+import io.polarj.platform.net.Address;
+import io.polarj.platform.net.Link;
+import io.polarj.polarctrl.topology.Appointment;
+import io.polarj.polarctrl.topology.Member;
+import io.polarj.polarctrl.topology.MemberState;
+import io.polarj.polarctrl.topology.Topology;
+import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
+import io.polarj.sql.protocol.PacketFramer.Packet;
+import io.polarj.sql.protocol.link.LinkFrame;
+import io.polarj.sql.protocol.link.LinkFrame.Command;
+import io.polarj.sql.protocol.link.LinkFrame.Open;
+import io.polarj.sql.protocol.link.LinkFrame.Outcome;
+import io.polarj.sql.protocol.link.LinkFrame.Report;
+import io.polarj.sql.protocol.link.LinkFrame.Signal;
+import io.polarj.sql.protocol.link.LinkFrame.Status;
+import io.polarj.sql.session.StateChange;
+import io.polarj.sql.session.StateKey;
+import io.polarj.sql.session.StateKey.Kind;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Scripts the nodes of a cluster in virtual time. Node {@code a} starts as the primary. */
+final class ProxySessionTest {
+  private static final Status IDLE = new Status(false, false, true, false, 3600, 1 << 20);
+  private static final Status IN_TRANSACTION = new Status(true, false, true, false, 3600, 1 << 20);
+  private static final Status WITHHOLDING = new Status(false, true, true, false, 3600, 1 << 20);
+  private static final StateKey X = Kind.USER_VARIABLE.key("x");
+
+  private final Backends backends = new Backends();
+  private long nanos;
+  private long term;
+  private long connectionIds;
+  private Client client;
+
+  private final class Client implements SessionIo, Clock {
+    final List<FakeLink> links = new ArrayList<>();
+    final List<String> executed = new ArrayList<>();
+    final StringBuilder received = new StringBuilder();
+    final ProxySession session =
+        new ProxySession(
+            this,
+            backends,
+            this,
+            new ProxySession.Client(
+                InetAddress.getLoopbackAddress(), false, () -> ++connectionIds));
+    FakeLink running;
+    boolean closed;
+
+    final class FakeLink implements Link {
+      final String node;
+      final Map<StateKey, byte[]> state = new HashMap<>();
+      final List<LinkFrame> frames = new ArrayList<>();
+      boolean opening;
+
+      FakeLink(String node) {
+        this.node = node;
+      }
+
+      @Override
+      public void send(LinkFrame frame) {
+        frames.add(frame);
+        if (frame instanceof Open open) {
+          opening = true;
+          apply(open.state());
+        } else if (frame instanceof Command command) {
+          apply(command.changes());
+          running = this;
+          executed.add(
+              node
+                  + (command.aside() ? " aside:" : ":")
+                  + command.payload().toString(UTF_8).substring(1));
+        }
+      }
+
+      void apply(List<StateChange> changes) {
+        changes.forEach(change -> state.compute(change.key(), (_, _) -> change.value()));
+      }
+
+      void report(Outcome outcome, Status status, StateChange... changes) {
+        apply(List.of(changes));
+        receive(new Report(outcome, status, List.of(changes)));
+      }
+
+      void receive(LinkFrame frame) {
+        session.received(this, frame);
+        acceptLinks();
+      }
+
+      void breaks() {
+        session.linkClosed(this);
+        acceptLinks();
+      }
+
+      @Override
+      public void close() {
+        links.remove(this);
+      }
+    }
+
+    Client() {
+      tick();
+    }
+
+    void tick() {
+      session.tick();
+      acceptLinks();
+    }
+
+    void acceptLinks() {
+      for (FakeLink link : List.copyOf(links)) {
+        if (link.opening) {
+          link.opening = false;
+          link.report(Outcome.DONE, IDLE);
+        }
+      }
+    }
+
+    /** Returns the link that has received the most recent command. */
+    FakeLink query(String sql) {
+      session.received(new Packet(Unpooled.copiedBuffer("\3" + sql, UTF_8), 0, false));
+      acceptLinks();
+      return running;
+    }
+
+    FakeLink run(String sql, Status status, StateChange... changes) {
+      FakeLink link = query(sql);
+      link.report(Outcome.DONE, status, changes);
+      return link;
+    }
+
+    @Override
+    public Link connect(Backend backend) {
+      links.add(new FakeLink(backend.member().name()));
+      return links.getLast();
+    }
+
+    @Override
+    public void sendToClient(ByteBuf bytes) {
+      received.append(bytes.toString(UTF_8));
+    }
+
+    @Override
+    public void startTls() {
+      throw new AssertionError("TLS is not offered");
+    }
+
+    @Override
+    public void limitPackets(int bytes) {
+      assertThat(bytes).isEqualTo(IDLE.maxPacketBytes());
+    }
+
+    @Override
+    public void closeClient() {
+      closed = true;
+    }
+
+    @Override
+    public long nanoTime() {
+      return nanos;
+    }
+
+    @Override
+    public long wallMillis() {
+      return 0;
+    }
+  }
+
+  @BeforeEach
+  void connect() {
+    topology("a", "b");
+    client = new Client();
+  }
+
+  /** An empty primary name leaves the post vacant. */
+  private void topology(String primary, String... replicas) {
+    Map<String, MemberState> states = new HashMap<>(Map.of(primary, MemberState.PRIMARY));
+    Stream.of(replicas).forEach(name -> states.put(name, MemberState.REPLICA));
+    Address none = new Address("", 0);
+    List<Member> members =
+        Stream.of("a", "b", "c")
+            .map(name -> new Member(name, Member.Phase.RUNNING, 1, 0, none, none))
+            .toList();
+    Appointment appointment = new Appointment(term, primary, primary.isEmpty() ? 0 : 1, 0);
+    backends.update(
+        new TopologyView(0, 0, new Topology("db", appointment, members), 0, 0, false, states));
+    if (client != null) {
+      client.tick();
+    }
+  }
+
+  private void promote(String primary, String... replicas) {
+    term++;
+    topology(primary, replicas);
+  }
+
+  private void elapse(long duration) {
+    nanos += duration + 1;
+    client.tick();
+  }
+
+  private static StateChange set(StateKey key, int value) {
+    return new StateChange(key, new byte[] {(byte) value});
+  }
+
+  @Test
+  void readsGoToAReplicaOnlyOutsideReadWriteTransactions() {
+    client.run("SELECT 1", IDLE);
+    client.run("BEGIN", IN_TRANSACTION);
+    client.run("SELECT 2", IN_TRANSACTION);
+    client.run("COMMIT", new Status(false, false, false, false, 3600, 1 << 20));
+    client.run("SELECT 3", IDLE);
+    client.run("START TRANSACTION READ ONLY", IN_TRANSACTION);
+    client.run("COMMIT", IDLE);
+    client.run("DELETE", IDLE);
+    assertThat(client.executed)
+        .containsExactly(
+            "b:SELECT 1",
+            "a:BEGIN",
+            "a:SELECT 2",
+            "a:COMMIT",
+            "a:SELECT 3",
+            "b:START TRANSACTION READ ONLY",
+            "b:COMMIT",
+            "a:DELETE");
+  }
+
+  @Test
+  void theLeastLoadedReplicaGetsTheRead() {
+    topology("a", "b", "c");
+    String busy = new Client().query("SELECT slow").node;
+    for (int i = 0; i < 2 * ProxySession.READS_PER_TURN; i++) {
+      assertThat(client.run("SELECT 1", IDLE).node).isNotIn("a", busy);
+    }
+  }
+
+  @Test
+  void stateChangesReachEachNodeBeforeItsNextCommand() {
+    client.run("SET", IDLE, set(X, 1));
+    assertThat(client.run("SELECT", IDLE).state.get(X)).containsExactly(1);
+    client.run("SELECT", IDLE, set(X, 2));
+    assertThat(client.run("SET", IDLE).state.get(X)).containsExactly(2);
+    client.run("SET", IDLE, new StateChange(X, null));
+    assertThat(client.run("SELECT", IDLE).state).isEmpty();
+
+    client.run("PREPARE", IDLE, set(X, 3));
+    client.run("DEALLOCATE", IDLE, new StateChange(X, null));
+    assertThat(((Command) client.query("SELECT").frames.getLast()).changes()).isEmpty();
+  }
+
+  @Test
+  void userLocksAndWithheldStateKeepReadsOnThePrimary() {
+    client.run("DO", IDLE, set(Kind.USER_LOCKS.key(), 1));
+    assertThat(client.run("SELECT", WITHHOLDING, new StateChange(Kind.USER_LOCKS.key(), null)).node)
+        .isEqualTo("a");
+    assertThat(client.run("SELECT", IDLE).node).isEqualTo("a");
+    assertThat(client.run("SELECT", IDLE).node).isEqualTo("b");
+  }
+
+  @Test
+  void aDeclinedStatementRunsOnThePrimaryBesideTheReadOnlyTransaction() {
+    client.run("START TRANSACTION READ ONLY", IN_TRANSACTION);
+    client.query("KILL").report(Outcome.NEEDS_PRIMARY, IN_TRANSACTION);
+    client.running.report(Outcome.DONE, IDLE);
+    client.query("CREATE").report(Outcome.NEEDS_PRIMARY, IN_TRANSACTION);
+    client.running.receive(new Report(Outcome.DONE, IDLE, List.of(), true, null, 0));
+    client.run("INSERT", IDLE);
+    assertThat(client.executed)
+        .endsWith("b:KILL", "a aside:KILL", "b:CREATE", "a aside:CREATE", "a:INSERT");
+  }
+
+  @Test
+  void aLaggingReplicaIsAvoidedForAWhile() {
+    client.query("SELECT 1").report(Outcome.UNAVAILABLE, IDLE);
+    client.running.report(Outcome.DONE, IDLE);
+    client.run("SELECT 2", IDLE);
+    elapse(1_000_000_000);
+    client.run("SELECT 3", IDLE);
+    assertThat(client.executed)
+        .containsExactly("b:SELECT 1", "a:SELECT 1", "a:SELECT 2", "b:SELECT 3");
+  }
+
+  @Test
+  void aReadIsRepeatedOnlyUntilTheClientHasRows() {
+    topology("a", "b", "c");
+    client.query("SELECT").breaks();
+    assertThat(client.executed).containsExactlyInAnyOrder("b:SELECT", "c:SELECT");
+    client.running.receive(new LinkFrame.Data(Unpooled.copiedBuffer("row", UTF_8)));
+    client.running.breaks();
+    assertThat(client.executed).hasSize(2);
+    assertThat(client.received).hasToString("row");
+    assertThat(client.closed).isTrue();
+  }
+
+  @Test
+  void aReadLeavesAFrozenReplica() {
+    client.query("SELECT");
+    topology("a");
+    assertThat(client.executed).containsExactly("b:SELECT", "a:SELECT");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "COMMIT, true",
+    "COMMIT, false",
+    "INSERT, true",
+    "/*FORCE_PRIMARY*/ SELECT f(), false"
+  })
+  void aCommandWithAnUnknownOutcomeIsNeverRepeated(String sql, boolean frozen) {
+    if (sql.equals("COMMIT")) {
+      client.run("BEGIN", IN_TRANSACTION);
+    }
+    Client.FakeLink link = client.query(sql);
+    if (!frozen) {
+      link.breaks();
+    }
+    promote("b");
+    assertThat(client.executed).last().isEqualTo("a:" + sql);
+    assertThat(client.received).contains("outcome of the statement is unknown");
+    assertThat(client.closed).isTrue();
+  }
+
+  @Test
+  void anIdleSessionAndAnUnansweredBeginSurviveAFailover() {
+    Client.FakeLink home = client.run("SET", IDLE, set(X, 1));
+    client.query("BEGIN");
+    home.breaks();
+    promote("", "b");
+    promote("b");
+    assertThat(client.executed).endsWith("a:BEGIN", "b:BEGIN");
+    assertThat(client.running.state.get(X)).containsExactly(1);
+    assertThat(client.received).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSessionDoesNotOutliveItsTransactionOrItsWithheldState(boolean transaction) {
+    client.run("INSERT", transaction ? IN_TRANSACTION : WITHHOLDING).breaks();
+    assertThat(client.closed).isTrue();
+  }
+
+  @Test
+  void aCommandThatCrossesAHandoverRunsOnTheNextPrimary() {
+    StateChange tables = set(Kind.TEMPORARY_TABLES.key(), 9);
+    client.run("CREATE", WITHHOLDING);
+    client.query("INSERT").report(Outcome.LEAVING, IDLE, tables);
+    promote("b", "a");
+    assertThat(client.executed).endsWith("a:INSERT", "b:INSERT");
+    assertThat(client.running.state).containsKey(tables.key());
+    assertThat(client.closed).isFalse();
+  }
+
+  @Test
+  void readsContinueWithoutAPrimaryAndWritesTimeOut() {
+    promote("", "b");
+    assertThat(client.run("SELECT", IDLE).node).isEqualTo("b");
+    client.query("INSERT");
+    elapse(ProxySession.PRIMARY_WAIT_NANOS);
+    assertThat(client.executed).hasSize(1);
+    assertThat(client.received).contains("nothing was executed");
+    assertThat(client.closed).isTrue();
+  }
+
+  @Test
+  void killQueryIsForwardedAndCannotHitTheNextStatement() {
+    Client.FakeLink home = client.links.getFirst();
+    Client.FakeLink replica = client.query("SELECT 1");
+    home.receive(Signal.INTERRUPTED);
+    Client.FakeLink cancellation = client.links.getLast();
+    assertThat(cancellation.frames).containsExactly(new LinkFrame.Cancel(connectionIds));
+    replica.report(Outcome.DONE, IDLE);
+    client.query("SELECT 2");
+    assertThat(client.executed).hasSize(1);
+    cancellation.breaks();
+    assertThat(client.executed).endsWith("b:SELECT 2");
+  }
+
+  @Test
+  void idleLinksAndIdleClientsAreClosed() {
+    client.run("SELECT", IDLE);
+    elapse(ProxySession.IDLE_REPLICA_LINK_NANOS);
+    assertThat(client.links).extracting(link -> link.node).containsExactly("a");
+    elapse(TimeUnit.SECONDS.toNanos(IDLE.waitTimeoutSeconds()));
+    assertThat(client.links).isEmpty();
+    assertThat(client.closed).isTrue();
+  }
+}

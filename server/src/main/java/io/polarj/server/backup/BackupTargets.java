@@ -1,0 +1,62 @@
+package io.polarj.server.backup;
+
+import io.polarj.backup.RedoArchiver;
+import io.polarj.backup.store.ObjectStore;
+import io.polarj.backup.store.S3Settings;
+import io.polarj.engine.kernel.Kernel;
+import io.polarj.pfs.file.FileSystem;
+import io.polarj.server.config.Keys;
+import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Opens backup targets with the settings {@code backup.*}. */
+public final class BackupTargets {
+  private static final Duration DEFAULT_RETRY_LIMIT = Duration.ofMinutes(2);
+
+  private BackupTargets() {}
+
+  /** The configured target of the backup commands, or an empty string. */
+  public static String defaultTarget(Settings settings) {
+    String target = settings.get(Keys.BACKUP_TARGET);
+    return target.isEmpty() ? settings.get(Keys.BACKUP_ARCHIVE) : target;
+  }
+
+  public static ObjectStore open(String target, Settings settings) {
+    return open(target, settings, DEFAULT_RETRY_LIMIT);
+  }
+
+  /** Refuses a malformed target or an incomplete S3 configuration. Does not access the target. */
+  public static ObjectStore open(String target, Settings settings, Duration retryLimit) {
+    S3Settings s3 =
+        new S3Settings(
+            settings.get(Keys.BACKUP_S3_ENDPOINT),
+            settings.get(Keys.BACKUP_S3_REGION),
+            settings.get(Keys.BACKUP_S3_ACCESS_KEY),
+            settings.get(Keys.BACKUP_S3_SECRET_KEY),
+            settings.get(Keys.BACKUP_S3_CREDENTIALS_COMMAND),
+            settings.get(Keys.BACKUP_S3_CA));
+    try {
+      return ObjectStore.open(target, s3, retryLimit);
+    } catch (IllegalArgumentException e) {
+      throw new StartException(e.getMessage(), e);
+    }
+  }
+
+  /** The target of {@code backup.archive}, if set. */
+  public static Optional<ObjectStore> archive(Settings settings) {
+    return Optional.of(settings.get(Keys.BACKUP_ARCHIVE))
+        .filter(target -> !target.isEmpty())
+        .map(target -> open(target, settings));
+  }
+
+  /** Starts archiving if it is configured. Call this while the engine still holds all redo. */
+  public static Optional<RedoArchiver> startArchiver(
+      Kernel kernel, FileSystem volume, long volumeBytes, Settings settings) {
+    long maxHeldBytes = Math.min(settings.get(Keys.BACKUP_REDO_MAX), volumeBytes / 4);
+    Duration interval = settings.get(Keys.BACKUP_ARCHIVE_INTERVAL);
+    return archive(settings)
+        .map(store -> RedoArchiver.start(kernel, volume, store, maxHeldBytes, interval));
+  }
+}

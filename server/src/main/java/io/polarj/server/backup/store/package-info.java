@@ -1,2 +1,0 @@
-/** Backup targets: a directory or an S3 bucket, seen as a flat store of objects. */
-package io.polarj.server.backup.store;

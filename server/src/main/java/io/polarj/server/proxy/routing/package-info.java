@@ -1,2 +1,0 @@
-/** The routing decisions of the proxy, as sans-I/O state machines. */
-package io.polarj.server.proxy.routing;
