@@ -1,19 +1,22 @@
 package io.polarj.replication;
 
 /**
- * Settings of replication. A replica takes the lease's length from the primary; the rest is each
- * node's own.
+ * Replication settings. A replica uses the lease duration of its primary. Every other setting is
+ * local to the node.
  *
- * @param leaseMillis how long a replica may answer after it last asked for a renewal that was given
- * @param leaseMarginMillis how much longer the primary waits before it acts on the loss of a lease:
- *     more than the clocks can drift apart in the time of a lease (R7)
- * @param heartbeatMillis between announcements, and between acknowledgements, while all is quiet
- * @param silenceMillis after which a replica that hears nothing attaches anew
- * @param coalesceMicros how long an announcement waits for the acknowledgement of the one before
- * @param stallMillis after which a replica that makes no progress gets no renewal
- * @param maxLagBytes behind which a replica gets no renewal: it would hold back flushing
- * @param maxReplicas how many may be attached
- * @param applyStepBytes how much redo a replica applies between two reports
+ * @param leaseMillis how long a replica may serve reads after it sent a renewal request that was
+ *     granted
+ * @param leaseMarginMillis how much longer the primary waits before it evicts the replica; must
+ *     exceed the clock drift over one lease (R7)
+ * @param heartbeatMillis the interval between announcements, and between acknowledgements, when
+ *     idle
+ * @param silenceMillis how long a replica waits for a message before it attaches again
+ * @param coalesceMicros how long an announcement waits for the previous one to be acknowledged
+ * @param stallMillis how long a replica may make no progress before renewals are refused
+ * @param maxLagBytes the lag above which renewals are refused, because the replica would delay
+ *     flushing
+ * @param maxReplicas the maximum number of attached replicas
+ * @param applyStepBytes how much redo a replica applies between two acknowledgements
  */
 public record ReplicationSettings(
     long leaseMillis,
@@ -91,8 +94,8 @@ public record ReplicationSettings(
     return leaseMillis * MILLI;
   }
 
-  /** When the primary acts on the loss of a lease that it renewed now. */
-  public long actNanos() {
+  /** How long after a renewal the primary evicts a replica that has not renewed again. */
+  public long evictionNanos() {
     return (leaseMillis + leaseMarginMillis) * MILLI;
   }
 

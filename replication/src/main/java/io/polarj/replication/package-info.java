@@ -1,5 +1,5 @@
 /**
- * Announce, read, apply: the primary tells replicas how far redo is durable, replicas read it from
- * shared storage, apply it and report how far they are. See README.md.
+ * Physical replication over shared storage. The primary announces its durable LSN. Replicas read
+ * the redo from the volume, apply it and acknowledge their position. See README.md.
  */
 package io.polarj.replication;

@@ -1,5 +1,6 @@
 package io.polarj.replication.failover;
 
+import io.polarj.platform.Invariant;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Link;
@@ -21,15 +22,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides a database node's role. A sans-I/O state machine, confined to the node's loop.
+ * The failover agent, which decides a database node's role. A sans-I/O state machine, confined to
+ * the node's loop. PolarCtrl appoints the primary of each term, and {@link NodeHost} does the I/O.
  *
- * <p>Promotion fences the volume, recovers, and waits until the predecessor's lease has expired.
- * The wait is skipped if the predecessor is known to have stopped.
+ * <p>States and transitions. A following node has no {@link Tenure} and reports itself as JOINING
+ * or REPLICA.
  *
- * <p>The lease runs from the <em>start</em> of a round trip that found this node's epoch current: a
- * heartbeat to PolarCtrl or a write to the volume. Either is enough, so an outage of PolarCtrl does
- * not affect the primary. Both started before a successor finished fencing, which bounds the
- * successor's wait.
+ * <pre>
+ * From       To         When
+ * following  PROMOTING  this node is appointed in a newer term
+ * PROMOTING  PRIMARY    the volume is fenced, recovery has finished and the predecessor's
+ *                       lease has expired, or the predecessor is known to have stopped
+ * PROMOTING  DEMOTING   a step has failed, or the lease was revoked while it ran
+ * PRIMARY    DEMOTING   a newer term or volume epoch is seen, a probe is fenced, a switchover
+ *                       is requested or the node resigns
+ * DEMOTING   following  the host has stopped writing
+ * </pre>
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>The lease runs from the <em>start</em> of a round trip that found this node's epoch
+ *       current: a heartbeat to PolarCtrl or a write to the volume. Either is enough, so an outage
+ *       of PolarCtrl does not affect the primary.
+ *   <li>Such a round trip started before a successor finished fencing. The successor then waits
+ *       longer than one lease, so at most one node serves as the primary (H1).
+ *   <li>An expired lease suspends service but does not end the tenure. A revoked lease is final.
+ *   <li>The lease is revoked before a heartbeat reports the end of a tenure, because that report
+ *       lets the successor skip its wait.
+ *   <li>The term never decreases, and a node is promoted at most once per term.
+ * </ul>
  */
 public final class NodeAgent {
   private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
@@ -43,7 +65,8 @@ public final class NodeAgent {
   /**
    * A node's part in elections.
    *
-   * @param timeoutMillis the silence after which this node may replace the primary; 0 for never
+   * @param timeoutMillis how long the primary must be unresponsive before this node may replace it;
+   *     0 for never
    */
   public record Candidacy(String volume, Member self, boolean promotable, long timeoutMillis) {}
 
@@ -59,6 +82,17 @@ public final class NodeAgent {
     Tenure(long term, PrimaryLease lease) {
       this.term = term;
       this.lease = lease;
+    }
+
+    void transitionTo(MemberState next) {
+      boolean legal =
+          switch (next) {
+            case PRIMARY -> state == MemberState.PROMOTING;
+            case DEMOTING -> state != MemberState.DEMOTING;
+            default -> false;
+          };
+      Invariant.check(legal, "H1", "illegal transition from " + state + " to " + next);
+      state = next;
     }
   }
 
@@ -215,7 +249,7 @@ public final class NodeAgent {
 
   /** A node learns of a primary only after it is stored as a member, so no holder is missed. */
   private void serve(Topology appointed) {
-    tenure.state = MemberState.PRIMARY;
+    tenure.transitionTo(MemberState.PRIMARY);
     tenure.probeTick = tick;
     servedEpoch = tenure.epoch;
     host.serve(
@@ -280,7 +314,7 @@ public final class NodeAgent {
   }
 
   private void demote(boolean drain) {
-    tenure.state = MemberState.DEMOTING;
+    tenure.transitionTo(MemberState.DEMOTING);
     whenDone(
         host.stepDown(drain),
         (_, error) -> {

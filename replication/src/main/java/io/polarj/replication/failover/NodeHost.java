@@ -26,7 +26,7 @@ public interface NodeHost {
   /** Raises the volume's epoch if it is still {@code afterEpoch}. Yields the new epoch. */
   CompletableFuture<Long> fence(long afterEpoch);
 
-  /** Recovers the database and starts to answer replicas, but not clients. */
+  /** Recovers the database and starts to serve replicas, but not clients. */
   CompletableFuture<Void> recover(PrimaryLease lease);
 
   /** Admits clients. Only the named nodes can hold replica leases from earlier primaries. */

@@ -6,8 +6,8 @@ import io.polarj.platform.net.MessageHandler;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Proof that no successor has started to serve. A primary answers clients and replicas only while
- * it holds this lease. One instance covers one term. Thread-safe.
+ * Proof that no successor has started to serve. A primary serves clients and replicas only while it
+ * holds this lease. One instance covers one term. Thread-safe.
  */
 public final class PrimaryLease {
   private final Clock clock;

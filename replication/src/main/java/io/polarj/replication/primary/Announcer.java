@@ -26,14 +26,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The primary's side of replication: who is attached, under which lease, how far each is, and what
- * follows for flushing, purge and redo (R3, R5, E4). Tells replicas at once when redo became
- * durable; while an announcement is not acknowledged, the next one waits a little, so that under
- * load many commits share one.
+ * The primary's side of the replication protocol. Tracks the lease and position of each attached
+ * replica, and derives the bounds for flushing, purge and redo retention from them (R3, R5, E4).
  *
- * <p>A sans-I/O state machine: everything happens on its loop. It acts on the loss of a lease only
- * a margin after the replica's own clock has ended it (R7). After a start it holds every bound for
- * as long as a lease of its predecessor could run.
+ * <p>Durable redo is announced immediately. While an announcement is unacknowledged, the next one
+ * is delayed briefly, so that many commits share one under load.
+ *
+ * <p>A replica is evicted only a safety margin after its lease has expired by its own clock (R7).
+ * After startup, all bounds are held for as long as a lease granted by the previous primary may be
+ * valid.
+ *
+ * <p>A sans-I/O state machine, confined to its loop.
  */
 public final class Announcer {
   private static final Logger LOG = LoggerFactory.getLogger(Announcer.class);
@@ -52,7 +55,9 @@ public final class Announcer {
   private Timer tick;
   private Timer deferred;
 
-  /** {@code publish} gets the bounds whenever they change; it must make them known at once. */
+  /**
+   * {@code publish} receives every change of the bounds, which must take effect before it returns.
+   */
   public Announcer(
       EventLoop loop,
       PrimaryLog log,
@@ -66,11 +71,11 @@ public final class Announcer {
     this.publish = publish;
   }
 
-  /** {@code replicasMayExist}: false on a volume that was made just now. On the loop. */
+  /** Starts the timers. {@code replicasMayExist} is false only for a newly created volume. */
   public void start(boolean replicasMayExist) {
     grace = replicasMayExist;
     // The predecessor may renew replica leases until its own lease ends.
-    graceEndNanos = now() + settings.takeoverNanos() + settings.actNanos();
+    graceEndNanos = now() + settings.takeoverNanos() + settings.evictionNanos();
     publishBounds();
     tick = loop.schedule(settings.heartbeatNanos(), this::tick);
   }
@@ -95,7 +100,7 @@ public final class Announcer {
     }
   }
 
-  /** No more timers; the bounds stay as they are. On the loop. */
+  /** Cancels the timers. The bounds stay in force. */
   public void stop() {
     stopped = true;
     tick.cancel();
@@ -118,16 +123,14 @@ public final class Announcer {
       case ReadPositionRequest request -> readPosition(from, request);
       case Detach detach -> {
         if (detach.epoch() == log.epoch() && sessions.remove(detach.replicaId()) != null) {
-          LOG.info("replica {} has left", detach.replicaId());
+          LOG.info("replica {} detached", detach.replicaId());
           publishBounds();
         }
       }
       case AttachReply _, AttachRefused _, Announce _, NotAttached _, ReadPositionReply _ ->
-          LOG.warn("{} sent a primary's message: {}", from.remote(), message);
+          LOG.warn("{} sent a message that only a primary may send: {}", from.remote(), message);
     }
   }
-
-  // Attaching.
 
   private void attach(Link from, Attach attach) {
     boolean known = attach.clusterIdHigh() != 0 || attach.clusterIdLow() != 0;
@@ -137,22 +140,22 @@ public final class Announcer {
       refuse(from, attach, "it is a replica of another database; mount this primary's volume");
       return;
     }
-    Session present = ofNode(attach.nodeId());
-    if (present != null && attach.attempt() <= present.attempt) {
-      // Overtaken or duplicated. Registering again would drop a session whose lease still runs.
+    Session existing = sessionOfNode(attach.nodeId());
+    if (existing != null && attach.attempt() <= existing.attempt) {
+      // Reordered or duplicated. Registering again would drop a session whose lease is still valid.
       return;
     }
-    if (present != null
+    if (existing != null
         && attach.previousEpoch() == log.epoch()
-        && attach.previousReplicaId() == present.replicaId) {
-      present.attempt = attach.attempt();
-      present.link = from;
-      renew(present, attach.sentNanos());
-      reply(present, Continuity.HELD);
+        && attach.previousReplicaId() == existing.replicaId) {
+      existing.attempt = attach.attempt();
+      existing.link = from;
+      renew(existing, attach.sentNanos());
+      reply(existing, Continuity.HELD);
       return;
     }
-    if (present != null) {
-      sessions.remove(present.replicaId);
+    if (existing != null) {
+      sessions.remove(existing.replicaId);
     } else if (sessions.size() >= settings.maxReplicas()) {
       refuse(from, attach, "there are " + sessions.size() + " replicas already (maxReplicas)");
       return;
@@ -161,24 +164,24 @@ public final class Announcer {
   }
 
   private void refuse(Link from, Attach attach, String reason) {
-    LOG.warn("replica {} at {} is refused: {}", attach.name(), from.remote(), reason);
+    LOG.warn("refused replica {} at {}: {}", attach.name(), from.remote(), reason);
     from.send(new AttachRefused(attach.nodeId(), attach.attempt(), reason));
   }
 
   private void register(Link from, Attach attach) {
     Session session = new Session(++lastReplicaId, attach, from, now());
-    session.leaseDeadlineNanos = now() + settings.actNanos();
+    session.leaseDeadlineNanos = now() + settings.evictionNanos();
     sessions.put(session.replicaId, session);
-    // First everything is held; only what is durable after that is surely not surpassed by a flush,
-    // purge or removal that asked for its bound before.
+    // Hold all bounds before reading the durable LSN. A flush, purge or redo removal that read its
+    // bound earlier cannot have passed an LSN that is read afterwards.
     publishBounds();
     long durable = log.durableLsn();
     long checkpoint = log.checkpointLsn();
-    boolean goesOn = grace && attach.leaseHeld();
-    session.floorLsn = goesOn ? 0 : durable;
+    boolean continuous = grace && attach.leaseHeld();
+    session.floorLsn = continuous ? 0 : durable;
     // Snapshots can outlive a lease that expired because the predecessor was silent.
     session.snapshotLsn = grace ? attach.oldestSnapshotLsn() : durable;
-    if (goesOn || attach.appliedLsn() >= checkpoint) {
+    if (continuous || attach.appliedLsn() >= checkpoint) {
       session.appliedLsn = attach.appliedLsn();
       session.neededLsn = attach.appliedLsn();
     } else {
@@ -191,7 +194,7 @@ public final class Announcer {
         session.name,
         from.remote(),
         session.appliedLsn);
-    reply(session, goesOn ? Continuity.GRACE : Continuity.NONE);
+    reply(session, continuous ? Continuity.GRACE : Continuity.NONE);
   }
 
   private void reply(Session session, Continuity continuity) {
@@ -204,7 +207,7 @@ public final class Announcer {
             log.clusterIdHigh(),
             log.clusterIdLow(),
             continuity,
-            // Where a replica that has lost touch may serve again.
+            // The LSN from which a replica without continuity may serve reads.
             continuity == Continuity.NONE ? session.floorLsn : log.durableLsn(),
             log.commitLsn(),
             log.checkpointLsn(),
@@ -213,7 +216,7 @@ public final class Announcer {
             sqlAddress));
   }
 
-  private Session ofNode(long nodeId) {
+  private Session sessionOfNode(long nodeId) {
     for (Session session : sessions.values()) {
       if (session.nodeId == nodeId) {
         return session;
@@ -221,8 +224,6 @@ public final class Announcer {
     }
     return null;
   }
-
-  // Acknowledgements and leases.
 
   private void ack(Link from, Ack ack) {
     Session session = ack.epoch() == log.epoch() ? sessions.get(ack.replicaId()) : null;
@@ -254,14 +255,14 @@ public final class Announcer {
     }
   }
 
-  /** A replica that is too slow to live is not renewed, so that it does not stall the primary. */
+  /** Whether the lease may be renewed. A replica that is too slow would stall the primary. */
   private boolean keepsUp(Session session, long durable) {
     boolean slow =
         durable - session.flushLsn() > settings.maxLagBytes()
             || now() - session.progressAtNanos > settings.stallNanos();
     if (slow && !session.refusedRenewal) {
       LOG.warn(
-          "replica {} ({}) is {} bytes behind and gets no renewal of its lease",
+          "replica {} ({}) is {} bytes behind; its lease is not renewed",
           session.replicaId,
           session.name,
           durable - session.flushLsn());
@@ -274,7 +275,7 @@ public final class Announcer {
     if (sentNanos - session.grantNanos > 0) {
       session.grantNanos = sentNanos;
     }
-    session.leaseDeadlineNanos = now() + settings.actNanos();
+    session.leaseDeadlineNanos = now() + settings.evictionNanos();
   }
 
   private void tick() {
@@ -295,7 +296,7 @@ public final class Announcer {
     }
     for (Session session : expired) {
       LOG.warn(
-          "replica {} ({}) has lost its lease at LSN {}",
+          "evicting replica {} ({}) at LSN {}: its lease has expired",
           session.replicaId,
           session.name,
           session.appliedLsn);
@@ -326,10 +327,8 @@ public final class Announcer {
     });
   }
 
-  // Announcing.
-
-  /** Redo has become durable. On the loop. */
-  public void durableMoved() {
+  /** Announces redo that has become durable. */
+  public void durableLsnAdvanced() {
     if (stopped) {
       return;
     }
@@ -352,7 +351,7 @@ public final class Announcer {
               settings.coalesceNanos() - waited,
               () -> {
                 deferred = null;
-                durableMoved();
+                durableLsnAdvanced();
               });
     }
   }
@@ -372,7 +371,7 @@ public final class Announcer {
             session.grantNanos));
   }
 
-  /** Who is attached. On the loop. */
+  /** The attached replicas. */
   public List<AttachedReplica> replicas() {
     List<AttachedReplica> list = new ArrayList<>();
     long durable = log.durableLsn();

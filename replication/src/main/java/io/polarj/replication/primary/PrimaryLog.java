@@ -2,9 +2,11 @@ package io.polarj.replication.primary;
 
 import java.util.function.LongConsumer;
 
-/** What the announcer asks of the primary's engine; quick, from the loop's thread. */
+/**
+ * The state of the primary's log that the announcer reads. Called on the loop; no method blocks.
+ */
 public interface PrimaryLog {
-  /** Of the writer; rises with each start of a primary on the volume. */
+  /** The writer epoch, which increases each time a primary starts on the volume. */
   long epoch();
 
   long clusterIdHigh();

@@ -20,20 +20,19 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
 /**
- * Replication on the primary: joins an {@link Announcer} with the engine. The engine asks for its
- * bounds from many threads and gets what the announcer published last.
+ * Connects an {@link Announcer} to the primary's engine. Engine threads read the bounds that the
+ * announcer published last.
  *
- * <p>Stop in this order: the engine, then this; while the engine flushes its last pages, replicas
- * still follow.
+ * <p>Close the engine first: its final flush needs the replicas to keep following.
  */
 public final class PrimaryReplication implements AutoCloseable {
-  private static final long ANSWER_SECONDS = 5;
+  private static final long STATUS_TIMEOUT_SECONDS = 5;
 
   private final EventLoop loop;
   private final Announcer announcer;
   private final AtomicBoolean announcing = new AtomicBoolean();
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition moved = lock.newCondition();
+  private final Condition boundsChanged = lock.newCondition();
   private volatile ReplicationBounds bounds = ReplicationBounds.HOLD;
   private volatile int waiters;
   private volatile boolean closed;
@@ -83,15 +82,15 @@ public final class PrimaryReplication implements AutoCloseable {
   }
 
   /**
-   * Starts.
+   * Installs the bounds in the engine and starts to accept replicas.
    *
-   * @param engine opened with {@code openHeld} if the volume may have replicas, which read on under
-   *     a lease of the primary before; just created otherwise
+   * @param engine opened with {@code openHeld} unless the volume is new, because replicas may still
+   *     be reading under the previous primary's leases
    * @param network bound to {@code loop}
-   * @param listen where replicas attach
-   * @param sqlAddress where clients reach this primary, told to the replicas
-   * @param replicasMayExist false for a volume that was made just now; if true, nothing is flushed
-   *     or purged until the leases of the primary before have ended
+   * @param listen the address at which replicas attach
+   * @param sqlAddress this primary's client address, which is passed on to the replicas
+   * @param replicasMayExist false for a newly created volume; if true, nothing is flushed or purged
+   *     until the previous primary's leases have expired
    */
   public static PrimaryReplication start(
       PrimaryEngine engine,
@@ -107,18 +106,18 @@ public final class PrimaryReplication implements AutoCloseable {
     engine.purgeHorizon().addRemoteHold(() -> replication.bounds.purgeHold());
     engine.purgeBound(() -> replication.bounds.flushLsn());
     engine.definitionBarrier(replication.new DdlBarrier());
-    engine.onDurable(_ -> replication.durable());
+    engine.onDurable(_ -> replication.scheduleAnnouncement());
     loop.execute(() -> replication.announcer.start(replicasMayExist));
     network.listen(listen, replication.announcer::onMessage);
     return replication;
   }
 
-  /** By the log's thread; many become one. */
-  private void durable() {
+  /** Called by the thread that wrote the log. Calls are coalesced into one task on the loop. */
+  private void scheduleAnnouncement() {
     if (!closed && announcing.compareAndSet(false, true)) {
       loop.execute(() -> {
         announcing.set(false);
-        announcer.durableMoved();
+        announcer.durableLsnAdvanced();
       });
     }
   }
@@ -128,7 +127,7 @@ public final class PrimaryReplication implements AutoCloseable {
     if (waiters > 0) {
       lock.lock();
       try {
-        moved.signalAll();
+        boundsChanged.signalAll();
       } finally {
         lock.unlock();
       }
@@ -145,9 +144,8 @@ public final class PrimaryReplication implements AutoCloseable {
   }
 
   /**
-   * Waits until every live replica has applied redo up to the LSN, or lost its lease and has
-   * stopped answering; false when that took too long. After a start nobody knows the replicas
-   * before their leases could have ended.
+   * Waits until every replica has applied redo up to the LSN or has been evicted. Returns false on
+   * timeout. After startup, this includes waiting for the previous primary's leases.
    */
   public boolean awaitReplicas(long lsn, long timeoutNanos) throws InterruptedException {
     return awaitBounds(now -> now.appliedLsn() >= lsn, timeoutNanos);
@@ -160,7 +158,7 @@ public final class PrimaryReplication implements AutoCloseable {
       waiters++;
       long left = timeoutNanos;
       while (!reached.test(bounds) && left > 0) {
-        left = moved.awaitNanos(left);
+        left = boundsChanged.awaitNanos(left);
       }
       return reached.test(bounds);
     } finally {
@@ -170,12 +168,11 @@ public final class PrimaryReplication implements AutoCloseable {
   }
 
   /**
-   * Returns when no replica answers from a catalog older than the LSN (R6): each live one has
-   * applied redo up to there, or will serve only once it has, and a dead one has lost its lease. A
-   * lease ends some time after its replica has stopped to answer or to make progress, so this is
-   * not asked to give up.
+   * Waits until no replica can serve a catalog older than the LSN (R6). By then each replica has
+   * applied that LSN, will not serve before it has, or has been evicted. The wait needs no timeout,
+   * because a replica that stops responding or making progress loses its lease.
    */
-  private void awaitDefinition(long lsn) {
+  private void awaitDdlApplied(long lsn) {
     boolean interrupted = false;
     lock.lock();
     try {
@@ -183,10 +180,10 @@ public final class PrimaryReplication implements AutoCloseable {
       while (bounds.flushLsn() < lsn) {
         if (closed) {
           throw new EngineException.NotServing(
-              "the change is durable, but this primary stopped before every replica had taken it");
+              "the change is durable, but this primary stopped before every replica had applied it");
         }
         try {
-          moved.await();
+          boundsChanged.await();
         } catch (InterruptedException e) {
           interrupted = true;
         }
@@ -217,31 +214,31 @@ public final class PrimaryReplication implements AutoCloseable {
 
     @Override
     public void await(long lsn) {
-      awaitDefinition(lsn);
+      awaitDdlApplied(lsn);
     }
   }
 
-  /** Who is attached now. */
+  /** The replicas that are currently attached. */
   public List<AttachedReplica> replicas() {
-    CompletableFuture<List<AttachedReplica>> asked = new CompletableFuture<>();
-    loop.execute(() -> asked.complete(announcer.replicas()));
+    CompletableFuture<List<AttachedReplica>> result = new CompletableFuture<>();
+    loop.execute(() -> result.complete(announcer.replicas()));
     try {
-      return asked.get(ANSWER_SECONDS, TimeUnit.SECONDS);
+      return result.get(STATUS_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while asking for the replicas", e);
+      throw new IllegalStateException("interrupted while listing the replicas", e);
     } catch (ExecutionException | TimeoutException e) {
-      throw new IllegalStateException("the loop of replication does not answer", e);
+      throw new IllegalStateException("the replication event loop does not respond", e);
     }
   }
 
-  /** The bounds stay where they are: close the engine first. */
+  /** The bounds stay in force, so close the engine first. */
   @Override
   public void close() {
     lock.lock();
     try {
       closed = true;
-      moved.signalAll();
+      boundsChanged.signalAll();
     } finally {
       lock.unlock();
     }

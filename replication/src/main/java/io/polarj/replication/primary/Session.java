@@ -6,10 +6,10 @@ import io.polarj.replication.protocol.ReaderReport;
 import io.polarj.replication.protocol.ReplicationMessage.Attach;
 
 /**
- * What the announcer knows of one attached replica. On the loop only.
+ * The announcer's state for one attached replica. Confined to the loop.
  *
- * <p>{@code floorLsn}: the replica answers nothing before it has applied up to there, so pages up
- * to there do it no harm, and its new snapshots will not be older.
+ * <p>The replica serves no read until it has applied {@code floorLsn}. Pages up to that LSN can
+ * therefore be flushed, and its new snapshots will not be older.
  */
 final class Session {
   final long replicaId;

@@ -1,2 +1,2 @@
-/** The primary's side: registry of replicas, announcements, bounds. */
+/** The primary's side of replication: replica registration, announcements and bounds. */
 package io.polarj.replication.primary;

@@ -16,7 +16,7 @@ import io.polarj.replication.protocol.ReplicationMessage.NotAttached;
 import io.polarj.replication.protocol.ReplicationMessage.ReadPositionReply;
 import io.polarj.replication.protocol.ReplicationMessage.ReadPositionRequest;
 
-/** Replication messages as bytes: fields in the order of the records. Stateless. */
+/** Encodes replication messages, with the fields in record order. Stateless. */
 public final class ReplicationCodec implements MessageCodec {
   public static final int TYPE_BASE = 0x0500;
   private static final int ATTACH = TYPE_BASE + 1;

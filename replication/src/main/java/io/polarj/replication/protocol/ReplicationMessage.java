@@ -3,22 +3,23 @@ package io.polarj.replication.protocol;
 import io.polarj.platform.net.Message;
 
 /**
- * What primary and replicas tell each other. Every message may be lost, repeated or overtaken. A
- * replica's attachment is named by the primary's epoch and a replica id that is unique in it.
- * Nanoseconds are readings of the replica's own clock, which the primary only sends back.
+ * Messages between a primary and its replicas. Any message may be lost, duplicated or reordered.
+ *
+ * <p>An attachment is identified by the primary's epoch and a replica id that is unique within that
+ * epoch. Points in time are readings of the replica's clock, which the primary only echoes.
  */
 public sealed interface ReplicationMessage extends Message {
 
   /**
-   * A replica asks to be counted.
+   * A replica's request to be registered.
    *
-   * @param nodeId of this life of the replica's process
-   * @param attempt rises with each request; the reply carries it
-   * @param clusterIdHigh with {@code clusterIdLow} 0 when the replica does not know it yet
-   * @param previousEpoch of the attachment it has or had, 0 for none
-   * @param leaseHeld whether that attachment's lease still runs
-   * @param appliedLsn what it has applied, 0 when it begins
-   * @param oldestSnapshotLsn of its readers
+   * @param nodeId identifies this run of the replica's process
+   * @param attempt increases with each request and is echoed in the reply
+   * @param clusterIdHigh 0, like {@code clusterIdLow}, if the replica does not know its cluster yet
+   * @param previousEpoch the epoch of the current or last attachment, or 0
+   * @param leaseHeld whether the lease of that attachment is still valid
+   * @param appliedLsn 0 if the replica has applied nothing
+   * @param oldestSnapshotLsn the oldest snapshot of the replica's readers
    */
   record Attach(
       long nodeId,
@@ -35,24 +36,25 @@ public sealed interface ReplicationMessage extends Message {
       long sentNanos)
       implements ReplicationMessage {}
 
-  /** What ties an attachment to the one before it. */
+  /** How an attachment relates to the previous one. */
   enum Continuity {
-    /** Nothing: what the replica has read since its lease ended may be from the future. */
+    /** Unrelated. Pages that the replica read after its lease expired may be future pages. */
     NONE,
-    /** The replica was counted all the time. */
+    /** The replica has been registered without interruption. */
     HELD,
     /**
-     * The primary is new and has not acted on anything; holds if the replica's lease still runs.
+     * The primary is new and still holds all bounds. Valid only if the old lease has not expired.
      */
     GRACE
   }
 
   /**
-   * The replica is counted.
+   * The replica is registered.
    *
-   * @param durableLsn read after the replica was counted: from there on its pages are consistent
-   * @param checkpointLsn redo from there on is kept for it
-   * @param leaseNanos the lease is that long from {@code sentNanos} on
+   * @param durableLsn read after the registration; the replica's pages are consistent from this LSN
+   *     on
+   * @param checkpointLsn redo from this LSN on is retained for the replica
+   * @param leaseNanos the duration of the lease, measured from {@code sentNanos}
    */
   record AttachReply(
       long nodeId,
@@ -70,15 +72,15 @@ public sealed interface ReplicationMessage extends Message {
       String primarySqlAddress)
       implements ReplicationMessage {}
 
-  /** The replica can not be counted; a person has to see to it. */
+  /** The replica cannot be registered until an operator removes the cause. */
   record AttachRefused(long nodeId, int attempt, String reason) implements ReplicationMessage {}
 
   /**
-   * How far the primary is.
+   * The primary's position.
    *
-   * @param commitLsn of the newest durable commit
-   * @param releaseLsn pages in storage have all changes up to there
-   * @param grantNanos {@code sentNanos} of the newest message that renewed the lease
+   * @param commitLsn the LSN of the newest durable commit
+   * @param releaseLsn the pages in storage contain all changes up to this LSN
+   * @param grantNanos the {@code sentNanos} of the newest message that renewed the lease
    */
   record Announce(
       long epoch,
@@ -91,11 +93,12 @@ public sealed interface ReplicationMessage extends Message {
       implements ReplicationMessage {}
 
   /**
-   * How far a replica is; asks for a renewal of the lease.
+   * A replica's position. Also requests a renewal of the lease.
    *
-   * @param announceSequence the newest announcement seen
-   * @param oldestSnapshotLsn no reader here needs versions that ended at or below it
-   * @param neededLsn it will read redo from there on
+   * @param announceSequence the newest announcement received
+   * @param oldestSnapshotLsn no reader on the replica needs a version that was replaced at or below
+   *     this LSN
+   * @param neededLsn the replica will read redo from this LSN on
    */
   record Ack(
       long epoch,
@@ -117,9 +120,9 @@ public sealed interface ReplicationMessage extends Message {
   record ReadPositionReply(long epoch, long replicaId, long sequence, long commitLsn)
       implements ReplicationMessage {}
 
-  /** The primary knows no such attachment (any more). */
+  /** The primary has no such attachment, or has evicted it. */
   record NotAttached(long epoch, long replicaId) implements ReplicationMessage {}
 
-  /** The replica has stopped answering and leaves. */
+  /** The replica has stopped serving reads and gives up its lease. */
   record Detach(long epoch, long replicaId) implements ReplicationMessage {}
 }

@@ -1,2 +1,2 @@
-/** What primary and replicas tell each other. */
+/** The messages between a primary and its replicas, and their codec. */
 package io.polarj.replication.protocol;

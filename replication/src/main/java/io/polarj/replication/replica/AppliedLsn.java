@@ -3,10 +3,10 @@ package io.polarj.replication.replica;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** The applied LSN, and those who wait for it. One thread publishes, any wait. */
+/** The applied LSN, published by one thread and awaited by any. */
 final class AppliedLsn {
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition moved = lock.newCondition();
+  private final Condition advanced = lock.newCondition();
   private volatile long lsn;
   private volatile int waiters;
 
@@ -19,7 +19,7 @@ final class AppliedLsn {
     if (waiters > 0) {
       lock.lock();
       try {
-        moved.signalAll();
+        advanced.signalAll();
       } finally {
         lock.unlock();
       }
@@ -36,7 +36,7 @@ final class AppliedLsn {
       waiters++;
       long left = timeoutNanos;
       while (lsn < target && left > 0) {
-        left = moved.awaitNanos(left);
+        left = advanced.awaitNanos(left);
       }
       return lsn >= target;
     } finally {

@@ -1,24 +1,29 @@
 package io.polarj.replication.replica;
 
 /**
- * A replica's place at its primary.
+ * A replica's registration with its primary.
  *
- * @param generation of the serving gate; the same as before when nothing was missed
- * @param serveLsn from there on pages are consistent
- * @param checkpointLsn redo from there on is kept
+ * @param generation the generation of the serving gate; unchanged if the attachment is continuous
+ * @param continuous whether the primary has respected this replica's bounds since the previous
+ *     attachment
+ * @param serveLsn pages are consistent from this LSN on
+ * @param checkpointLsn redo from this LSN on is retained
  */
 record Attachment(
     long epoch,
     long replicaId,
     long generation,
-    boolean goesOn,
+    boolean continuous,
     long serveLsn,
     long checkpointLsn) {
 
-  /** This one, for somebody who has not seen the one before: it goes on only if both do. */
-  Attachment after(Attachment unseen) {
-    return goesOn && !unseen.goesOn
-        ? new Attachment(epoch, replicaId, generation, false, serveLsn, unseen.checkpointLsn)
+  /**
+   * Merges this attachment with an unprocessed earlier one. The result is continuous only if both
+   * are.
+   */
+  Attachment after(Attachment unprocessed) {
+    return continuous && !unprocessed.continuous
+        ? new Attachment(epoch, replicaId, generation, false, serveLsn, unprocessed.checkpointLsn)
         : this;
   }
 }

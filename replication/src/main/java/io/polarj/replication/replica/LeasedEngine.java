@@ -26,8 +26,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The replica's engine as SQL sees it: read-only, and the same object however often the replica
- * attaches anew or starts again from the checkpoint. Any thread.
+ * The read-only engine that SQL uses on a replica. It remains the same object when the replica
+ * attaches again or restarts from the checkpoint. Thread-safe.
  */
 final class LeasedEngine implements ReadOnlyEngine {
   private final Supplier<ReplicaInstance> current;
@@ -54,27 +54,27 @@ final class LeasedEngine implements ReadOnlyEngine {
       now = current.get();
     }
     if (now == null) {
-      throw new EngineException.NotServing("the replica starts again from the checkpoint");
+      throw new EngineException.NotServing("the replica is restarting from the checkpoint");
     }
     return now;
   }
 
   /**
-   * Definitions are given out under the lease, as rows are: a statement that changes one waits no
-   * longer for this replica than that (R6).
+   * Definitions are read under the lease, like rows, because DDL waits for this replica only until
+   * the lease expires (R6).
    */
   private final class CurrentCatalog implements Catalog {
-    private <T> T read(Function<Catalog, T> question) {
+    private <T> T read(Function<Catalog, T> lookup) {
       while (true) {
         long generation = gate.enter();
-        T answer = question.apply(instance().engine().catalog());
+        T result = lookup.apply(instance().engine().catalog());
         if (gate.serves(generation)) {
-          return answer;
+          return result;
         }
       }
     }
 
-    /** Tells of no definition, so that what needs none is answered without a lease. */
+    /** Needs no lease, so that statements which use no table can run without one. */
     @Override
     public long version() {
       return instance().engine().catalog().version();
@@ -159,11 +159,11 @@ final class LeasedEngine implements ReadOnlyEngine {
     long generation = gate.enterTransaction();
     ReplicaInstance now = instance();
     if (!now.acquire()) {
-      throw new EngineException.NotServing("the replica starts again from the checkpoint");
+      throw new EngineException.NotServing("the replica is restarting from the checkpoint");
     }
     try {
       Transaction leased = new LeasedTransaction(now, gate, generation, begin.apply(now.engine()));
-      // Another instance belongs to another generation.
+      // A different instance implies a different generation, which fails this check.
       gate.check(generation);
       return leased;
     } catch (RuntimeException e) {
@@ -175,12 +175,15 @@ final class LeasedEngine implements ReadOnlyEngine {
 
   @Override
   public Table openTable(Transaction transaction, String schema, String table) {
-    LeasedTransaction own = (LeasedTransaction) transaction;
-    Table inner = own.read(() -> own.instance().engine().openTable(own.inner(), schema, table));
-    return new LeasedTable(own, inner);
+    LeasedTransaction leased = (LeasedTransaction) transaction;
+    Table inner =
+        leased.read(() -> leased.instance().engine().openTable(leased.inner(), schema, table));
+    return new LeasedTable(leased, inner);
   }
 
-  /** Nobody writes here, so a share of the table, kept to the end, is all that READ asks for. */
+  /**
+   * A replica has no writers, so a READ lock is a shared metadata lock held until the holder ends.
+   */
   @Override
   public void lockTable(Transaction holder, String schema, String table, boolean write) {
     if (write) {

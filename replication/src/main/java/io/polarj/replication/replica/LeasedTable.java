@@ -12,7 +12,7 @@ import io.polarj.engine.schema.TableDef;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** A table on a replica: every row is given out under the lease. Writes fail in the engine. */
+/** A table on a replica. Every row is returned under the lease. The engine refuses writes. */
 final class LeasedTable implements Table {
   private final LeasedTransaction opener;
   private final Table inner;

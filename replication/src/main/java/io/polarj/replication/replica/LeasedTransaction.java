@@ -9,9 +9,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * A transaction on a replica. What it reads is believed only when its generation may still be
- * answered after the read; an error of a read is the lease's error when the lease was lost. One
- * thread at a time; {@link #interrupt} from any.
+ * A transaction on a replica. The result of a read is trusted only if the gate still serves the
+ * transaction's generation after the read. If the lease was lost, that error replaces any error of
+ * the read.
+ *
+ * <p>Used by one thread at a time. {@link #interrupt} is thread-safe.
  */
 final class LeasedTransaction implements Transaction {
   private final ReplicaInstance instance;
@@ -21,7 +23,7 @@ final class LeasedTransaction implements Transaction {
   private final AtomicBoolean held = new AtomicBoolean(true);
   private volatile long generation;
 
-  /** The instance was acquired for it. */
+  /** The caller must have acquired the instance. The transaction releases it. */
   LeasedTransaction(
       ReplicaInstance instance, ServingGate gate, long generation, Transaction inner) {
     this.instance = instance;
@@ -39,7 +41,7 @@ final class LeasedTransaction implements Transaction {
     return instance;
   }
 
-  /** Reads, and throws {@code NotServing} unless what was read may be believed. */
+  /** Runs a read and then validates the lease. Throws {@code NotServing} if it was lost. */
   <T> T read(Supplier<T> action) {
     T result;
     try {

@@ -1,13 +1,13 @@
 package io.polarj.replication.replica;
 
-/** What the link tells the applier; on the loop, must be quick. */
+/** Events from the link to the applier. Called on the loop, so they must not block. */
 interface LinkEvents {
-  /** What was announced before does not count any more. */
+  /** A new attachment has begun. Earlier announcements are void. */
   void attached(Attachment attachment);
 
   /**
-   * Redo is durable up to there, which only rises until the next attachment; storage has all
-   * changes up to {@code releaseLsn}.
+   * Redo is durable up to {@code durableLsn}, which never decreases within an attachment. Stored
+   * pages contain all changes up to {@code releaseLsn}.
    */
   void announced(long durableLsn, long commitLsn, long releaseLsn);
 }

@@ -7,6 +7,7 @@ import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.ReplicaEngine;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.pfs.file.FileSystem;
+import io.polarj.platform.Invariant;
 import io.polarj.platform.clock.Clock;
 import io.polarj.replication.protocol.ReaderReport;
 import java.io.IOException;
@@ -16,23 +17,53 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread that reads redo from shared storage and applies it, as far as the primary has
- * announced it as durable, in steps, and tells after each how far it is. It opens the engine when
- * the replica is attached for the first time, or anew when its position is gone, and opens the gate
- * when pages are consistent.
+ * The replica's apply thread. Reads redo from shared storage up to the announced durable LSN,
+ * applies it in steps of {@code stepBytes} and reports the applied LSN after each step.
  *
- * <p>Memory: one step's groups while they are applied, and the redo of changes that the primary has
- * not flushed yet, which its checkpoint age bounds.
+ * <p>The link hands over attachments and announcements under {@code lock}. Only the newest target
+ * and one merged attachment are kept, so the link never waits for the applier.
+ *
+ * <p>States and transitions:
+ *
+ * <pre>
+ * From         To           When
+ * NO ENGINE    CATCHING UP  an attachment arrives; an engine is opened at the checkpoint
+ * CATCHING UP  SERVING      the attachment's serve LSN is applied and the set of active
+ *                           transactions is known; the gate is marked ready
+ * SERVING      SERVING      a continuous attachment arrives
+ * SERVING      CATCHING UP  any other attachment arrives; the engine is suspended
+ * any          NO ENGINE    applying fails; the gate closes and the link attaches again
+ * </pre>
+ *
+ * <p>An attachment replaces the engine with a new one at the checkpoint in two cases. Either it is
+ * not continuous and the applied LSN is below its checkpoint, so the redo may be gone, or it comes
+ * from a new writer whose log does not match the redo applied here. Otherwise the engine and its
+ * cache are kept.
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>Redo is applied only up to a durable LSN announced in the current attachment. A new
+ *       primary's log can end below an LSN that its predecessor announced.
+ *   <li>The applied LSN is the end of a redo group and is published only after that group has been
+ *       applied (R1). It never decreases while the engine is kept.
+ *   <li>The gate becomes ready for a generation only when no stored page can be newer than the
+ *       applied LSN (R3). The lease is checked separately, by {@link ServingGate}.
+ *   <li>Pending redo is released only below both the primary's checkpoint and the applied LSN.
+ *   <li>A replaced engine is closed by its last reader ({@link ReplicaInstance}).
+ * </ul>
+ *
+ * <p>Memory holds the groups of one step and the pending redo since the primary's checkpoint.
  */
 final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaApplier.class);
 
-  /** What the applier tells; on its own thread. */
+  /** Called on the applier's thread. */
   interface Listener {
-    /** The applied LSN is known to everybody who asks. */
+    /** A new applied LSN has been published, or an acknowledgement is due. */
     void applied();
 
-    /** The redo or the pages can not be used; attach from the checkpoint. */
+    /** The redo or the pages are unusable. The link must attach again from the checkpoint. */
     void failed(Throwable error);
   }
 
@@ -48,13 +79,13 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition work = lock.newCondition();
   // Guarded by the lock.
-  private Attachment wanted;
+  private Attachment pendingAttachment;
   private long targetLsn;
   private long releaseLsn;
   private boolean closed;
 
   private volatile ReplicaInstance instance;
-  private volatile Checkpoint start;
+  private volatile Checkpoint startCheckpoint;
   private volatile long announcedLsn;
   private volatile long commitLsn;
   private volatile long behindSinceNanos;
@@ -62,7 +93,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
   private volatile long rejoins;
   private volatile String lastError = "";
 
-  // Of the thread.
+  // Confined to the applier's thread.
   private Attachment current;
   private long releasedLsn;
   private long redoFile;
@@ -87,14 +118,15 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
     thread.start();
   }
 
-  // Told by the link.
+  // Called by the link.
 
   @Override
   public void attached(Attachment attachment) {
     lock.lock();
     try {
-      wanted = wanted == null ? attachment : attachment.after(wanted);
-      targetLsn = 0; // this primary's log may end below what the one before announced
+      pendingAttachment =
+          pendingAttachment == null ? attachment : attachment.after(pendingAttachment);
+      targetLsn = 0; // A new primary's log may end below the last announced LSN.
       work.signal();
     } finally {
       lock.unlock();
@@ -119,7 +151,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
     }
   }
 
-  // Asked by anybody.
+  // Thread-safe accessors.
 
   @Override
   public long appliedLsn() {
@@ -148,13 +180,13 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
 
   @Override
   public long clusterIdHigh() {
-    Checkpoint known = start;
+    Checkpoint known = startCheckpoint;
     return known == null ? 0 : known.clusterIdHigh();
   }
 
   @Override
   public long clusterIdLow() {
-    Checkpoint known = start;
+    Checkpoint known = startCheckpoint;
     return known == null ? 0 : known.clusterIdLow();
   }
 
@@ -162,7 +194,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
     return applied.await(lsn, timeoutNanos);
   }
 
-  /** The engine in use, or null before the first attachment. */
+  /** The current engine, or null if none is open. */
   ReplicaInstance instance() {
     return instance;
   }
@@ -175,7 +207,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
     return commitLsn;
   }
 
-  /** For how long there has been announced redo that is not applied yet. */
+  /** How long announced redo has been waiting to be applied. */
   long lagNanos() {
     return behind ? Math.max(0, clock.nanoTime() - behindSinceNanos) : 0;
   }
@@ -188,25 +220,25 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
     return thread.error().orElse(lastError);
   }
 
-  // The thread.
+  // The applier's thread.
 
   private record Work(Attachment attachment, long targetLsn, long releaseLsn) {}
 
-  private Work await() {
+  private Work awaitWork() {
     lock.lock();
     try {
       while (true) {
         if (closed) {
           return null;
         }
-        boolean moved =
+        boolean hasWork =
             instance != null
                 && current != null
                 && (targetLsn > applied.lsn() && targetLsn > reachedLsn
                     || Math.min(releaseLsn, applied.lsn()) > releasedLsn);
-        if (wanted != null || moved) {
-          Work next = new Work(wanted, targetLsn, releaseLsn);
-          wanted = null;
+        if (pendingAttachment != null || hasWork) {
+          Work next = new Work(pendingAttachment, targetLsn, releaseLsn);
+          pendingAttachment = null;
           return next;
         }
         work.awaitUninterruptibly();
@@ -216,17 +248,19 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
     }
   }
 
-  /** The target of the last application: applied may stay below it, in the middle of a group. */
+  /**
+   * The target of the last {@link #apply}. The applied LSN stays below it if it is inside a group.
+   */
   private long reachedLsn;
 
   private long step() {
-    Work next = await();
+    Work next = awaitWork();
     if (next == null) {
       return BackgroundThread.FINISHED;
     }
     try {
       if (next.attachment != null) {
-        take(next.attachment);
+        adopt(next.attachment);
       }
       if (next.releaseLsn > releasedLsn) {
         instance.engine().releaseTo(next.releaseLsn);
@@ -234,28 +268,28 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
       }
       apply(next.targetLsn);
     } catch (Throwable e) { // Even an Error: a new attachment discards all of the replica's state.
-      giveUp(e);
+      discardState(e);
     }
     return 0;
   }
 
-  private void take(Attachment attachment) {
+  private void adopt(Attachment attachment) {
     boolean newWriter = current != null && current.epoch() != attachment.epoch();
     current = attachment;
     boolean usable =
         instance != null
-            && (attachment.goesOn() || applied.lsn() >= attachment.checkpointLsn())
+            && (attachment.continuous() || applied.lsn() >= attachment.checkpointLsn())
             && (!newWriter || instance.engine().kernel().matchesVolume());
     if (!usable) {
       if (instance != null) {
         rejoins = rejoins + 1;
         LOG.warn(
-            "redo from LSN {} on is gone or was replaced; starting again from the checkpoint",
+            "the redo from LSN {} was removed or replaced; restarting from the checkpoint",
             applied.lsn());
         retire();
       }
       ReplicaEngine engine = ReplicaEngine.open(fileSystem, config);
-      start = engine.kernel().startCheckpoint();
+      startCheckpoint = engine.kernel().startCheckpoint();
       instance = new ReplicaInstance(engine);
       reachedLsn = 0;
       releasedLsn = 0;
@@ -264,12 +298,12 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
       return;
     }
     ReplicaEngine engine = instance.engine();
-    if (!attachment.goesOn()) {
+    if (!attachment.continuous()) {
       engine.suspend();
     }
     if (newWriter) {
       engine.writerChanged();
-    } else if (!attachment.goesOn()) {
+    } else if (!attachment.continuous()) {
       engine.abortReaders(); // The primary has evicted this replica and released its snapshots.
     }
   }
@@ -292,12 +326,17 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
       if (at >= targetLsn || limit >= targetLsn || stopRequested()) {
         break;
       }
-      // A group larger than a step: go further until it fits.
+      // If the last step applied nothing, a group is larger than a step. Extend the limit until it
+      // fits.
       limit = at == before ? limit + stepBytes : at + stepBytes;
       limit = Math.min(limit, targetLsn);
       before = at;
       refreshAtNewFile(limit);
-      engine.applyTo(limit);
+      long reached = engine.applyTo(limit);
+      Invariant.check(
+          at <= reached && reached <= limit,
+          "R1",
+          "the applied LSN moved backwards or past the announced LSN");
       publish(engine.appliedLsn());
     }
     reachedLsn = targetLsn;
@@ -307,22 +346,22 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
       behindSinceNanos = clock.nanoTime();
     }
     if (before < 0) {
-      listener.applied(); // nothing was, but the primary waits for word
+      listener.applied(); // Nothing was applied, but the primary expects an acknowledgement.
     }
   }
 
   private boolean stopRequested() {
     lock.lock();
     try {
-      return closed || wanted != null;
+      return closed || pendingAttachment != null;
     } finally {
       lock.unlock();
     }
   }
 
   /**
-   * A checkpoint that was taken after the attachment begins where the replica is to serve from, and
-   * before the record of the transactions that were active then: that has to be applied first.
+   * Marks the gate ready once reads are consistent. A checkpoint taken after the attachment can lie
+   * at the serve LSN but before its TRX_STATE record, so that record must be awaited too.
    */
   private void openGate(ReplicaEngine engine) {
     if (current != null
@@ -345,9 +384,9 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
     listener.applied();
   }
 
-  /** The mount may not know the next redo file yet. */
+  /** Refreshes the mount, which may not list the next redo file yet. */
   private void refreshAtNewFile(long limitLsn) {
-    long number = limitLsn / start.redoFileBytes();
+    long number = limitLsn / startCheckpoint.redoFileBytes();
     if (number == redoFile) {
       return;
     }
@@ -359,7 +398,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
     }
   }
 
-  private void giveUp(Throwable e) {
+  private void discardState(Throwable e) {
     gate.shut();
     current = null;
     rejoins = rejoins + 1;
@@ -369,8 +408,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
       e.addSuppressed(unclosed);
     }
     lastError = e.toString();
-    LOG.error(
-        "applying redo at LSN {} failed; starting again from the checkpoint", applied.lsn(), e);
+    LOG.error("applying redo at LSN {} failed; restarting from the checkpoint", applied.lsn(), e);
     publish(0);
     listener.failed(e);
   }

@@ -1,10 +1,11 @@
 package io.polarj.replication.replica;
 
 import io.polarj.engine.instance.ReplicaEngine;
+import io.polarj.platform.Invariant;
 
 /**
- * A replica engine and who uses it: it is closed once it was retired and its last transaction has
- * ended, because readers hold its pages. Any thread.
+ * A reference-counted replica engine. Readers hold its pages, so it is closed only after it has
+ * been retired and its last transaction has ended. Thread-safe.
  */
 final class ReplicaInstance {
   private final ReplicaEngine engine;
@@ -19,7 +20,7 @@ final class ReplicaInstance {
     return engine;
   }
 
-  /** False once it was retired. */
+  /** Adds a reference. Returns false if the instance has been retired. */
   synchronized boolean acquire() {
     if (retired) {
       return false;
@@ -31,6 +32,7 @@ final class ReplicaInstance {
   void release() {
     boolean last;
     synchronized (this) {
+      Invariant.check(users > 0, "ReplicaInstance", "released more often than acquired");
       users--;
       last = retired && users == 0;
     }

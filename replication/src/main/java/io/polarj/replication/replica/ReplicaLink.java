@@ -24,17 +24,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replica's side of the protocol: attaches, again and again until it is counted, hears
- * announcements, reports how far it is, and keeps the lease. A sans-I/O state machine on its loop.
+ * The replica's side of the replication protocol. Retries attaching until the primary registers it,
+ * then receives announcements, acknowledges its position and renews its lease. A sans-I/O state
+ * machine, confined to its loop.
  *
- * <p>The lease runs from when this node <em>sent</em> what the primary renewed it for, by this
- * node's own clock, so it ends here before it ends at the primary.
+ * <p>The lease is measured on this node's clock from the time at which the renewal request was
+ * <em>sent</em>, so it expires here before it expires on the primary.
  */
 public final class ReplicaLink {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaLink.class);
   private static final long FIRST_LOCK_RECHECK_NANOS = 1_000_000L;
   private static final long FIRST_RETRY_NANOS = 100_000_000L;
-  private static final long LAST_RETRY_NANOS = 2_000_000_000L;
+  private static final long MAX_RETRY_NANOS = 2_000_000_000L;
 
   private final EventLoop loop;
   private final Network network;
@@ -56,7 +57,7 @@ public final class ReplicaLink {
   private Timer lockRecheck;
   private long lockRecheckNanos = FIRST_LOCK_RECHECK_NANOS;
 
-  // The attachment; epoch 0: there was none yet.
+  // The current attachment. The epoch is 0 if there is none to continue.
   private boolean attached;
   private long epoch;
   private long replicaId;
@@ -72,7 +73,7 @@ public final class ReplicaLink {
   private String refusal = "";
   private long attachments;
 
-  /** Who this node is: {@code nodeId} differs in each life of the process. */
+  /** Identifies this node. {@code nodeId} is different in each run of the process. */
   public record Identity(long nodeId, String name, String sqlAddress) {}
 
   ReplicaLink(
@@ -100,7 +101,7 @@ public final class ReplicaLink {
     attach();
   }
 
-  /** Leaves; readers get no answer any more. */
+  /** Stops serving reads and detaches. */
   void stop() {
     stopped = true;
     gate.shut();
@@ -112,13 +113,13 @@ public final class ReplicaLink {
     }
   }
 
-  /** Stops without a word. */
+  /** Stops without notifying the primary. */
   void abandon() {
     attached = false;
     stop();
   }
 
-  /** What was applied is of no use: leaves and comes back from the checkpoint. */
+  /** Detaches and attaches again from the checkpoint, because the applied state is unusable. */
   void rejoin() {
     if (stopped) {
       return;
@@ -142,7 +143,7 @@ public final class ReplicaLink {
     }
   }
 
-  /** When the primary was last heard, or 0. */
+  /** When the last message from the primary arrived, or 0. */
   long heardAtNanos() {
     return heardAtNanos;
   }
@@ -150,8 +151,6 @@ public final class ReplicaLink {
   private long now() {
     return loop.clock().nanoTime();
   }
-
-  // Attaching.
 
   private void attach() {
     cancelRetry();
@@ -198,7 +197,7 @@ public final class ReplicaLink {
   private void scheduleRetry() {
     cancelRetry();
     retry = loop.schedule(retryNanos, this::attach);
-    retryNanos = Math.min(LAST_RETRY_NANOS, retryNanos * 2);
+    retryNanos = Math.min(MAX_RETRY_NANOS, retryNanos * 2);
   }
 
   private void cancelRetry() {
@@ -220,9 +219,10 @@ public final class ReplicaLink {
           strictReads.onReply(reply.sequence(), reply.commitLsn());
         }
       }
-      case NotAttached gone -> {
-        if (attached && gone.epoch() == epoch && gone.replicaId() == replicaId) {
-          LOG.warn("the primary does not know replica {} any more; attaching again", replicaId);
+      case NotAttached notAttached -> {
+        if (attached && notAttached.epoch() == epoch && notAttached.replicaId() == replicaId) {
+          LOG.warn(
+              "replica {} is no longer registered with the primary; attaching again", replicaId);
           attached = false;
           retryNanos = FIRST_RETRY_NANOS;
           attach();
@@ -231,11 +231,11 @@ public final class ReplicaLink {
       case AttachRefused refused -> {
         if (!attached && refused.attempt() == attempt && refused.nodeId() == identity.nodeId()) {
           refusal = refused.reason();
-          LOG.error("the primary refuses this replica: {}", refusal);
+          LOG.error("the primary refused this replica: {}", refusal);
         }
       }
       case Attach _, Ack _, Detach _, ReadPositionRequest _ ->
-          LOG.warn("{} sent a replica's message: {}", from.remote(), message);
+          LOG.warn("{} sent a message that only a replica may send: {}", from.remote(), message);
     }
   }
 
@@ -255,7 +255,7 @@ public final class ReplicaLink {
     retryNanos = FIRST_RETRY_NANOS;
     refusal = "";
     attachments++;
-    boolean goesOn =
+    boolean continuous =
         epoch != 0
             && (reply.continuity() == Continuity.HELD
                 || reply.continuity() == Continuity.GRACE && gate.leaseHeld());
@@ -270,7 +270,7 @@ public final class ReplicaLink {
       durableLsn = 0;
       commitLsn = 0;
     }
-    if (goesOn) {
+    if (continuous) {
       gate.renew(leaseEnd);
       serveLsn = Math.min(serveLsn, reply.durableLsn());
     } else {
@@ -288,23 +288,22 @@ public final class ReplicaLink {
         address,
         replicaId,
         epoch,
-        goesOn ? ", going on" : "");
+        continuous ? ", continuing the previous attachment" : "");
     events.attached(
         new Attachment(
-            epoch, replicaId, gate.generation(), goesOn, serveLsn, reply.checkpointLsn()));
-    learn(reply.durableLsn(), reply.commitLsn(), goesOn ? 0 : reply.checkpointLsn());
+            epoch, replicaId, gate.generation(), continuous, serveLsn, reply.checkpointLsn()));
+    recordAnnouncement(
+        reply.durableLsn(), reply.commitLsn(), continuous ? 0 : reply.checkpointLsn());
     sendAck();
     strictReads.resend();
   }
-
-  // Announcements.
 
   private void announced(Announce announce) {
     if (announce.epoch() != epoch || announce.replicaId() != replicaId || epoch == 0) {
       return;
     }
     if (!attached) {
-      // Silence had made it attach anew, but the attachment lives.
+      // The replica began to attach again after a timeout, but the old attachment is still valid.
       attached = true;
       attempt++;
       cancelRetry();
@@ -312,24 +311,24 @@ public final class ReplicaLink {
     }
     heardAtNanos = now();
     gate.renew(announce.grantNanos() + leaseNanos);
-    boolean news = announce.durableLsn() > durableLsn;
+    boolean hasNewRedo = announce.durableLsn() > durableLsn;
     boolean newest = announce.sequence() > announceSequence;
     announceSequence = Math.max(announceSequence, announce.sequence());
-    learn(announce.durableLsn(), announce.commitLsn(), announce.releaseLsn());
-    if (newest && !news) {
-      sendAck(); // what is new is acknowledged when it has been applied
+    recordAnnouncement(announce.durableLsn(), announce.commitLsn(), announce.releaseLsn());
+    if (newest && !hasNewRedo) {
+      sendAck(); // New redo is acknowledged once it has been applied.
     }
   }
 
-  private void learn(long durable, long commit, long release) {
+  private void recordAnnouncement(long durable, long commit, long release) {
     durableLsn = Math.max(durableLsn, durable);
     commitLsn = Math.max(commitLsn, commit);
     events.announced(durableLsn, commitLsn, release);
   }
 
-  /** More has been applied. */
-  void appliedMoved() {
-    strictReads.appliedMoved();
+  /** Called after the applied LSN has advanced. */
+  void appliedLsnAdvanced() {
+    strictReads.appliedLsnAdvanced();
     if (attached && !stopped) {
       sendAck();
     }
@@ -362,7 +361,7 @@ public final class ReplicaLink {
 
   private void recheckLocks() {
     lockRecheck = null;
-    appliedMoved();
+    appliedLsnAdvanced();
   }
 
   StrictReads strictReads() {
@@ -385,7 +384,7 @@ public final class ReplicaLink {
     }
     strictReads.resend();
     if (now() - heardAtNanos >= settings.silenceNanos()) {
-      LOG.warn("nothing heard from the primary at {}; attaching again", address);
+      LOG.warn("no message from the primary at {}; attaching again", address);
       attached = false;
       retryNanos = FIRST_RETRY_NANOS;
       attach();
@@ -394,7 +393,7 @@ public final class ReplicaLink {
     }
   }
 
-  /** For status. On the loop. */
+  /** A snapshot of the link's state for status output. */
   record View(
       boolean attached,
       String primaryAddress,

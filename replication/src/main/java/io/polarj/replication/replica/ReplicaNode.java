@@ -19,13 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A replica: keeps itself attached to the primary and up to date, and gives a read-only {@link
- * Engine} that answers while the lease runs. Writes nothing (R2): the mount it gets is read-only.
- * Any thread.
+ * A read replica. Stays attached to the primary, applies its redo and provides a read-only {@link
+ * Engine} that serves reads while the lease is valid. Its mount is read-only (R2). Thread-safe.
  */
 public final class ReplicaNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaNode.class);
-  private static final long STATUS_SECONDS = 5;
+  private static final long LOOP_TIMEOUT_SECONDS = 5;
 
   private final EventLoop loop;
   private final long leaseMarginNanos;
@@ -78,13 +77,14 @@ public final class ReplicaNode implements AutoCloseable {
   }
 
   private void report() {
-    reporting.set(false); // before reading: what moves from now on is reported again
-    link.appliedMoved();
+    reporting.set(false); // Clear first, so that later progress schedules another report.
+    link.appliedLsnAdvanced();
   }
 
   /**
-   * Starts; returns at once. {@code network} is bound to {@code loop}, {@code primary} tells where
-   * the primary's {@code PrimaryReplication} listens now (null: not known yet).
+   * Starts the replica without waiting for the primary. {@code network} must be bound to {@code
+   * loop}. {@code primary} supplies the current address of the primary's {@code
+   * PrimaryReplication}, or null if it is unknown.
    */
   public static ReplicaNode start(
       FileSystem readOnlyMount,
@@ -104,17 +104,17 @@ public final class ReplicaNode implements AutoCloseable {
     return node;
   }
 
-  /** Read-only; throws {@code NotServing} while the replica may not answer. */
+  /** The read-only engine. It throws {@code NotServing} while the replica cannot serve reads. */
   public Engine engine() {
     return engine;
   }
 
-  /** Whether readers are answered now. */
+  /** Whether the replica currently serves reads. */
   public boolean serving() {
     return gate.open();
   }
 
-  /** Waits until readers are answered; false when that took too long. */
+  /** Waits until the replica serves reads. Returns false on timeout. */
   public boolean awaitServing(long timeoutNanos) throws InterruptedException {
     return gate.awaitOpen(timeoutNanos);
   }
@@ -129,7 +129,7 @@ public final class ReplicaNode implements AutoCloseable {
     loop.execute(link::redirect);
   }
 
-  /** When the primary was last heard, or 0. On the loop. */
+  /** When the last message from the primary arrived, or 0. Call on the loop. */
   public long heardAtNanos() {
     return link.heardAtNanos();
   }
@@ -147,30 +147,27 @@ public final class ReplicaNode implements AutoCloseable {
     return applier.appliedLsn();
   }
 
-  /** Where the newest commit that the primary has announced ended. */
+  /** The LSN of the newest commit that the primary has announced. */
   public long announcedCommitLsn() {
     return applier.commitLsn();
   }
 
-  /**
-   * Waits until redo up to the LSN is applied here; false when that took too long. For reads that
-   * must see a certain commit.
-   */
+  /** Waits until redo up to the LSN has been applied. Returns false on timeout. */
   public boolean awaitApplied(long lsn, long timeoutNanos) throws InterruptedException {
     return applier.awaitApplied(lsn, timeoutNanos);
   }
 
   public ReplicaStatus status() {
-    CompletableFuture<ReplicaLink.View> asked = new CompletableFuture<>();
-    loop.execute(() -> asked.complete(link.view()));
+    CompletableFuture<ReplicaLink.View> result = new CompletableFuture<>();
+    loop.execute(() -> result.complete(link.view()));
     ReplicaLink.View view;
     try {
-      view = asked.get(STATUS_SECONDS, TimeUnit.SECONDS);
+      view = result.get(LOOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while asking for the status", e);
+      throw new IllegalStateException("interrupted while reading the replica's status", e);
     } catch (ExecutionException | TimeoutException e) {
-      throw new IllegalStateException("the replica's loop does not answer", e);
+      throw new IllegalStateException("the replica's event loop does not respond", e);
     }
     long applied = applier.appliedLsn();
     long durable = Math.max(applied, applier.announcedLsn());
@@ -192,29 +189,29 @@ public final class ReplicaNode implements AutoCloseable {
         view.refusal().isEmpty() ? applier.lastError() : view.refusal());
   }
 
-  /** Stops answering, leaves the primary, and stops. Open transactions get errors. */
+  /** Stops serving reads and detaches from the primary. Open transactions get errors. */
   @Override
   public void close() {
     if (!closed.compareAndSet(false, true)) {
       return;
     }
     gate.shut();
-    CompletableFuture<Void> left = new CompletableFuture<>();
+    CompletableFuture<Void> detached = new CompletableFuture<>();
     loop.execute(() -> {
       link.stop();
-      left.complete(null);
+      detached.complete(null);
     });
     try {
-      left.get(STATUS_SECONDS, TimeUnit.SECONDS);
+      detached.get(LOOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      LOG.warn("the replica's loop does not answer; the primary will find out by the lease");
+      LOG.warn("cannot detach: the event loop does not respond; the lease will expire instead");
     }
     applier.close();
   }
 
-  /** Stops without a word to the primary, as a crash would; for tests. */
+  /** Stops without notifying the primary, as in a crash. For tests. */
   public void abandon() {
     if (closed.compareAndSet(false, true)) {
       gate.shut();

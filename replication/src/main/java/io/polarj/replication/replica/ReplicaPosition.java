@@ -2,7 +2,7 @@ package io.polarj.replication.replica;
 
 import io.polarj.replication.protocol.ReaderReport;
 
-/** How far a replica is; any thread may ask. LSNs are 0 while it has nothing. */
+/** A replica's progress. LSNs are 0 while it has no engine. Thread-safe. */
 public interface ReplicaPosition {
   long appliedLsn();
 
@@ -13,10 +13,10 @@ public interface ReplicaPosition {
     return ReaderReport.NONE;
   }
 
-  /** Redo from there on will be read. */
+  /** The replica will read redo from this LSN on. */
   long neededLsn();
 
-  /** 0 while it is not known. */
+  /** 0 if the cluster id is not known yet. */
   long clusterIdHigh();
 
   long clusterIdLow();

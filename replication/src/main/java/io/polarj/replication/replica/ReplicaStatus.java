@@ -1,14 +1,14 @@
 package io.polarj.replication.replica;
 
 /**
- * How a replica is, for {@code polarj status}.
+ * A replica's state, for {@code polarj status}.
  *
- * @param serving whether readers are answered now
- * @param attached whether the primary counts it
- * @param lagBytes announced as durable and not applied
- * @param lagMillis for how long there has been something to apply
- * @param rejoins how often it had to start again from the checkpoint
- * @param lastError of applying, or why the primary refuses; empty for none
+ * @param serving whether it currently serves reads
+ * @param attached whether it is registered with the primary
+ * @param lagBytes the redo that is announced as durable but not yet applied
+ * @param lagMillis how long announced redo has been waiting to be applied
+ * @param rejoins how often it has restarted from the checkpoint
+ * @param lastError the last apply error or the primary's reason for refusing it; empty if none
  */
 public record ReplicaStatus(
     boolean serving,

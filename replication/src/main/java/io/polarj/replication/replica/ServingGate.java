@@ -6,11 +6,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Whether readers may be answered: the lease runs, and nothing has happened since their transaction
- * began that could have shown them pages from the future (R7). Each attachment that does not go on
- * from the one before begins a new generation; {@link LeasedTransaction} decides whether it can
- * join that. Any thread may ask; what was read may be believed when the answer after reading is
- * yes.
+ * Decides whether a replica may serve reads (R7). It may if its lease is valid and nothing since
+ * the start of the transaction could have exposed it to future pages.
+ *
+ * <p>Each attachment that is not continuous starts a new generation. {@link LeasedTransaction}
+ * decides whether it can move to the new one. A reader must check the gate <em>after</em> it has
+ * read. Thread-safe.
  */
 final class ServingGate {
   private record State(long generation, long leaseEndNanos, boolean attached, boolean ready) {}
@@ -37,14 +38,14 @@ final class ServingGate {
     notifyAll();
   }
 
-  /** A new attachment; what was read under earlier ones is not to be believed any more. */
+  /** Starts a new generation for a new attachment. Reads of earlier generations become invalid. */
   synchronized long begin(long leaseEndNanos) {
     state = new State(state.generation + 1, leaseEndNanos, true, false);
     notifyAll();
     return state.generation;
   }
 
-  /** The lease was renewed in the attachment at hand. */
+  /** Extends the lease of the current attachment. */
   synchronized void renew(long leaseEndNanos) {
     State now = state;
     if (now.attached && leaseEndNanos - now.leaseEndNanos > 0) {
@@ -53,7 +54,7 @@ final class ServingGate {
     }
   }
 
-  /** Pages are consistent as of the applied LSN. */
+  /** Records that pages are consistent as of the applied LSN. */
   synchronized void ready(long generation) {
     State now = state;
     if (now.generation == generation && !now.ready) {
@@ -62,7 +63,7 @@ final class ServingGate {
     }
   }
 
-  /** Waits until readers are answered; false when that took too long. */
+  /** Waits until reads are served. Returns false on timeout. */
   synchronized boolean awaitOpen(long timeoutNanos) throws InterruptedException {
     long deadline = System.nanoTime() + timeoutNanos;
     while (!open()) {
@@ -75,7 +76,7 @@ final class ServingGate {
     return true;
   }
 
-  /** Nothing is answered until a new attachment. */
+  /** Refuses all reads until the next attachment. */
   synchronized void shut() {
     State now = state;
     state = new State(now.generation + 1, now.leaseEndNanos, false, false);
@@ -123,14 +124,14 @@ final class ServingGate {
     return enter(marginNanos);
   }
 
-  /** Throws {@code NotServing} unless a transaction of that generation may be answered. */
+  /** Throws {@code NotServing} unless a transaction of that generation may be served. */
   void check(long generation) {
     if (!serves(generation)) {
       require(await(next -> next.generation != generation || serves(next, 0)), generation);
     }
   }
 
-  /** Whether a transaction of that generation may be answered now. */
+  /** Whether a transaction of that generation may be served now. */
   boolean serves(long generation) {
     State now = state;
     return now.generation == generation && serves(now, 0);

@@ -59,11 +59,11 @@ final class StrictReads {
       answered.add(new Answered(commitLsn, inFlight));
       inFlight = null;
       sendNext();
-      appliedMoved();
+      appliedLsnAdvanced();
     }
   }
 
-  void appliedMoved() {
+  void appliedLsnAdvanced() {
     while (!answered.isEmpty() && answered.getFirst().commitLsn <= position.appliedLsn()) {
       answered.removeFirst().completion.run();
     }

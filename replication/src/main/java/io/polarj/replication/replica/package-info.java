@@ -1,2 +1,2 @@
-/** The replica's side: attachment, applying redo, reads under a lease. */
+/** The replica's side of replication: attachment, redo apply and reads under a lease. */
 package io.polarj.replication.replica;

@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The source's side of shipping. It sends only whole, durable groups, which every later primary of
- * the volume also has, and only to a standby whose position lies in the source's history. Runs on
- * its loop.
+ * The source's side of shipping. It sends only complete, durable groups, which every later primary
+ * of the volume also has, and only to a standby whose position lies in the source's history.
+ * Confined to its loop.
  */
 public final class RedoShipper {
   private static final Logger LOG = LoggerFactory.getLogger(RedoShipper.class);
@@ -67,7 +67,7 @@ public final class RedoShipper {
   }
 
   /** Answers the requests that wait for redo. */
-  public void durableMoved() {
+  public void durableLsnAdvanced() {
     for (Waiting next : waiting) {
       ship(next.link, next.fetch);
     }
@@ -84,7 +84,7 @@ public final class RedoShipper {
   private void heartbeat() {
     loop.schedule(HEARTBEAT_NANOS, this::heartbeat);
     registry.publish();
-    durableMoved();
+    durableLsnAdvanced();
   }
 
   private Optional<Refused> check(ShippingMessage request) {
@@ -102,7 +102,7 @@ public final class RedoShipper {
   }
 
   private Optional<Refused> checkStandby(long id, Standby standby) {
-    return registry.objection(standby).map(reason -> new Refused(id, Cause.REJECTED, reason));
+    return registry.refusalReason(standby).map(reason -> new Refused(id, Cause.REJECTED, reason));
   }
 
   private Optional<Refused> checkHistory(long id, LogPosition position) {

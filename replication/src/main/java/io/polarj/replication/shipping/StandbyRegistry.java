@@ -63,7 +63,7 @@ final class StandbyRegistry {
   }
 
   /** The reason why the standby cannot be registered, if any. */
-  Optional<String> objection(Standby standby) {
+  Optional<String> refusalReason(Standby standby) {
     Entry known = entries.get(standby.id());
     if (standby.id() == settings.clusterId()) {
       return Optional.of(

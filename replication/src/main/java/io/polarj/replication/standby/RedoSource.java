@@ -148,7 +148,7 @@ public final class RedoSource implements AutoCloseable {
     if (!volume.standbys().isEmpty() && !closed && waking.compareAndSet(false, true)) {
       loop.execute(() -> {
         waking.set(false);
-        shipper.durableMoved();
+        shipper.durableLsnAdvanced();
       });
     }
   }

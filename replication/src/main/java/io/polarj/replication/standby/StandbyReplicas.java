@@ -114,7 +114,7 @@ public final class StandbyReplicas implements StandbyReaders, AutoCloseable {
     kernel.onDurable(() ->
         loop.execute(() -> {
           unapplied.add(new Arrival(kernel.received().endLsn(), loop.clock().nanoTime()));
-          announcer.durableMoved();
+          announcer.durableLsnAdvanced();
         }));
   }
 
@@ -161,7 +161,7 @@ public final class StandbyReplicas implements StandbyReaders, AutoCloseable {
 
   @Override
   public long leaseNanos() {
-    return settings.actNanos();
+    return settings.evictionNanos();
   }
 
   /** The bounds stay in force. */

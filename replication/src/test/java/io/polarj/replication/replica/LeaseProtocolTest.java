@@ -122,7 +122,7 @@ class LeaseProtocolTest {
     long generation = replica.gate.enter();
     world.cut(replica);
     world.primary.write(100_000);
-    world.run((SETTINGS.actNanos() / MILLI + 1000) * MILLI);
+    world.run((SETTINGS.evictionNanos() / MILLI + 1000) * MILLI);
     assertThat(replica.gate.open()).isFalse();
     assertThat(world.primary.announcer.replicas()).isEmpty();
     world.fabric.unblockAll();
@@ -173,11 +173,11 @@ class LeaseProtocolTest {
     SimWorld world = serving(1);
     SimReplica replica = world.replicas.getFirst();
     world.primary.kill();
-    world.run(SETTINGS.actNanos());
+    world.run(SETTINGS.evictionNanos());
     replica.stuck = true;
     world.volume.durable += 5000;
     world.startPrimary(0, true);
-    world.run(SETTINGS.takeoverNanos() + SETTINGS.actNanos() + 500 * MILLI);
+    world.run(SETTINGS.takeoverNanos() + SETTINGS.evictionNanos() + 500 * MILLI);
     assertThat(world.volume.flushed).isEqualTo(world.volume.durable);
     assertThat(world.volume.purged).isEqualTo(replica.oldestSnapshotLsn());
   }
@@ -224,7 +224,7 @@ class LeaseProtocolTest {
     world.run(500 * MILLI);
     replica.slowNanos = 1000 * MILLI;
     world.primary.write(2L << 20);
-    world.run((SETTINGS.actNanos() / MILLI + 1000) * MILLI);
+    world.run((SETTINGS.evictionNanos() / MILLI + 1000) * MILLI);
     assertThat(world.volume.flushed).isEqualTo(world.volume.durable);
     // It has lost its lease and begun again where the primary's checkpoint is.
     assertThat(replica.generations).isEqualTo(2);

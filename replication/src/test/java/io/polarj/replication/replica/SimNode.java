@@ -89,7 +89,7 @@ final class SimNode implements NodeHost {
     if (serves() && canWrite()) {
       assertThat(durableLsn).as("a commit continues the log").isEqualTo(volume.durable);
       volume.durable = ++durableLsn;
-      announcer.durableMoved();
+      announcer.durableLsnAdvanced();
     }
     if (world.random.chance(0.3)) {
       replica.readStrictly();

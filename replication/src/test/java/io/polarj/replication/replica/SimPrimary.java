@@ -81,7 +81,7 @@ final class SimPrimary {
   /** New redo is durable. */
   void write(long bytes) {
     volume.durable += bytes;
-    loop.execute(announcer::durableMoved);
+    loop.execute(announcer::durableLsnAdvanced);
   }
 
   /** Logs a DDL lock unless one is still pending. */

@@ -135,7 +135,7 @@ final class SimReplica implements ReplicaPosition, LinkEvents {
   public void attached(Attachment next) {
     attachment = next;
     target = 0;
-    if (!next.goesOn()) {
+    if (!next.continuous()) {
       generations++;
       if (!begun || applied < next.checkpointLsn()) {
         rejoins += begun ? 1 : 0;
@@ -174,7 +174,7 @@ final class SimReplica implements ReplicaPosition, LinkEvents {
           if (!stuck) {
             applied = Math.min(target, applied + 1 + random.nextLong(400));
             openGate();
-            link.appliedMoved();
+            link.appliedLsnAdvanced();
             apply();
           }
         });

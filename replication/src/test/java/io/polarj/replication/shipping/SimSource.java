@@ -84,7 +84,7 @@ final class SimSource implements SourceLog, SourceStore {
         log.append(new ModelLog.Group(random.nextLong(), 0));
         committing.add(log.endLsn);
       }
-      shipper.durableMoved();
+      shipper.durableLsnAdvanced();
     });
   }
 
