@@ -22,7 +22,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.pfs.file.FileStat;
 import io.polarj.platform.net.Address;
-import io.polarj.replication.shipping.LogPosition;
+import io.polarj.replication.shipping.DatabasePosition;
 import io.polarj.replication.shipping.ReceiverStatus;
 import io.polarj.replication.shipping.ShippingCodec;
 import io.polarj.replication.shipping.ShippingMessage.CommitMode;
@@ -385,7 +385,7 @@ class StandbyTest {
     byte[] reply = ShippingCodec.toBytes(new SourceInfo(0, 1, 1, true));
     reply[5]++;
     SourceConnection connection = _ -> reply;
-    assertThatThrownBy(() -> connection.inquire(LogPosition.NONE))
+    assertThatThrownBy(() -> connection.inquire(DatabasePosition.NONE))
         .hasMessageContaining("upgrade the standby");
   }
 

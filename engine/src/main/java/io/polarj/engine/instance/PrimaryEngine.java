@@ -560,13 +560,12 @@ public final class PrimaryEngine implements Engine {
   @Override
   public LogPosition visiblePosition() {
     long lsn = durableCommitLsn();
-    return new LogPosition(lsn, kernel.timelines().idAt(lsn));
+    return kernel.timelines().positionAt(lsn);
   }
 
   @Override
   public void awaitPosition(LogPosition position, Duration timeout, Runnable cancelCheck) {
-    if (position.lsn() > kernel.durableLsn()
-        || !kernel.timelines().contains(position.timeline(), position.lsn())) {
+    if (position.lsn() > kernel.durableLsn() || !kernel.timelines().contains(position)) {
       throw new EngineException.UnknownPosition(position.toString());
     }
     if (position.lsn() > transactions.table().newestEnd()) {

@@ -128,7 +128,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
     try {
       Checkpoint now = CheckpointFile.read(fileSystem);
       return now.copyEpoch() == start.copyEpoch()
-          && now.timelines().contains(timelines.idAt(appliedLsn), appliedLsn);
+          && now.timelines().contains(timelines.positionAt(appliedLsn));
     } catch (IOException e) {
       throw new EngineException.StorageFailure("the checkpoint cannot be read", e);
     }

@@ -1,5 +1,6 @@
 package io.polarj.engine.redo;
 
+import io.polarj.engine.api.LogPosition;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -63,7 +64,16 @@ public record Timelines(List<Timeline> entries) {
   }
 
   /** Whether a position belongs to this history. The caller checks it against the log's end. */
-  public boolean contains(long id, long lsn) {
-    return id != 0 && idAt(lsn) == id;
+  public boolean contains(LogPosition position) {
+    return contains(position.timeline(), position.lsn());
+  }
+
+  public boolean contains(long timelineId, long lsn) {
+    return timelineId != 0 && idAt(lsn) == timelineId;
+  }
+
+  /** The position of the redo that ends at the LSN. */
+  public LogPosition positionAt(long lsn) {
+    return new LogPosition(lsn, idAt(lsn));
   }
 }

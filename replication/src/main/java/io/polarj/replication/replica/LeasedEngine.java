@@ -203,13 +203,13 @@ final class LeasedEngine implements ReadOnlyEngine {
   public LogPosition visiblePosition() {
     ReplicaEngine engine = instance().engine();
     long lsn = engine.appliedLsn();
-    return new LogPosition(lsn, engine.kernel().timelines().idAt(lsn));
+    return engine.kernel().timelines().positionAt(lsn);
   }
 
   @Override
   public void awaitPosition(LogPosition position, Duration timeout, Runnable cancelCheck) {
     consistentReads.awaitApplied(position.lsn(), timeout, cancelCheck);
-    if (!instance().engine().kernel().timelines().contains(position.timeline(), position.lsn())) {
+    if (!instance().engine().kernel().timelines().contains(position)) {
       throw new EngineException.UnknownPosition(position.toString());
     }
   }

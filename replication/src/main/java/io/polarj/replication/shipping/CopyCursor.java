@@ -15,13 +15,13 @@ final class CopyCursor {
   private final long totalPages;
   private long copiedPages;
   private long nextPage;
-  private LogPosition newest;
+  private DatabasePosition newest;
 
   CopyCursor(CopyPlan plan) {
     checkpoint = plan.checkpoint();
     files = new ArrayDeque<>(plan.files());
     totalPages = files.stream().mapToLong(CopyCursor::pages).sum();
-    newest = LogPosition.of(checkpoint, checkpoint.timelines(), checkpoint.lsn());
+    newest = DatabasePosition.of(checkpoint, checkpoint.timelines(), checkpoint.lsn());
   }
 
   /** A file that is still empty is copied as one unused page, so that it exists. */
@@ -34,7 +34,7 @@ final class CopyCursor {
   }
 
   /** The position of the newest page copied. */
-  LogPosition newest() {
+  DatabasePosition newest() {
     return newest;
   }
 

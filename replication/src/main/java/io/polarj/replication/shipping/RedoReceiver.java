@@ -157,7 +157,7 @@ public final class RedoReceiver {
     }
     last = redo;
     if (!store.consistent() && coversCopy(redo)) {
-      if (!store.timelines().contains(copy.newest().timelineId(), copy.newest().lsn())) {
+      if (!store.timelines().contains(copy.newest().log())) {
         return refused(Cause.NEEDS_RESEED, "the source was restored during the base copy");
       }
       store.markConsistent();

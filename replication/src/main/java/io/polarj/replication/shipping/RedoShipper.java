@@ -90,7 +90,8 @@ public final class RedoShipper {
   private Optional<Refused> check(ShippingMessage request) {
     long id = request.requestId();
     return switch (request) {
-      case Inquire inquire when inquire.position().equals(LogPosition.NONE) -> Optional.empty();
+      case Inquire inquire when inquire.position().equals(DatabasePosition.NONE) ->
+          Optional.empty();
       case Inquire inquire -> checkHistory(id, inquire.position());
       case BeginCopy begin -> checkStandby(id, begin.standby());
       case ReadPages read when read.count() >= 1 && read.count() <= ShippingMessage.MAX_PAGES ->
@@ -105,7 +106,7 @@ public final class RedoShipper {
     return registry.refusalReason(standby).map(reason -> new Refused(id, Cause.REJECTED, reason));
   }
 
-  private Optional<Refused> checkHistory(long id, LogPosition position) {
+  private Optional<Refused> checkHistory(long id, DatabasePosition position) {
     if (position.databaseId() != log.checkpoint().clusterIdLow()) {
       return Optional.of(new Refused(id, Cause.REJECTED, "the source has a different database"));
     }
@@ -117,13 +118,13 @@ public final class RedoShipper {
               Cause.UNAVAILABLE,
               "the source is a standby that has not reached LSN " + position.lsn()));
     }
-    if (ahead || !log.timelines().contains(position.timelineId(), position.lsn())) {
+    if (ahead || !log.timelines().contains(position.log())) {
       return Optional.of(
           new Refused(
               id,
               Cause.NEEDS_RESEED,
               "the histories have diverged: LSN %d of timeline %x is not part of the source's log"
-                  .formatted(position.lsn(), position.timelineId())));
+                  .formatted(position.lsn(), position.log().timeline())));
     }
     return Optional.empty();
   }
@@ -140,7 +141,8 @@ public final class RedoShipper {
       case ReadPages read -> {
         byte[] pages = store.readPages(read.firstPageId(), read.count());
         long newest = Math.max(read.newest().lsn(), BaseCopy.newestLsn(pages));
-        from.send(new Pages(id, LogPosition.of(log.checkpoint(), log.timelines(), newest), pages));
+        from.send(
+            new Pages(id, DatabasePosition.of(log.checkpoint(), log.timelines(), newest), pages));
       }
       case Fetch fetch -> {
         long lsn = fetch.position().lsn();

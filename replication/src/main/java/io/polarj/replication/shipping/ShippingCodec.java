@@ -1,5 +1,6 @@
 package io.polarj.replication.shipping;
 
+import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.redo.Timelines;
@@ -172,8 +173,8 @@ public final class ShippingCodec implements MessageCodec {
     };
   }
 
-  private static void put(MessageWriter out, LogPosition position) {
-    out.putLong(position.databaseId()).putLong(position.timelineId()).putLong(position.lsn());
+  private static void put(MessageWriter out, DatabasePosition position) {
+    out.putLong(position.databaseId()).putLong(position.log().timeline()).putLong(position.lsn());
   }
 
   private static void put(MessageWriter out, Standby standby) {
@@ -193,8 +194,10 @@ public final class ShippingCodec implements MessageCodec {
     timelines.forEach(timeline -> out.putLong(timeline.id()).putLong(timeline.forkLsn()));
   }
 
-  private static LogPosition position(MessageReader in) {
-    return new LogPosition(in.getLong(), in.getLong(), in.getLong());
+  private static DatabasePosition position(MessageReader in) {
+    long databaseId = in.getLong();
+    long timeline = in.getLong();
+    return new DatabasePosition(databaseId, new LogPosition(in.getLong(), timeline));
   }
 
   private static Standby standby(MessageReader in) {

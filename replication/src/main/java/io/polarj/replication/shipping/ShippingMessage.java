@@ -28,7 +28,7 @@ public sealed interface ShippingMessage extends Message {
   record Standby(long id, long epoch, Address address, boolean synchronous) {}
 
   /** Asks whether a volume at this position could follow the source. Registers nothing. */
-  record Inquire(long requestId, LogPosition position) implements ShippingMessage {}
+  record Inquire(long requestId, DatabasePosition position) implements ShippingMessage {}
 
   /** Answers {@link Inquire}. A source is writable unless it is a standby itself. */
   record SourceInfo(long requestId, long sourceId, long commitLsn, boolean writable)
@@ -42,11 +42,11 @@ public sealed interface ShippingMessage extends Message {
       implements ShippingMessage {}
 
   /** Asks for pages. {@code newest} is the position of the newest page copied so far. */
-  record ReadPages(long requestId, LogPosition newest, long firstPageId, int count)
+  record ReadPages(long requestId, DatabasePosition newest, long firstPageId, int count)
       implements ShippingMessage {}
 
   /** Answers {@link ReadPages}; without bytes if the file has been dropped. */
-  record Pages(long requestId, LogPosition newest, byte[] bytes) implements ShippingMessage {}
+  record Pages(long requestId, DatabasePosition newest, byte[] bytes) implements ShippingMessage {}
 
   /**
    * Confirms that the redo up to a position is durable on the standby and asks for more. If there
@@ -58,7 +58,7 @@ public sealed interface ShippingMessage extends Message {
   record Fetch(
       long requestId,
       Standby standby,
-      LogPosition position,
+      DatabasePosition position,
       boolean consistent,
       long purgeLsn,
       long lagMillis)

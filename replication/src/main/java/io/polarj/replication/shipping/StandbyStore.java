@@ -27,7 +27,7 @@ public interface StandbyStore {
   void markConsistent() throws IOException;
 
   /** The end of the log. */
-  LogPosition position();
+  DatabasePosition position();
 
   Timelines timelines();
 

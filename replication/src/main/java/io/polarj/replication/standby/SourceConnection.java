@@ -1,7 +1,7 @@
 package io.polarj.replication.standby;
 
 import io.polarj.platform.net.MalformedMessageException;
-import io.polarj.replication.shipping.LogPosition;
+import io.polarj.replication.shipping.DatabasePosition;
 import io.polarj.replication.shipping.ShippingCodec;
 import io.polarj.replication.shipping.ShippingMessage;
 import io.polarj.replication.shipping.ShippingMessage.Cause;
@@ -41,7 +41,7 @@ public interface SourceConnection extends AutoCloseable {
   }
 
   /** Asks whether a volume at the position could follow the source. Throws the reason if not. */
-  default SourceInfo inquire(LogPosition position) throws IOException {
+  default SourceInfo inquire(DatabasePosition position) throws IOException {
     return switch (call(new Inquire(0, position))) {
       case SourceInfo info -> info;
       case Refused refused -> throw new IOException(refused.reason());

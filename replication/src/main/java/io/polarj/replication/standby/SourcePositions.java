@@ -4,7 +4,7 @@ import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Link;
 import io.polarj.platform.net.Message;
-import io.polarj.replication.shipping.LogPosition;
+import io.polarj.replication.shipping.DatabasePosition;
 import io.polarj.replication.shipping.ShippingMessage.Inquire;
 import io.polarj.replication.shipping.ShippingMessage.SourceInfo;
 import java.util.ArrayList;
@@ -20,14 +20,14 @@ final class SourcePositions {
   private final Link link;
   private final List<LongConsumer> queued = new ArrayList<>();
   private List<LongConsumer> inFlight = List.of();
-  private LogPosition position;
+  private DatabasePosition position;
 
   SourcePositions(Address source, SourceConnection connection, EventLoop loop) {
     link = new ConnectionLink(source, connection, loop, (_, reply) -> answered(reply));
   }
 
   /** The source answers only if {@code received} is part of its history. */
-  void request(LogPosition received, LongConsumer reply) {
+  void request(DatabasePosition received, LongConsumer reply) {
     position = received;
     queued.add(reply);
     sendIfIdle();

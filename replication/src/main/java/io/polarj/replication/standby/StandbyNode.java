@@ -6,7 +6,7 @@ import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
-import io.polarj.replication.shipping.LogPosition;
+import io.polarj.replication.shipping.DatabasePosition;
 import io.polarj.replication.shipping.ReceiverStatus;
 import io.polarj.replication.shipping.RedoHold;
 import io.polarj.replication.shipping.RedoReceiver;
@@ -140,8 +140,8 @@ public final class StandbyNode implements AutoCloseable {
   }
 
   /** The end of the received redo; NONE until the pages of a base copy have arrived. */
-  public LogPosition position() {
-    return kernel().isPresent() ? volume.position() : LogPosition.NONE;
+  public DatabasePosition position() {
+    return kernel().isPresent() ? volume.position() : DatabasePosition.NONE;
   }
 
   /** The reason why receiving or replay makes no progress, or empty. */

@@ -9,7 +9,7 @@ import io.polarj.replication.ReplicationSettings;
 import io.polarj.replication.primary.Announcer;
 import io.polarj.replication.primary.PrimaryLog;
 import io.polarj.replication.primary.ReplicationBounds;
-import io.polarj.replication.shipping.LogPosition;
+import io.polarj.replication.shipping.DatabasePosition;
 import java.util.ArrayDeque;
 import java.util.Set;
 import java.util.function.LongConsumer;
@@ -63,7 +63,8 @@ public final class StandbyReplicas implements StandbyReaders, AutoCloseable {
     @Override
     public void readPosition(LongConsumer reply) {
       LogSummary end = kernel.received();
-      positions.request(LogPosition.of(kernel.checkpoint(), end.timelines(), end.endLsn()), reply);
+      positions.request(
+          DatabasePosition.of(kernel.checkpoint(), end.timelines(), end.endLsn()), reply);
     }
 
     @Override

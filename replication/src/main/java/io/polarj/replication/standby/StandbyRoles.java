@@ -7,7 +7,7 @@ import io.polarj.engine.replay.LogSummary;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.net.Address;
-import io.polarj.replication.shipping.LogPosition;
+import io.polarj.replication.shipping.DatabasePosition;
 import io.polarj.replication.shipping.RedoHold;
 import java.io.IOException;
 import java.util.List;
@@ -19,13 +19,13 @@ public final class StandbyRoles {
   private StandbyRoles() {}
 
   /** The end of the log on a volume without a running writer; NONE if it has no usable database. */
-  public static LogPosition position(FileSystem fileSystem) throws IOException {
+  public static DatabasePosition position(FileSystem fileSystem) throws IOException {
     if (!usable(fileSystem)) {
-      return LogPosition.NONE;
+      return DatabasePosition.NONE;
     }
     Checkpoint checkpoint = CheckpointFile.read(fileSystem);
     LogSummary end = LogSummary.scan(fileSystem, checkpoint);
-    return LogPosition.of(checkpoint, end.timelines(), end.endLsn());
+    return DatabasePosition.of(checkpoint, end.timelines(), end.endLsn());
   }
 
   /** Makes the volume a standby. It continues from its own log if it has one. */

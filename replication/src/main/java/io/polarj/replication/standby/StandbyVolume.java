@@ -10,7 +10,7 @@ import io.polarj.engine.replay.LogSummary;
 import io.polarj.engine.replay.StandbyKernel;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.pfs.file.FileSystem;
-import io.polarj.replication.shipping.LogPosition;
+import io.polarj.replication.shipping.DatabasePosition;
 import io.polarj.replication.shipping.StandbyStore;
 import java.io.IOException;
 import java.util.List;
@@ -91,9 +91,9 @@ final class StandbyVolume implements StandbyStore {
   }
 
   @Override
-  public LogPosition position() {
+  public DatabasePosition position() {
     LogSummary end = kernel.received();
-    return LogPosition.of(kernel.checkpoint(), end.timelines(), end.endLsn());
+    return DatabasePosition.of(kernel.checkpoint(), end.timelines(), end.endLsn());
   }
 
   @Override

@@ -116,8 +116,8 @@ final class SimStandby implements StandbyStore {
   }
 
   @Override
-  public LogPosition position() {
-    return new LogPosition(ModelLog.DATABASE, log.timelines.idAt(log.endLsn), log.endLsn);
+  public DatabasePosition position() {
+    return new DatabasePosition(ModelLog.DATABASE, log.timelines.positionAt(log.endLsn));
   }
 
   @Override

@@ -9,7 +9,7 @@ import io.polarj.platform.net.MalformedMessageException;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.replication.shipping.AttachedStandby;
-import io.polarj.replication.shipping.LogPosition;
+import io.polarj.replication.shipping.DatabasePosition;
 import io.polarj.replication.shipping.RedoHold;
 import io.polarj.replication.shipping.ShippingMessage.Cause;
 import io.polarj.replication.shipping.ShippingMessage.Inquire;
@@ -215,7 +215,7 @@ final class StandbyRequests implements StandbyEndpoint {
       throw new IOException(name + " is not a streaming standby of the source");
     }
     try (SiteClient client = client(successor)) {
-      if (!RedoHold.name(client.inquire(LogPosition.NONE).sourceId()).equals(name)) {
+      if (!RedoHold.name(client.inquire(DatabasePosition.NONE).sourceId()).equals(name)) {
         throw new IOException("a different cluster answers there");
       }
     } catch (IOException e) {

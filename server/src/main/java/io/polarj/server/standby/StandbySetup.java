@@ -5,7 +5,7 @@ import io.polarj.engine.replay.StandbyKernel;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.net.Address;
-import io.polarj.replication.shipping.LogPosition;
+import io.polarj.replication.shipping.DatabasePosition;
 import io.polarj.replication.shipping.ShippingSettings;
 import io.polarj.replication.standby.StandbyNode;
 import io.polarj.replication.standby.StandbyReaders;
@@ -47,7 +47,7 @@ public record StandbySetup(Address source, boolean reseed, Consumer<String> prog
   /** Fails if the source is unreachable or refuses the credentials. */
   public void checkSource(Settings settings) {
     try (SiteClient client = SiteClient.remote(source, settings)) {
-      client.inquire(LogPosition.NONE);
+      client.inquire(DatabasePosition.NONE);
     } catch (IOException e) {
       throw failure(e.getMessage(), e);
     }
@@ -91,8 +91,8 @@ public record StandbySetup(Address source, boolean reseed, Consumer<String> prog
         && marker.get().source().equals(source.toString())) {
       return;
     }
-    LogPosition position = StandbyRoles.position(volume);
-    boolean empty = position.equals(LogPosition.NONE);
+    DatabasePosition position = StandbyRoles.position(volume);
+    boolean empty = position.equals(DatabasePosition.NONE);
     try (SiteClient client = SiteClient.remote(source, settings)) {
       if (!client.inquire(position).writable() && marker.isEmpty() && !empty) {
         throw new IOException("this cluster is a primary and the source is a standby");
