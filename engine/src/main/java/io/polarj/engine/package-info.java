@@ -1,2 +1,2 @@
-/** The {@code engine} module of PolarJ; see the module's README for its place in the data path. */
+/** The storage engine: pages, redo, B+trees and transactions. See the module's README. */
 package io.polarj.engine;

@@ -6,9 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * What schemas and tables there are. Names are case-sensitive for schemas and tables. Any thread.
- */
+/** The schemas and tables of a database. Their names are case-sensitive. Thread-safe. */
 public interface Catalog {
   /** Changes with every DDL statement. */
   long version();
@@ -17,7 +15,7 @@ public interface Catalog {
 
   boolean schemaExists(String schema);
 
-  /** What a column of a new table there compares by when nothing else is said. */
+  /** The default collation for new tables in the schema. */
   default Collation collation(String schema) {
     return Collation.UTF8MB4_0900_AI_CI;
   }

@@ -12,13 +12,16 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * A storage engine as the SQL layer sees it: the primary's, or a replica's, which refuses writes
- * and DDL with {@code EngineException.ReadOnly} and reads from snapshots at its applied LSN. Any
- * thread may call. Errors are {@code EngineException}s.
+ * A storage engine as the SQL layer sees it. A replica's engine refuses writes and DDL with {@code
+ * EngineException.ReadOnly} and reads from snapshots at its applied LSN. Errors are {@code
+ * EngineException}s. Thread-safe.
  */
 public interface Engine extends TableStore, AutoCloseable {
-  /** For how long who says nothing else waits for a lock. */
-  int USUAL_WAIT_SECONDS = 50;
+  /** The lock wait timeout of the methods that take none. */
+  int DEFAULT_LOCK_WAIT_SECONDS = 50;
+
+  /** The original name of {@link #DEFAULT_LOCK_WAIT_SECONDS}. */
+  int USUAL_WAIT_SECONDS = DEFAULT_LOCK_WAIT_SECONDS;
 
   /** Whether writes are refused. */
   boolean readOnly();
@@ -33,43 +36,42 @@ public interface Engine extends TableStore, AutoCloseable {
    */
   Table openTable(Transaction transaction, String schema, String table);
 
-  /** The same for a statement that writes the table: waits while another session locks it READ. */
+  /** Opens a table for a DML statement. Also waits while another session has locked it READ. */
   default Table openTableToWrite(Transaction transaction, String schema, String table) {
     return openTable(transaction, schema, table);
   }
 
   /**
-   * Locks a table for a session (LOCK TABLES) until the holder ends: nobody else writes it, or with
-   * {@code write} uses it. The holder is a transaction that does nothing else. Waits as long as the
-   * holder waits for locks. Throws {@code NoSuchTable}.
+   * Locks a table for LOCK TABLES until the holder ends. Other sessions cannot write the table or,
+   * with {@code write}, use it at all. The holder is a transaction that does nothing else, and its
+   * lock wait timeout applies. Throws {@code NoSuchTable}.
    */
   default void lockTable(Transaction holder, String schema, String table, boolean write) {
     throw new EngineException.NotSupported("LOCK TABLES");
   }
 
   /**
-   * Locks all tables there are against writers, and their definitions against changes (FLUSH TABLES
-   * WITH READ LOCK), as {@link #lockTable} does with one.
+   * Blocks writes to all tables and all DDL until the holder ends (FLUSH TABLES WITH READ LOCK).
    */
   default void lockAllTables(Transaction holder) {
     throw new EngineException.NotSupported("FLUSH TABLES WITH READ LOCK");
   }
 
-  /** Begins a transaction of the session whose table locks the holder has; it ends before that. */
+  /** Begins a transaction in a session with table locks. It must end before their holder. */
   default Transaction begin(IsolationLevel isolation, boolean readOnly, Transaction holder) {
     return begin(isolation, readOnly);
   }
 
   /**
-   * With the collation of its tables' columns where nothing else is said.
+   * Creates a schema with a default collation for its tables.
    *
-   * <p>This and all DDL below waits for the metadata locks of what it changes exclusively, each at
-   * most {@code waitSeconds}; what it did is durable on return, and whole or absent after a crash.
+   * <p>Every DDL method locks the objects that it changes exclusively, and waits at most {@code
+   * waitSeconds} for each metadata lock. Its change is atomic, and durable on return.
    */
   void createSchema(String schema, Collation collation, int waitSeconds);
 
   default void createSchema(String schema) {
-    createSchema(schema, Collation.UTF8MB4_0900_AI_CI, USUAL_WAIT_SECONDS);
+    createSchema(schema, Collation.UTF8MB4_0900_AI_CI, DEFAULT_LOCK_WAIT_SECONDS);
   }
 
   /** Changes the default collation for tables created from now on. Throws {@code NoSuchSchema}. */
@@ -89,14 +91,14 @@ public interface Engine extends TableStore, AutoCloseable {
   void dropSchema(String schema, int waitSeconds);
 
   /**
-   * Creates the table; ids and version in the definition are ignored and assigned. Throws {@code
-   * AlreadyExists}.
+   * Creates a table. The engine assigns the ids and the version, and ignores those in the
+   * definition. Throws {@code AlreadyExists}.
    */
   @Override
   TableDef createTable(TableDef definition, int waitSeconds);
 
   default TableDef createTable(TableDef definition) {
-    return createTable(definition, USUAL_WAIT_SECONDS);
+    return createTable(definition, DEFAULT_LOCK_WAIT_SECONDS);
   }
 
   @Override
@@ -223,7 +225,7 @@ public interface Engine extends TableStore, AutoCloseable {
     }
   }
 
-  /** Figures for SHOW STATUS, {@code polarj status} and metrics. */
+  /** The values for SHOW STATUS, {@code polarj status} and metrics. */
   EngineStatus status();
 
   default Statistics statistics() {

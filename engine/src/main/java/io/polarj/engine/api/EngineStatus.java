@@ -4,11 +4,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Figures of a running engine. {@code appliedLsn} is the replica's applied LSN (on a primary: the
- * newest LSN); {@code counters} are named as in MySQL's SHOW GLOBAL STATUS ({@code
- * Innodb_rows_read}, ...).
+ * The state and counters of a running engine.
  *
- * @param writeFailure why statements that write fail at present on a primary, as on a full volume
+ * @param appliedLsn a replica's applied LSN; on a primary, the newest LSN
+ * @param counters named as in MySQL's SHOW GLOBAL STATUS, such as {@code Innodb_rows_read}
+ * @param writeFailure why writes currently fail on a primary, for example because the volume is
+ *     full
  * @param backgroundErrors the error of each background thread that is retrying, by thread name
  */
 public record EngineStatus(

@@ -1,8 +1,8 @@
 package io.polarj.engine.api;
 
 /**
- * How rows are read: from the snapshot, or the newest committed version under a row lock held to
- * the transaction's end.
+ * How rows are read. NONE reads from the snapshot. The other modes read the latest committed
+ * version under a row lock that is held until the transaction ends.
  */
 public enum LockMode {
   NONE,

@@ -1,6 +1,6 @@
 package io.polarj.engine.api;
 
-/** What to do about a row that another transaction has locked. */
+/** How a locking read handles a row that another transaction has locked. */
 public enum LockWait {
   WAIT,
   NOWAIT,

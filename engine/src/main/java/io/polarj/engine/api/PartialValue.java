@@ -1,6 +1,6 @@
 package io.polarj.engine.api;
 
-/** The beginning of a string, as a value in a bound of a {@link KeyRange}. */
+/** A string prefix, as a value in a bound of a {@link KeyRange}. */
 public sealed interface PartialValue {
   /**
    * A value of a prefix key part, which is compared with the stored prefixes as if they were whole

@@ -7,9 +7,9 @@ import io.polarj.engine.schema.TableDef;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** The engine of a replica: every change of a definition is refused with {@code ReadOnly}. */
+/** The engine of a replica, which refuses all DDL with {@code ReadOnly}. */
 public interface ReadOnlyEngine extends Engine {
-  /** The refusal. */
+  /** The error for a write on a replica. */
   static EngineException.ReadOnly refused() {
     return new EngineException.ReadOnly("this node is a replica; write on the primary");
   }

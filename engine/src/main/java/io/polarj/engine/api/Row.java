@@ -1,9 +1,8 @@
 package io.polarj.engine.api;
 
 /**
- * One version of a row, with columns decoded when they are asked for. Immutable; valid for as long
- * as it is referenced. Values are of the classes that {@link io.polarj.engine.schema.TypeKind}
- * lists.
+ * One version of a row, whose columns are decoded on demand. Immutable, and valid for as long as it
+ * is referenced. {@link io.polarj.engine.schema.TypeKind} lists the Java class of each value.
  */
 public interface Row {
   /**
@@ -17,8 +16,8 @@ public interface Row {
   }
 
   /**
-   * Columns of the table (or, for an index-only scan, still the table's ordinals; others must not
-   * be asked for).
+   * The number of columns of the table. A row of an index-only scan uses the same ordinals, but
+   * only the covered columns may be read.
    */
   int columns();
 
@@ -27,7 +26,7 @@ public interface Row {
   /** In a table without a primary key, ordinal {@link #columns} returns the row id. */
   Object get(int column);
 
-  /** A column of an integer kind that is not null. */
+  /** The value of an integer column, which must not be NULL. */
   long getLong(int column);
 
   /** The bytes of a character or binary column as stored (UTF-8 for characters); null for NULL. */

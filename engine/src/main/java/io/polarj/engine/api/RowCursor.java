@@ -3,7 +3,7 @@ package io.polarj.engine.api;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Rows of a scan in index order (or its reverse). One thread at a time. */
+/** The rows of a scan, in index order or its reverse. Not thread-safe. */
 public interface RowCursor extends AutoCloseable {
   /** The next row, or null after the last. */
   Row next();

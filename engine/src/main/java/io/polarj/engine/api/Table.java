@@ -7,17 +7,17 @@ import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 
 /**
- * A table opened in a transaction; the transaction holds the table's metadata lock in shared mode
- * to its end, so the definition does not change under it. Values given are already converted to the
- * columns' types and checked for length and NULL; the engine checks keys.
+ * A table that a transaction has opened. The transaction holds a shared metadata lock until it
+ * ends, so the definition cannot change. The caller converts values to the column types and checks
+ * their length and nullability. The engine checks the keys.
  */
 public interface Table {
   TableDef def();
 
   /**
-   * The row with that key of a unique index, or null. {@code key} has a value for each index
-   * column, none null. Of a column that the index has a prefix of, only the prefix is compared. The
-   * key of a hidden primary index is the row id.
+   * Looks up a row by a unique index, or returns null. {@code key} has a non-null value for each
+   * index column. For a prefix index, only the prefix is compared. The key of a hidden primary
+   * index is the row id.
    */
   Row get(Transaction transaction, IndexDef index, Object[] key, ReadMode mode);
 
@@ -27,10 +27,12 @@ public interface Table {
   }
 
   /**
-   * Rows in index order. Of a column that the index has a prefix of, only the prefix is compared
-   * with the range, so the caller compares the whole value. {@code indexOnly}: only columns of the
-   * index and of the primary key will be asked for, and of these only such whose key is the whole
-   * value: no characters, no prefixes, no floating point numbers.
+   * Scans rows in index order. For a prefix index, only the prefix is compared with the range, so
+   * the caller must check the complete value.
+   *
+   * <p>With {@code indexOnly}, the caller reads only columns of the index and the primary key that
+   * can be decoded from the key. That excludes character columns, prefixes and floating-point
+   * numbers.
    *
    * <p>For a FULLTEXT index, the bounds are the bytes of word keys and each result is a {@link
    * Posting}.
@@ -44,8 +46,8 @@ public interface Table {
       ReadMode mode);
 
   /**
-   * Adds a row. Throws {@code DuplicateKey}; what the statement did before stays until it is rolled
-   * back.
+   * Inserts a row. Throws {@code DuplicateKey}, which leaves the statement's earlier changes in
+   * place until the caller rolls them back.
    */
   void insert(Transaction transaction, Object[] row);
 
@@ -58,10 +60,10 @@ public interface Table {
     insert(transaction, row);
   }
 
-  /** Changes the row that was read under an exclusive lock by this transaction. */
+  /** Updates a row that this transaction has read under an exclusive lock. */
   void update(Transaction transaction, Row current, Object[] row);
 
-  /** Deletes the row that was read under an exclusive lock by this transaction. */
+  /** Deletes a row that this transaction has read under an exclusive lock. */
   void delete(Transaction transaction, Row current);
 
   /**
@@ -74,8 +76,8 @@ public interface Table {
   }
 
   /**
-   * Reserves {@code count} successive AUTO_INCREMENT values and returns the first. Never given
-   * back.
+   * Reserves {@code count} consecutive AUTO_INCREMENT values and returns the first. Unused values
+   * are not reused.
    */
   long reserveAutoIncrement(int count);
 
@@ -94,12 +96,12 @@ public interface Table {
     }
   }
 
-  /** What AUTO_INCREMENT would give next. */
+  /** The next AUTO_INCREMENT value, without reserving it. */
   long peekAutoIncrement();
 
-  /** An estimate, for the planner. */
+  /** The estimated number of rows. */
   long rowCountEstimate();
 
-  /** An estimate of how many rows the range of that index holds; cheap (a dive, no scan). */
+  /** The estimated number of rows in a range of the index. It costs index dives, not a scan. */
   long rangeEstimate(IndexDef index, KeyRange range);
 }

@@ -15,7 +15,7 @@ public interface TableStore {
 
   void blockWriters(List<ObjectName> tables, int waitSeconds);
 
-  /** Keeps other DDL from changing these tables until the statement ends. */
+  /** Blocks other DDL on these tables until the statement ends. */
   default void blockDdl(List<ObjectName> tables, int waitSeconds) {}
 
   /** Whether columns can be added to the table or dropped from it without a copy. */

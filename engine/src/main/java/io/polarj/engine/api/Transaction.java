@@ -1,15 +1,15 @@
 package io.polarj.engine.api;
 
-/** A transaction. One thread at a time, but {@link #interrupt} may come from any. */
+/** A transaction. Used by one thread at a time; {@link #interrupt} is thread-safe. */
 public interface Transaction {
-  /** Unique and rising; 0 until the first write. */
+  /** The transaction id, which is unique and increasing. It is 0 until the first write. */
   long id();
 
   IsolationLevel isolation();
 
   boolean readOnly();
 
-  /** A new statement begins: under READ COMMITTED it reads from a new snapshot. */
+  /** Begins a statement. Under READ COMMITTED, the statement reads from a new snapshot. */
   void beginStatement();
 
   /** Opens the snapshot now (START TRANSACTION WITH CONSISTENT SNAPSHOT). */
@@ -20,28 +20,39 @@ public interface Transaction {
     return false;
   }
 
-  /** A point to go back to; a failed statement goes back to the one taken before it. Cheap. */
+  /**
+   * Takes a savepoint, which is cheap. A failed statement rolls back to the one taken before it.
+   */
   Savepoint savepoint();
 
-  /** Undoes what was done since. Row locks stay. Later savepoints are gone, this one stays. */
+  /**
+   * Undoes the changes since the savepoint, which stays valid. Later savepoints become invalid. Row
+   * locks are kept.
+   */
   void rollbackTo(Savepoint savepoint);
 
   /**
-   * Returns when the commit record is durable (E2) and locks are free. The transaction has ended,
-   * however this ends.
+   * Commits, and returns when the commit record is durable (E2) and the locks are released. The
+   * transaction has ended even if this throws.
    */
   void commit();
 
-  /** The transaction has ended, however this ends. */
+  /** Rolls back. The transaction has ended even if this throws. */
   void rollback();
 
   /** The number of index records that the transaction has locked explicitly without waiting. */
   int rowLocks();
 
-  /**
-   * Calls {@link #releaseUnmatchedRowLocks} for all locks since {@link #rowLocks} had that value.
-   */
+  /** The original name of {@link #releaseUnmatchedRowLocks(int)}, which callers should prefer. */
   void passOver(int rowLocks);
+
+  /**
+   * Calls {@link #releaseUnmatchedRowLocks(int, int)} for all locks acquired since {@link
+   * #rowLocks} returned this count.
+   */
+  default void releaseUnmatchedRowLocks(int countBefore) {
+    passOver(countBefore);
+  }
 
   /**
    * Releases the locks on a row that did not match the statement's condition, given the values of
@@ -57,14 +68,14 @@ public interface Transaction {
   /** Names the session that runs this transaction in lock reports. */
   default void client(Client client) {}
 
-  /** The figures for INNODB_TRX, or null if the engine keeps none. Thread-safe. */
+  /** The values for INNODB_TRX, or null if the engine keeps none. Thread-safe. */
   default TransactionStatus status() {
     return null;
   }
 
   boolean active();
 
-  /** True after a deadlock has rolled it back. */
+  /** Whether the engine has rolled the transaction back, as it does with a deadlock victim. */
   boolean rolledBack();
 
   /** Seconds to wait for a lock (innodb_lock_wait_timeout). */
@@ -77,15 +88,15 @@ public interface Transaction {
   void interrupt();
 
   /**
-   * Until {@link #endParallelReads}, other threads may make plain reads with the open snapshot.
-   * Calls can nest. A transaction that is pre-empted meanwhile fails all reads, but keeps its locks
-   * and snapshot until the end.
+   * Until {@link #endParallelReads}, other threads may make consistent reads with the open
+   * snapshot. Calls can nest. A transaction that is pre-empted meanwhile fails all reads, but keeps
+   * its locks and snapshot until the end.
    */
   default void beginParallelReads() {}
 
   /** Called after the other threads have stopped. Throws if the transaction was pre-empted. */
   default void endParallelReads() {}
 
-  /** LSN of the commit record after a commit that wrote something, else 0. */
+  /** The LSN of the commit record, or 0 unless the transaction has committed a write. */
   long commitLsn();
 }

@@ -2,7 +2,7 @@ package io.polarj.engine.api;
 
 import java.time.Instant;
 
-/** A transaction as INNODB_TRX shows it. The lock figures do not include implicit locks. */
+/** A transaction as INNODB_TRX shows it. The lock counts do not include implicit locks. */
 public record TransactionStatus(
     LockReport.Owner owner,
     Instant started,

@@ -17,11 +17,44 @@ import java.util.function.LongPredicate;
 import java.util.function.ObjIntConsumer;
 
 /**
- * A B+tree over byte keys, compared unsigned, and byte values. The root keeps its page number. Keys
- * have up to {@link #MAX_KEY_BYTES}, values up to {@link #MAX_VALUE_BYTES}; values above 4000 bytes
- * live in overflow pages. Every change is one mtr, atomic and visible at once to all; nobody waits
- * for a lock inside. Any thread; objects are cheap and hold no state of the tree, so there may be
- * several for one.
+ * A B+tree that maps byte keys, compared unsigned, to byte values. Keys have up to {@link
+ * #MAX_KEY_BYTES} and values up to {@link #MAX_VALUE_BYTES}. Values above 4000 bytes are stored in
+ * overflow pages. The root never changes its page number.
+ *
+ * <p>A change of a key takes effect atomically, in one mini-transaction, and is visible to all
+ * threads at once. The tree never waits for a row lock. This object holds no state of the tree, so
+ * there may be several for one tree. Thread-safe.
+ *
+ * <p>Latches are taken in this order: the leaf structure latch, the tree latch (both in {@link
+ * TreeLatches}), tree pages from the root down, overflow pages, the tablespace header.
+ *
+ * <pre>
+ * Operation                     Tree latch               Page latches
+ * read                          shared, for the descent  coupled; the leaf shared
+ * write within a leaf           shared, for the descent  coupled; the leaf exclusive
+ * leaf split or merge           shared                   parent, leaves and next leaf exclusive
+ * inner split or merge, height  exclusive                the path from the root exclusive
+ * </pre>
+ *
+ * <p>A write tries the last three rows in turn until one has enough space ({@link TreeWrite}). It
+ * releases all latches in between, so each attempt reads the record again.
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>A descent latches a child before it releases the parent. A leaf split or merge holds the
+ *       parent exclusively, so a descent always arrives at the leaf that covers its key.
+ *   <li>A thread that holds a leaf waits for another node of the tree only during a structure
+ *       change. Outside its own parent, a leaf split or merge waits only for the next leaf to the
+ *       right, and latches that leaf last. There is thus no cycle of latch waits.
+ *   <li>Cursors never follow sibling links. They descend again with the leaf's fence key, and hold
+ *       no latch in between.
+ *   <li>A descent to a leaf loads an uncached leaf with no latch held, and then starts over.
+ *   <li>Every split or merge is one redo group that is marked as a structure change. A replica
+ *       applies it under the exclusive tree latch (R4).
+ *   <li>A split allocates its pages before it changes the tree, so running out of space leaves the
+ *       tree intact.
+ * </ul>
  */
 public final class BTree {
   public static final int MAX_KEY_BYTES = NodeLayout.MAX_KEY;
@@ -60,7 +93,7 @@ public final class BTree {
     this.search = new TreeSearch(tree);
   }
 
-  /** Makes an empty tree as part of the mtr and returns the number of its root page. */
+  /** Creates an empty tree in the mini-transaction and returns its root page number. */
   public static int create(Mtr mtr, int spaceId, long indexId) {
     return PageId.pageNo(NodeEdit.create(mtr, spaceId, indexId, 0).pageId());
   }
@@ -77,7 +110,7 @@ public final class BTree {
     return tree.rootPageNo();
   }
 
-  /** The value (the caller's own copy), or null when the key is absent. */
+  /** Returns a copy of the value, or null if the key is absent. */
   public byte[] get(byte[] key) {
     Mtr mtr = tree.mtrs().read();
     try {
@@ -119,7 +152,7 @@ public final class BTree {
     return LatchedLeaf.open(tree, mtr -> search.leafFrom(mtr, key, Latch.SHARED, null));
   }
 
-  /** The same for a step of a scan with read-ahead. */
+  /** Like {@link #latchLeafFrom(byte[])}, with read-ahead. */
   public LatchedLeaf latchLeafFrom(byte[] key, ScanAhead ahead) {
     return LatchedLeaf.open(tree, mtr -> search.leafFrom(mtr, key, Latch.SHARED, ahead.prefetch));
   }
@@ -129,7 +162,7 @@ public final class BTree {
     return LatchedLeaf.open(tree, mtr -> search.leafBelow(mtr, key, null));
   }
 
-  /** The same for a step of a scan with read-ahead. */
+  /** Like {@link #latchLeafBelow(byte[])}, with read-ahead. */
   public LatchedLeaf latchLeafBelow(byte[] key, ScanAhead ahead) {
     return LatchedLeaf.open(tree, mtr -> search.leafBelow(mtr, key, ahead.prefetch));
   }
@@ -161,7 +194,7 @@ public final class BTree {
         });
   }
 
-  /** The lowest key that is at least {@code from}; null when there is none. */
+  /** The lowest key that is at least {@code from}, or null if there is none. */
   public byte[] ceilingKey(byte[] from) {
     byte[] position = from;
     while (true) {
@@ -182,30 +215,30 @@ public final class BTree {
     }
   }
 
-  /** Adds the record; false, with nothing changed, when the key is there already. */
+  /** Inserts a record. Returns false, and changes nothing, if the key exists. */
   public boolean insert(byte[] key, byte[] value) {
     return modify(key, current -> current == null ? value : current) != 0;
   }
 
-  /** Stores the value, whether the key is there or not. Returns the commit LSN. */
+  /** Inserts or replaces a record. Returns the commit LSN. */
   public long put(byte[] key, byte[] value) {
     return modify(key, current -> value);
   }
 
-  /** Gives a key that is there another value of any length; false when it is absent. */
+  /** Replaces the value of a key with one of any length. Returns false if the key is absent. */
   public boolean update(byte[] key, byte[] value) {
     return modify(key, current -> current == null ? null : value) != 0;
   }
 
-  /** Removes the key; false when it was absent. */
+  /** Removes a key. Returns false if it was absent. */
   public boolean remove(byte[] key) {
     return modify(key, current -> null) != 0;
   }
 
   /**
-   * Changes the key as the modifier decides under the leaf's exclusive latch, in one mtr to which
-   * the modifier may add logical records. Returns the LSN of its commit (not durable yet), or 0
-   * when nothing was changed.
+   * Applies the modifier to the key under the exclusive leaf latch, in one mini-transaction to
+   * which the modifier may add logical records. Returns the commit LSN, which is not durable yet,
+   * or 0 if nothing was changed.
    */
   public long modify(byte[] key, Modifier modifier) {
     checkKey(key);
@@ -235,24 +268,21 @@ public final class BTree {
     new TreeBatch(tree, search, ascendingKeys).read(values);
   }
 
-  /**
-   * Records from {@code low} (null: the first) on, below {@code high} (null: no end), ascending.
-   */
+  /** Scans upwards from {@code low}, inclusive, to {@code high}, exclusive. Null is unbounded. */
   public TreeCursor ascending(byte[] low, byte[] high) {
     return new TreeCursor(tree, search, low, high, false);
   }
 
-  /** Records below {@code high} (null: from the last) down to {@code low} (null: no end). */
+  /** Scans downwards from {@code high}, exclusive, to {@code low}, inclusive. Null is unbounded. */
   public TreeCursor descending(byte[] low, byte[] high) {
     return new TreeCursor(tree, search, low, high, true);
   }
 
-  /** The records of that range. */
   public TreeCursor scan(KeyBounds bounds, boolean reverse) {
     return new TreeCursor(tree, search, bounds.low(), bounds.high(), reverse);
   }
 
-  /** About how many records the range holds. Two dives; exact when both end in the same leaf. */
+  /** Estimates the number of records in a range with two dives. Exact within one leaf. */
   public long estimate(byte[] low, byte[] high) {
     return new TreeEstimate(tree, search).records(low, high);
   }
@@ -263,15 +293,15 @@ public final class BTree {
   }
 
   /**
-   * Appends records, which must be in ascending order and above every key of the tree, page by
-   * page: for building an index. {@code fillPercent} (50 to 100) is how full leaves get. Returns
-   * how many.
+   * Appends records page by page, for an index build. They must be in ascending order and above
+   * every key of the tree. Leaves are filled to {@code fillPercent}, 50 to 100. Returns the number
+   * of records.
    */
   public long bulkAppend(Iterator<Map.Entry<byte[], byte[]>> sorted, int fillPercent) {
     return new BulkAppend(tree, search, fillPercent).run(sorted);
   }
 
-  /** Walks the whole tree and says what is wrong with it and which pages it has. */
+  /** Verifies the whole tree and lists its pages. */
   public TreeCheck.Report check() {
     return new TreeCheck(tree, search).run();
   }
@@ -291,14 +321,14 @@ public final class BTree {
   static void checkKey(byte[] key) {
     if (key.length > MAX_KEY_BYTES) {
       throw new EngineException.TooLarge(
-          "key of " + key.length + " bytes; the most is " + MAX_KEY_BYTES);
+          "key of " + key.length + " bytes; the maximum is " + MAX_KEY_BYTES);
     }
   }
 
   static void checkValue(byte[] value) {
     if (value.length > MAX_VALUE_BYTES) {
       throw new EngineException.TooLarge(
-          "value of " + value.length + " bytes; the most is " + MAX_VALUE_BYTES);
+          "value of " + value.length + " bytes; the maximum is " + MAX_VALUE_BYTES);
     }
   }
 }

@@ -4,7 +4,7 @@ package io.polarj.engine.btree;
 public interface KeyChange extends Modifier {
   byte[] key();
 
-  /** Asked after {@link #apply}. If true, the batch ends without the changes after this one. */
+  /** Called after {@link #apply}. If true, the batch ends without the changes after this one. */
   default boolean endsBatch() {
     return false;
   }

@@ -43,7 +43,7 @@ final class KeysAhead implements LeafPrefetch {
     while (count < pageIds.length && next < keys.size()) {
       int child = NodeSearch.childSlot(parent, keys.get(next));
       if (child == last) {
-        break; // The parent does not tell where the range of its last child ends.
+        break; // The parent does not store the upper bound of its last child.
       }
       if (child != slot) {
         pageIds[count++] = tree.page(NodeLayout.child(parent, child));

@@ -40,7 +40,7 @@ public final class LatchedLeaf implements AutoCloseable {
     return leaf;
   }
 
-  /** A way back to this leaf without a descent: see {@link BTree#latchUnchanged}. */
+  /** Lets the caller return to this leaf without a descent: see {@link BTree#latchUnchanged}. */
   public Bookmark bookmark() {
     return new Bookmark(pageId(), leaf.page().lsn(), leaf.low(), leaf.high());
   }

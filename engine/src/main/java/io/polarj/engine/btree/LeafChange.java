@@ -32,7 +32,7 @@ public record LeafChange(Kind kind, byte[] key, byte[] value) {
     }
   }
 
-  /** The most by which this change can grow or shrink its leaf. */
+  /** An upper bound on the bytes by which this change grows or shrinks its leaf. */
   public int bytes() {
     return NodeLayout.recordBytes(key.length, value.length) + NodeLayout.SLOT_BYTES;
   }

@@ -9,16 +9,19 @@ import io.polarj.engine.mtr.Mtr;
 @FunctionalInterface
 public interface Modifier {
   /**
-   * {@code current} is the stored value, null when the key is absent. Returns that same object to
-   * leave everything as it is, null to remove the key, or the value to store. May be called again
-   * with a newer value when a structure change or a long value needs another try, so it must keep
-   * no state from an earlier call; it may throw to give up (nothing has been changed then).
+   * Returns the value to store, null to remove the key, or {@code current} itself to change
+   * nothing. {@code current} is the stored value, or null if the key is absent.
+   *
+   * <p>A split or a long value causes another call, possibly with a newer value, so no state may
+   * carry over from an earlier call. The method may throw, which leaves the tree unchanged.
    */
   byte[] apply(byte[] current);
 
   /** Called before each {@link #apply} with the slot that the key has or would be inserted at. */
   default void positioned(long pageId, int slot) {}
 
-  /** Called once when the change has been made, in its mtr: for logical records. Must not throw. */
-  default void also(Mtr mtr) {}
+  /**
+   * Called once after the change, in its mini-transaction, to add logical records. Must not throw.
+   */
+  default void afterChange(Mtr mtr) {}
 }

@@ -15,7 +15,7 @@ import java.util.BitSet;
  * instead of written, which keeps them out of the redo log. Stateless.
  */
 final class NodeEdit {
-  /** The redo that one more page operation costs, about. */
+  /** The approximate redo cost of one more page operation. */
   private static final int OPERATION_BYTES = 6;
 
   /** A shorter value is cheaper to log whole than to move and patch. */
@@ -63,7 +63,7 @@ final class NodeEdit {
     return slot > 0 && NodeLayout.record(page, slot - 1) == NodeLayout.heapTop(page);
   }
 
-  /** Puts a record at that slot; false, with nothing changed, when the page has no room for it. */
+  /** Inserts a record at the slot. Returns false, and changes nothing, if it does not fit. */
   static boolean insert(
       Mtr mtr, PageRef page, int slot, byte[] key, byte[] value, boolean overflow) {
     if (!fits(page, key.length, value.length)) {
@@ -88,7 +88,7 @@ final class NodeEdit {
     return true;
   }
 
-  /** Gives the slot's record another value; false, with nothing changed, when there is no room. */
+  /** Replaces the slot's value. Returns false, and changes nothing, if the new one does not fit. */
   static boolean replace(Mtr mtr, PageRef page, int slot, byte[] value, boolean overflow) {
     int record = NodeLayout.record(page, slot);
     int keyLength = NodeLayout.keyLength(page, record);

@@ -6,8 +6,8 @@ import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
 
 /**
- * A tree page being put together in memory, compact and in key order; then written to the page with
- * two operations. One thread, short-lived.
+ * A tree page that is assembled in memory, compact and in key order, and then copied to a page in
+ * bulk. Not thread-safe.
  */
 final class NodeImage {
   private final byte[] bytes = new byte[PAGE_BYTES];

@@ -20,10 +20,10 @@ import io.polarj.engine.page.PageId;
  * 64  u16 record offsets in key order
  * </pre>
  *
- * A record is {u16 key bytes, u16 value bytes, key, value}; bit 15 of the second says that the
- * value is the reference of an {@link OverflowChain}. An inner record's value is the u32 number of
- * a child that holds keys from this key on; the first record's key counts as lower than every key.
- * A page's first inner key is the key its parent has for it.
+ * A record is {u16 key bytes, u16 value bytes, key, value}; bit 15 of the value length is set if
+ * the value is a reference to an {@link OverflowChain}. An inner record's value is the u32 page
+ * number of the child that holds the keys from this key on. The first record of an inner page
+ * counts as lower than every key, and has the same key as the page's record in its parent.
  */
 final class NodeLayout {
   static final int INDEX_ID = TYPE_HEADER;
@@ -35,7 +35,7 @@ final class NodeLayout {
   static final int CHILD_BYTES = 4;
   static final int CAPACITY = PAGE_BYTES - BODY;
 
-  /** The longest key, and the longest value that is kept in the leaf. */
+  /** The maximum lengths of a key and of a value that is stored in the leaf. */
   static final int MAX_KEY = 3072;
 
   static final int MAX_INLINE = 4000;
@@ -76,7 +76,7 @@ final class NodeLayout {
     return SLOTS + slot * SLOT_BYTES;
   }
 
-  /** Where the record of that slot begins; checked to lie in the heap. */
+  /** The offset of the slot's record, after a bounds check. */
   static int record(PageRef page, int slot) {
     return checkedRecord(page, slot, page.getShort(slotOffset(slot)) & 0xffff);
   }
@@ -117,7 +117,7 @@ final class NodeLayout {
     return key;
   }
 
-  /** The value as it is kept in the page. */
+  /** The value as stored in the page, which may be a reference to an overflow chain. */
   static byte[] storedValue(PageRef page, int slot) {
     int record = record(page, slot);
     byte[] value = new byte[valueLength(page, record)];

@@ -16,7 +16,7 @@ final class NodeSearch {
 
   private NodeSearch() {}
 
-  /** The slot with that key, or {@code -(slot where it would go) - 1}. */
+  /** The slot of the key, or {@code -(insertion slot) - 1}. */
   static int find(PageRef page, byte[] key) {
     int low = 0;
     int high = NodeLayout.count(page) - 1;

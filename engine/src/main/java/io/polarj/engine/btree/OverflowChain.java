@@ -23,14 +23,13 @@ import java.util.function.IntConsumer;
 import java.util.zip.CRC32C;
 
 /**
- * Long values, each in a chain of pages that only its leaf record refers to. The record keeps {u32
- * bytes, u32 first page, u32 crc32c}; a page of the chain has {u64 index id, u32 bytes in it, u32
- * position} in its type header.
+ * Stores each long value in a chain of pages that only its leaf record refers to. The record holds
+ * {u32 bytes, u32 first page, u32 crc32c}. Each page has {u64 index id, u32 bytes, u32 position} in
+ * its type header.
  *
- * <p>A chain is written before its record, in mtrs of its own and from its end, and freed after its
- * record is gone; a crash in between leaves pages that no record refers to: lost room, never a
- * wrong value. {@code TreeCheck} tells which pages are referred to. It is read under the leaf's
- * latch. A change that affects only the first page replaces that page and keeps the others.
+ * <p>A chain is written before its record, last page first and in separate mini-transactions. It is
+ * freed after its record is gone. A crash in between leaks pages but never yields a wrong value. A
+ * chain is read under the leaf's latch. A change within the first page replaces only that page.
  */
 final class OverflowChain {
   static final int REFERENCE_BYTES = 12;
@@ -46,7 +45,7 @@ final class OverflowChain {
     this.tree = tree;
   }
 
-  /** Writes the value and returns its reference. When it throws the pages are free again. */
+  /** Writes the value and returns its reference. If this throws, the pages have been freed. */
   byte[] write(byte[] value) {
     int pages = (value.length + PAGE_DATA - 1) / PAGE_DATA;
     int next = NO_PAGE;
@@ -137,7 +136,7 @@ final class OverflowChain {
     }
   }
 
-  /** When there is no room the pages that the part has already are given back. */
+  /** If the volume is full, frees the pages already allocated for this part. */
   private PageRef allocate(Mtr mtr, List<PageRef> before) {
     try {
       return mtr.allocate(tree.spaceId(), PageType.OVERFLOW);
@@ -156,7 +155,7 @@ final class OverflowChain {
     return ByteBuffer.wrap(reference).order(ByteOrder.LITTLE_ENDIAN).getInt(4);
   }
 
-  /** The value. {@code pageSeen} is told every page of the chain. */
+  /** Reads the value, and passes each page number of the chain to {@code pageSeen}. */
   byte[] read(Mtr mtr, byte[] reference, IntConsumer pageSeen) {
     int length = length(reference);
     int pageNo = first(reference);
@@ -208,7 +207,7 @@ final class OverflowChain {
       Mtr mtr = tree.mtrs().begin();
       try {
         List<PageRef> pages = new ArrayList<>();
-        // All are latched before the tablespace's header is.
+        // Latch all pages before the tablespace header.
         for (int i = 0; i < PAGES_PER_MTR && pageNo != NO_PAGE; i++) {
           PageRef page = mtr.fix(tree.page(pageNo), Latch.EXCLUSIVE);
           pages.add(page);

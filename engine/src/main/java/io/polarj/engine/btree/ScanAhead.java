@@ -6,7 +6,7 @@ import io.polarj.engine.mtr.PageRef;
 /**
  * Read-ahead for one scan. The parent of the current leaf lists the leaves that follow, wherever
  * they lie in the file. The window opens at the third leaf and grows with the distance scanned, so
- * a short scan reads nothing in vain. It never passes the end of the range. Not thread-safe.
+ * a short scan wastes no reads. It never passes the end of the range. Not thread-safe.
  */
 public final class ScanAhead {
   private static final int FIRST_LEAVES = 2;

@@ -101,7 +101,7 @@ final class TreeBatch {
       change.positioned(leaf.pageId(), slot >= 0 ? slot : -slot - 1);
       wanted = change.apply(current);
     } catch (RuntimeException e) {
-      mtr.commit(); // The earlier changes are complete, and cannot be taken back.
+      mtr.commit(); // The earlier changes are complete and cannot be undone.
       throw e;
     }
     if (wanted == current) {
@@ -112,7 +112,7 @@ final class TreeBatch {
             && wanted.length <= NodeLayout.MAX_INLINE
             && TreeWrite.storeInLeaf(tree, mtr, leaf, slot, change.key(), wanted, false);
     if (stored) {
-      change.also(mtr);
+      change.afterChange(mtr);
     }
     return stored;
   }

@@ -12,14 +12,17 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Walks a whole tree: order of keys inside pages and against the parents' separators, levels,
- * neighbours, use of the heap, overflow chains, pages used twice. It postpones splits and merges,
- * so records may be changed meanwhile but the structure may not. Stateless but for one run.
+ * Verifies a tree: key order within pages and against separators, levels, sibling links, heap
+ * usage, overflow chains and pages that are used twice. Splits and merges are blocked meanwhile,
+ * but records may change. Used once.
  */
 public final class TreeCheck {
   /**
-   * What was found. {@code pages}: all page numbers of the tree, {@code overflowPages} those of its
-   * long values; {@code findings} is empty when the tree is sound.
+   * The result of a check.
+   *
+   * @param findings empty if the tree is valid
+   * @param pages the page numbers of the tree's nodes
+   * @param overflowPages the page numbers of its long values
    */
   public record Report(
       List<String> findings,
@@ -29,7 +32,7 @@ public final class TreeCheck {
       long records,
       long leaves,
       long usedLeafBytes) {
-    public boolean sound() {
+    public boolean valid() {
       return findings.isEmpty();
     }
 
@@ -39,7 +42,7 @@ public final class TreeCheck {
     }
   }
 
-  private static final int MOST_FINDINGS = 100;
+  private static final int MAX_FINDINGS = 100;
 
   private final TreeContext tree;
   private final TreeSearch search;
@@ -72,7 +75,7 @@ public final class TreeCheck {
       walk(tree.rootPageNo(), level, new byte[0], null);
       for (int i = 0; i < height; i++) {
         if (nextOfLevel[i] != PageLayout.NO_PAGE) {
-          find(previousOfLevel[i], "is the last of its level but has a next page");
+          report(previousOfLevel[i], "is the last of its level but has a next page");
         }
       }
     } catch (EngineException.Corruption e) {
@@ -97,10 +100,10 @@ public final class TreeCheck {
     }
   }
 
-  /** {@code low}: what the parent says the first key is at least; {@code high}: is below. */
+  /** The parent's separators: all keys must be at least {@code low} and below {@code high}. */
   private void walk(int pageNo, int level, byte[] low, byte[] high) {
     if (!pages.add(pageNo)) {
-      find(pageNo, "is in the tree twice");
+      report(pageNo, "is in the tree twice");
       return;
     }
     List<Integer> children = new ArrayList<>();
@@ -115,15 +118,15 @@ public final class TreeCheck {
         children.add(NodeLayout.child(page, slot));
       }
     } catch (EngineException.Corruption | IndexOutOfBoundsException e) {
-      find(pageNo, e.getMessage());
+      report(pageNo, e.getMessage());
       return;
     } finally {
       mtr.commit();
     }
     if (level > 0 && children.isEmpty()) {
-      find(pageNo, "is an inner page without children");
+      report(pageNo, "is an inner page without children");
     }
-    for (int i = 0; i < children.size() && findings.size() < MOST_FINDINGS; i++) {
+    for (int i = 0; i < children.size() && findings.size() < MAX_FINDINGS; i++) {
       byte[] upper = i + 1 < keys.size() ? keys.get(i + 1) : high;
       walk(children.get(i), level - 1, keys.get(i), upper);
     }
@@ -132,10 +135,10 @@ public final class TreeCheck {
   private void neighbours(PageRef page, int pageNo, int level) {
     boolean first = previousOfLevel[level] == PageLayout.NO_PAGE;
     if (!first && nextOfLevel[level] != pageNo) {
-      find(pageNo, "follows a page whose next page is " + nextOfLevel[level]);
+      report(pageNo, "follows a page whose next page is " + nextOfLevel[level]);
     }
     if (page.getInt(PageLayout.PREVIOUS) != previousOfLevel[level]) {
-      find(
+      report(
           pageNo,
           "has previous page "
               + page.getInt(PageLayout.PREVIOUS)
@@ -156,12 +159,12 @@ public final class TreeCheck {
       int bytes = NodeLayout.recordBytes(page, record);
       heap += bytes;
       if (record < NodeLayout.heapTop(page) || record + bytes > PageLayout.PAGE_BYTES) {
-        find(pageNo, "slot " + slot + " has a record outside the heap");
+        report(pageNo, "slot " + slot + " has a record outside the heap");
         return;
       }
       byte[] key = NodeLayout.key(page, slot);
       if (previous != null && Arrays.compareUnsigned(previous, key) >= 0) {
-        find(pageNo, "slot " + slot + " is out of order");
+        report(pageNo, "slot " + slot + " is out of order");
       }
       previous = key;
       keys.add(key);
@@ -172,7 +175,9 @@ public final class TreeCheck {
     boundaries(pageNo, level, low, high, keys);
     int expected = PageLayout.PAGE_BYTES - NodeLayout.heapTop(page) - NodeLayout.garbage(page);
     if (heap != expected) {
-      find(pageNo, "records take " + heap + " bytes of the heap, its header says " + expected);
+      report(
+          pageNo,
+          "records take " + heap + " bytes of the heap, but the header accounts for " + expected);
     }
     if (level == 0) {
       records += count;
@@ -189,10 +194,10 @@ public final class TreeCheck {
     byte[] last = keys.get(keys.size() - 1);
     int order = Arrays.compareUnsigned(first, low);
     if (order < 0 || (level > 0 && order != 0)) {
-      find(pageNo, "begins at another key than its parent says");
+      report(pageNo, "has a first key that does not match its parent's separator");
     }
     if (high != null && Arrays.compareUnsigned(last, high) >= 0) {
-      find(pageNo, "has keys that belong to the next page");
+      report(pageNo, "has keys that belong to the next page");
     }
   }
 
@@ -203,12 +208,12 @@ public final class TreeCheck {
             reference,
             pageNo -> {
               if (!overflowPages.add(pageNo) || pages.contains(pageNo)) {
-                find(pageNo, "is in two overflow chains, or also a page of the tree");
+                report(pageNo, "is in two overflow chains, or also a page of the tree");
               }
             });
   }
 
-  private void find(int pageNo, String what) {
+  private void report(int pageNo, String what) {
     findings.add(
         "index " + tree.indexId() + ", page " + PageId.toString(tree.page(pageNo)) + " " + what);
   }

@@ -7,7 +7,7 @@ import io.polarj.engine.page.PageId;
 import java.util.concurrent.locks.StampedLock;
 import java.util.function.Function;
 
-/** Which tree it is and what it stands on. */
+/** The identity, latches and services of one tree. */
 record TreeContext(
     MtrSource mtrs,
     StampedLock latch,
@@ -25,8 +25,8 @@ record TreeContext(
   }
 
   /**
-   * Runs a split or merge of leaves in one mini-transaction, beside other users of the tree. The
-   * work latches the leaves' parent first, and commits its changes.
+   * Runs a split or merge of leaves in one mini-transaction, concurrently with other users of the
+   * tree. The work latches the leaves' parent first, and commits its changes.
    */
   <T> T changeLeaves(Function<Mtr, T> work) {
     Mtr mtr = mtrs.begin();
@@ -40,7 +40,7 @@ record TreeContext(
     }
   }
 
-  /** Runs any structure change in one mini-transaction, while no descent is under way. */
+  /** Runs any structure change in one mini-transaction, with all descents excluded. */
   <T> T changeExclusively(Function<Mtr, T> work) {
     Mtr mtr = mtrs.begin();
     long stamp = latch.writeLock();

@@ -10,11 +10,10 @@ import java.util.Arrays;
 import java.util.function.Supplier;
 
 /**
- * Walks over records in key order or its reverse. It copies a leaf at a time under the shared latch
- * and holds nothing in between; for the next leaf it goes down again by key, using what the parents
- * say about the leaf's keys, so splits and merges in between neither hide nor repeat a record that
- * is there all the time. A record is as it was when its leaf was copied. One thread at a time;
- * needs no closing.
+ * Iterates over records in key order or its reverse. It copies one leaf at a time under the shared
+ * latch and holds nothing in between. It finds the next leaf by descending with the fence key, so
+ * concurrent splits and merges neither hide nor repeat a record that exists throughout the scan.
+ * Each record is as of the time when its leaf was copied. Not thread-safe; needs no closing.
  */
 public final class TreeCursor {
   /** Long values are read with their leaf's copy, up to about this many bytes at once. */
@@ -32,7 +31,7 @@ public final class TreeCursor {
   private final boolean reverse;
   private final ScanAhead ahead;
 
-  /** Where the next copy begins: from this key on, or below it in reverse; null: from the edge. */
+  /** The next copy begins at this key, or below it in reverse. Null is the edge of the tree. */
   private byte[] position;
 
   private boolean ended;
@@ -51,7 +50,7 @@ public final class TreeCursor {
     this.position = reverse ? high : low;
   }
 
-  /** Goes to the next record; false when there is none. */
+  /** Advances to the next record. Returns false at the end. */
   public boolean next() {
     if (remaining > 0 && --remaining > 0) {
       slot += reverse ? -1 : 1;
@@ -175,8 +174,9 @@ public final class TreeCursor {
   }
 
   /**
-   * Copies the page and takes the records from one slot up or down to, not including, another.
-   * Returns the first that was not taken, because the long values have become too many bytes.
+   * Copies the page and selects the records from slot {@code from} to {@code to}, exclusive, in
+   * scan order. Returns the first slot not selected, which precedes {@code to} if the long values
+   * exceed their limit.
    */
   private int take(Mtr mtr, PageRef page, int from, int to) {
     int step = reverse ? -1 : 1;

@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Estimates how many records a range holds from the two ways down to its bounds: what lies between
- * them in the pages seen, times what a child of such a page is taken to hold. Stateless.
+ * Estimates the number of records in a range from two dives, one to each bound. The slots between
+ * the two paths are counted and multiplied by the estimated size of their subtrees. Stateless.
  */
 final class TreeEstimate {
-  /** A page on the way: the slot taken (in a leaf: the bound's place) and how many there are. */
+  /** A page on a dive: the slot taken, or in a leaf the bound's position, and the slot count. */
   record Dive(long pageId, int slot, int count) {}
 
   private final TreeContext tree;
@@ -48,7 +48,7 @@ final class TreeEstimate {
     return between(left, right, depth);
   }
 
-  /** {@code depth}: the page that both go through last; below it they go different ways. */
+  /** {@code depth} is that of the last page that both dives share. */
   private static long between(List<Dive> left, List<Dive> right, int depth) {
     double records = 0;
     double perChild = 1;
@@ -56,7 +56,7 @@ final class TreeEstimate {
       Dive a = left.get(i);
       Dive b = right.get(i);
       boolean leaf = i == left.size() - 1;
-      // The children that were gone into are counted at their own level.
+      // The children on the paths are counted at their own level.
       records += (a.count() - a.slot() - (leaf ? 0 : 1)) * perChild + b.slot() * perChild;
       perChild *= Math.max(1, (a.count() + b.count()) / 2.0);
     }

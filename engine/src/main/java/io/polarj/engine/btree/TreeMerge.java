@@ -10,19 +10,19 @@ import io.polarj.engine.page.PageType;
 import java.util.List;
 
 /**
- * Merges an almost empty page with a sibling under the same parent, and lowers the tree when the
- * root has a single child. Records are not moved between pages that do not fit into one. Stateless.
+ * Merges an underfull page with a sibling under the same parent, and lowers the tree when the root
+ * has a single child. Records are not redistributed between pages that do not fit into one.
+ * Stateless.
  *
- * <p>Leaves are merged under their parent's exclusive latch, beside other users of the tree. That
- * cannot deadlock with a split or merge under another parent: each waits outside its parent only
- * for the next leaf to the right, and latches that leaf last.
+ * <p>Leaves are merged under their parent's exclusive latch, concurrently with other users of the
+ * tree. {@link BTree} explains why that cannot deadlock.
  */
 final class TreeMerge {
-  /** A page that uses less is worth a merge. */
+  /** A page that uses fewer bytes is a candidate for a merge. */
   static final int THRESHOLD = NodeLayout.CAPACITY / 4;
 
-  /** A merged page keeps some room, so that the next insert does not split it again. */
-  private static final int MERGED_MOST = NodeLayout.CAPACITY * 7 / 8;
+  /** A merged page keeps some free space, so that the next insert does not split it again. */
+  private static final int MAX_MERGED_BYTES = NodeLayout.CAPACITY * 7 / 8;
 
   private final TreeContext tree;
   private final TreeSearch search;
@@ -32,14 +32,14 @@ final class TreeMerge {
     this.search = search;
   }
 
-  /** Whether a removal took the page over an edge where a merge should be tried. */
+  /** Whether a removal took the page below a threshold at which a merge should be tried. */
   static boolean crossed(int usedBefore, int usedAfter) {
     return usedAfter == 0
         || (usedBefore >= THRESHOLD && usedAfter < THRESHOLD)
         || (usedBefore >= THRESHOLD / 4 && usedAfter < THRESHOLD / 4);
   }
 
-  /** Merges along the path to the key, where there is something to merge. Holds no latch. */
+  /** Merges underfull pages on the path to the key. The caller holds no latch. */
   void shrink(byte[] key) {
     if (tree.changeLeaves(mtr -> mergeLeaf(mtr, key))
         && tree.changeExclusively(mtr -> mergeInnerPages(mtr, key))) {
@@ -47,7 +47,7 @@ final class TreeMerge {
     }
   }
 
-  /** Returns whether the parent has become worth a merge. */
+  /** Returns whether the parent has become a candidate for a merge. */
   private boolean mergeLeaf(Mtr mtr, byte[] key) {
     List<Step> path = search.parentAndLeaf(mtr, key);
     if (path == null || NodeLayout.used(path.getLast().page()) >= THRESHOLD) {
@@ -84,7 +84,7 @@ final class TreeMerge {
     int level = NodeLayout.level(node);
     int count = NodeLayout.count(parent);
     if (count < 2) {
-      // Nothing beside it; its parent is almost empty too and may merge.
+      // No sibling. The parent is almost empty too and may merge.
       return true;
     }
     if (slot > 0) {
@@ -113,7 +113,7 @@ final class TreeMerge {
   private static boolean fit(PageRef left, PageRef right) {
     int together = NodeLayout.used(left) + NodeLayout.used(right);
     boolean oneEmpty = NodeLayout.count(left) == 0 || NodeLayout.count(right) == 0;
-    return oneEmpty || together <= MERGED_MOST;
+    return oneEmpty || together <= MAX_MERGED_BYTES;
   }
 
   /** Moves all records of the right page, the parent's child {@code rightSlot}, to the left one. */

@@ -15,13 +15,13 @@ import java.util.function.LongFunction;
  * The caller of a search for a path holds the tree latch. Stateless.
  */
 final class TreeSearch {
-  /** A tree higher than this is not one. */
+  /** A higher level indicates corruption. */
   private static final int MAX_LEVEL = 64;
 
-  /** A page on the way to a key, and the slot taken (in a leaf: 0). */
+  /** A page on the path to a key, and the slot taken, which is 0 in a leaf. */
   record Step(PageRef page, int slot) {}
 
-  /** A latched leaf; {@code low} and {@code high} are what its parents say about its keys. */
+  /** A latched leaf and its fence keys, taken from its ancestors. */
   record Leaf(PageRef page, byte[] low, byte[] high) {}
 
   /** Which child a descent takes, and whether it collects fence keys. */
@@ -37,7 +37,7 @@ final class TreeSearch {
     this.tree = tree;
   }
 
-  /** The leaf where the key is or would be. Only it is latched on return. */
+  /** The leaf that covers the key. No other page is latched on return. */
   PageRef leaf(Mtr mtr, byte[] key, Latch latch) {
     return descend(mtr, key, Goal.KEY, latch, null).page();
   }
@@ -184,7 +184,7 @@ final class TreeSearch {
     if (type != wanted.code() || level > MAX_LEVEL || NodeLayout.level(page) != level) {
       throw tree.corrupt(
           page.pageId(),
-          "type " + type + ", level " + NodeLayout.level(page) + " where level " + level + " is");
+          "type " + type + ", level " + NodeLayout.level(page) + ", expected level " + level);
     }
     if (page.getLong(NodeLayout.INDEX_ID) != tree.indexId()) {
       throw tree.corrupt(page.pageId(), "belongs to index " + page.getLong(NodeLayout.INDEX_ID));

@@ -15,16 +15,15 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Inserts where pages have to be split. The caller has latched the path exclusively: from the root,
- * or from a parent that has space for the separator. What is to be split is planned first, then the
- * pages are allocated, then things are changed: so that a full volume leaves the tree as it was.
- * Stateless.
+ * Inserts a record that needs page splits. The caller has latched the path exclusively, either from
+ * the root or from a parent that has space for the separator. The splits are planned and their
+ * pages allocated before any change, so a full volume leaves the tree intact. Stateless.
  *
- * <p>A record that goes to a page's end gets a new page of its own, so ascending keys fill their
- * pages; others split a page into halves.
+ * <p>A record at the end of a page gets a new page of its own, so ascending keys fill their pages.
+ * Other records split a page in half.
  */
 final class TreeSplit {
-  /** One page to split: records before {@code at} (counted with the new one) stay. */
+  /** The split of one page. The records before {@code at}, counting the new one, stay. */
   private record Plan(
       PageRef node,
       int slot,
@@ -118,8 +117,8 @@ final class TreeSplit {
   }
 
   /**
-   * Gives the record at that slot of the path's last page a value that the page has no room for.
-   * The split is planned over the page without the record.
+   * Replaces the value at a slot of the path's last page with one that does not fit. The split is
+   * planned for the page without the record.
    */
   void replace(Mtr mtr, List<Step> path, int slot, byte[] key, byte[] value, boolean overflow) {
     PageRef leaf = path.get(path.size() - 1).page();
@@ -146,7 +145,7 @@ final class TreeSplit {
     return new Plan(node, slot, key, value, overflow, at, separator);
   }
 
-  /** The key at a position, counted with the new one that goes to {@code slot}. */
+  /** The key at a position, counting the new key at {@code slot}. */
   private static byte[] keyAt(PageRef node, int position, int slot, byte[] key) {
     if (position == slot) {
       return key;
@@ -154,7 +153,7 @@ final class TreeSplit {
     return NodeLayout.key(node, position < slot ? position : position - 1);
   }
 
-  /** The first position, counted with the new record, that goes to the right page; at least 1. */
+  /** The first position, counting the new record, that moves to the right page. At least 1. */
   private static int splitAt(PageRef node, int slot, int recordBytes) {
     int count = NodeLayout.count(node);
     if (slot == count) {
@@ -187,9 +186,9 @@ final class TreeSplit {
   }
 
   /**
-   * Keys rise in the middle of the page. What follows them goes to the right page, so that the run
-   * gets to a page's end and fills its pages from then on; when that makes no room, the new record
-   * goes too.
+   * The split point for an ascending run in the middle of a page. The records after the run move
+   * right, so that the run reaches the end of a page and fills its pages from then on. If that
+   * frees too little space, the new record moves too.
    */
   private static int afterRun(PageRef node, int slot, int recordBytes) {
     int left = recordBytes + NodeLayout.SLOT_BYTES;
@@ -282,8 +281,8 @@ final class TreeSplit {
   }
 
   /**
-   * Hangs a new rightmost leaf, already filled, behind the last page of the path; its separator
-   * goes to the parents.
+   * Links a new, filled rightmost leaf after the last page of the path, and inserts its separator
+   * into the ancestors.
    */
   void append(Mtr mtr, List<Step> path, NodeImage image, byte[] separator) {
     PageRef last = path.get(path.size() - 1).page();

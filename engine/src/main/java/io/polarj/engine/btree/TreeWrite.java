@@ -13,13 +13,13 @@ import java.util.List;
  * One conditional change of one key. The first attempt latches only the leaf. If the leaf is full,
  * the second also latches its parent. If that is full too, the third excludes all descents and
  * latches the whole path. A long value is written to its chain between two attempts, with no latch
- * held, and used if the next attempt wants the same value. One thread, one use.
+ * held, and used if the next attempt stores the same value. Used once, by one thread.
  */
 final class TreeWrite {
   private enum Result {
     DONE,
-    NO_ROOM,
-    CHAIN_WANTED
+    PAGE_FULL,
+    NEEDS_CHAIN
   }
 
   /** What an attempt latches. */
@@ -53,7 +53,7 @@ final class TreeWrite {
     this.modifier = modifier;
   }
 
-  /** Does it and returns the LSN of its commit, 0 when nothing was to be changed. */
+  /** Makes the change and returns its commit LSN, or 0 if nothing had to change. */
   long run() {
     try {
       Scope scope = Scope.LEAF;
@@ -67,7 +67,7 @@ final class TreeWrite {
         if (result == Result.DONE) {
           break;
         }
-        if (result == Result.NO_ROOM) {
+        if (result == Result.PAGE_FULL) {
           scope = scope == Scope.LEAF ? Scope.PARENT : Scope.TREE;
         } else {
           dropChain();
@@ -103,7 +103,7 @@ final class TreeWrite {
       PageRef leaf = search.leaf(mtr, key, Latch.EXCLUSIVE);
       Result result = change(mtr, leaf, null);
       int next = leaf.getInt(PageLayout.NEXT);
-      if (result == Result.NO_ROOM
+      if (result == Result.PAGE_FULL
           && next != PageLayout.NO_PAGE
           && mtr.needsRead(tree.page(next))) {
         // The split changes the next leaf, and should not read it with the parent latched.
@@ -121,7 +121,7 @@ final class TreeWrite {
     List<Step> path = search.parentAndLeaf(mtr, key);
     return path != null && TreeSplit.parentTakesSeparator(path, key)
         ? tryPath(mtr, path)
-        : Result.NO_ROOM;
+        : Result.PAGE_FULL;
   }
 
   private Result tryPath(Mtr mtr, List<Step> path) {
@@ -133,7 +133,7 @@ final class TreeWrite {
   private void finish(Mtr mtr, Result result) {
     boolean effective = result == Result.DONE && changed;
     if (effective) {
-      modifier.also(mtr);
+      modifier.afterChange(mtr);
     }
     long lsn = mtr.commit();
     commitLsn = effective ? lsn : 0;
@@ -168,7 +168,7 @@ final class TreeWrite {
     if (isLong && (chain == null || !Arrays.equals(wanted, chainedValue))) {
       BTree.checkValue(wanted);
       chainedValue = wanted;
-      return Result.CHAIN_WANTED;
+      return Result.NEEDS_CHAIN;
     }
     Result result = store(mtr, leaf, path, slot, isLong ? chain : wanted, isLong);
     if (result == Result.DONE) {
@@ -187,7 +187,7 @@ final class TreeWrite {
       return Result.DONE;
     }
     if (path == null) {
-      return Result.NO_ROOM;
+      return Result.PAGE_FULL;
     }
     TreeSplit split = new TreeSplit(tree);
     changed = true;
@@ -198,7 +198,7 @@ final class TreeWrite {
         split.insert(mtr, path, -slot - 1, key, value, isLong);
       }
     } catch (EngineException.NoSpace e) {
-      // The tree is as it was; pages that were allocated are free again.
+      // The tree is unchanged, and the allocated pages have been freed.
       changed = false;
       mtr.commit();
       throw e;

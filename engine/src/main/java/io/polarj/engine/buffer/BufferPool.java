@@ -7,6 +7,7 @@ import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageOps;
 import io.polarj.engine.page.PageType;
 import io.polarj.engine.redo.RedoGroup;
+import io.polarj.platform.Invariant;
 import io.polarj.platform.memory.LazyMemory;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -22,12 +23,45 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Pages in memory. A hit takes no lock; a page that several ask for is read once, by the one whose
- * frame entered the page table, while the others wait for the frame's latch. What is read is
- * verified, and redo that waits for the page is applied before anybody sees it.
+ * The page cache of a node: off-heap frames, a page table, an LRU list and a flush list.
+ * Thread-safe.
  *
- * <p>On a primary dirty pages are written by {@link PageWriter}; a replica has none and never
- * writes (R2).
+ * <p>A thread first <i>fixes</i> a frame, which prevents its eviction, and then latches it. A hit
+ * normally takes no lock: the thread looks up the frame, increments its fix count and checks that
+ * the frame still has the same page id.
+ *
+ * <p>The states of a frame:
+ *
+ * <pre>
+ * From      To        When
+ * FREE      LOADING   a miss enters the frame into the page table, fixed and latched exclusively
+ * LOADING   CLEAN     the image is read and verified, and its pending redo is applied
+ * LOADING   DIRTY     likewise, if recovery changed the page or a replica supplied it
+ * LOADING   FAILED    the load fails; the frame leaves the page table and waiters get the error
+ * CLEAN     DIRTY     a mini-transaction commits a change; the page joins the flush list
+ * DIRTY     FLUSHING  PageWriter copies the page
+ * FLUSHING  CLEAN     the copy is durable and the page has not changed since
+ * FLUSHING  DIRTY     the page has changed since the copy, or the copy was not written
+ * CLEAN     FREE      the frame is unfixed and evicted; likewise a FAILED frame
+ * </pre>
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>A page has at most one frame in the page table. Of several threads that miss, one loads the
+ *       page and the others wait for its latch.
+ *   <li>A frame is in the page table before its read begins. A replica's applier therefore either
+ *       finds the frame or has already added the change to the pending redo that the load applies.
+ *   <li>A frame is latched only while it is fixed, and reused only when it is unfixed and clean.
+ *       Dropping a tablespace discards its unfixed pages even if they are dirty.
+ *   <li>A changed page is on the flush list before its redo can become durable, so a checkpoint
+ *       never passes an unwritten change.
+ *   <li>A page is written only after its redo is durable (E1) and every live replica has applied it
+ *       (R3). {@link PageWriter} enforces both.
+ *   <li>A page that a failed mini-transaction left half changed is {@linkplain #poison poisoned}.
+ *       That content is never read or written.
+ *   <li>A replica has no dirty pages and no writer (R2).
+ * </ul>
  */
 public final class BufferPool implements AutoCloseable {
   private static final int QUICK_SCAN = 128;
@@ -49,8 +83,9 @@ public final class BufferPool implements AutoCloseable {
   private volatile Consumer<Frame> evictionListener = _ -> {};
 
   /**
-   * {@code recoveryLsn}: on a primary, where the pending redo begins (its pages become dirty as of
-   * there); 0 on a replica, whose pages stay clean and whose pending redo stays.
+   * On a primary, {@code recoveryLsn} is the start of the pending redo, and recovered pages become
+   * dirty as of that LSN. It is 0 on a replica, whose pages stay clean and whose pending redo is
+   * kept after a load.
    */
   public BufferPool(
       int frameCount, Tablespaces tablespaces, PendingRedo pending, long recoveryLsn) {
@@ -79,7 +114,7 @@ public final class BufferPool implements AutoCloseable {
     evictionListener = listener;
   }
 
-  /** Lets dirty pages be written; without one they stay. */
+  /** Sets the writer for dirty pages. Without one, they cannot be evicted. */
   public void writer(PageWriter pageWriter) {
     writer = pageWriter;
   }
@@ -126,7 +161,7 @@ public final class BufferPool implements AutoCloseable {
     return flushList.count();
   }
 
-  /** From where redo is needed for the dirty pages; {@code Long.MAX_VALUE} when all are clean. */
+  /** The LSN from which the dirty pages need redo, or {@code Long.MAX_VALUE} if all are clean. */
   public long oldestDirtyLsn() {
     return flushList.oldestLsn();
   }
@@ -151,7 +186,7 @@ public final class BufferPool implements AutoCloseable {
     return loader.copies.sum();
   }
 
-  /** Pages asked for. */
+  /** Logical page requests, including hits. */
   public long requests() {
     return requests.sum();
   }
@@ -182,8 +217,8 @@ public final class BufferPool implements AutoCloseable {
   }
 
   /**
-   * Fixes the page, reading it if needed. The caller latches the frame, then looks at {@link
-   * #mustBeSound}.
+   * Fixes the page, reading it if needed. The caller latches the frame and then calls {@link
+   * #requireValid}.
    */
   public Frame fix(long pageId) {
     requests.increment();
@@ -191,8 +226,8 @@ public final class BufferPool implements AutoCloseable {
   }
 
   /**
-   * Fixes a page whose content the caller is about to make with {@link PageOps#init}: it is not
-   * read.
+   * Fixes a page that the caller is about to initialize with {@link PageOps#init}. The page is not
+   * loaded unless it has pending redo.
    */
   public Frame fixNew(long pageId) {
     requests.increment();
@@ -203,10 +238,10 @@ public final class BufferPool implements AutoCloseable {
     while (true) {
       Frame frame = fixCached(table.find(pageId), pageId);
       if (frame == null) {
-        frame = fixCached(table.findSurely(pageId), pageId);
+        frame = fixCached(table.findLocked(pageId), pageId);
       }
       if (frame == null) {
-        frame = bringIn(pageId, read);
+        frame = loadPage(pageId, read);
       }
       if (frame != null) {
         return frame;
@@ -227,10 +262,10 @@ public final class BufferPool implements AutoCloseable {
     return frame;
   }
 
-  /** The page's frame, fixed, when it is in the pool; else null. Reads nothing. */
+  /** Fixes the page if it is cached, and otherwise returns null. Reads nothing. */
   public Frame fixIfCached(long pageId) {
     while (true) {
-      Frame frame = table.findSurely(pageId);
+      Frame frame = table.findLocked(pageId);
       if (frame == null) {
         return null;
       }
@@ -261,10 +296,12 @@ public final class BufferPool implements AutoCloseable {
 
   /** Whether the page is in the pool or being loaded. */
   public boolean isCached(long pageId) {
-    return table.findSurely(pageId) != null;
+    return table.findLocked(pageId) != null;
   }
 
-  /** The same without a lock. It can miss a page while other pages are loaded or evicted. */
+  /**
+   * Like {@link #isCached}, but lock-free. It can miss a page while others are loaded or evicted.
+   */
   public boolean probablyCached(long pageId) {
     return table.find(pageId) != null;
   }
@@ -273,20 +310,20 @@ public final class BufferPool implements AutoCloseable {
     frame.unfix();
   }
 
-  /** To be asked once the fixed frame is latched: throws when the page could not be read. */
-  public void mustBeSound(Frame frame) {
+  /** Throws if the page failed to load or is poisoned. The frame must be fixed and latched. */
+  public void requireValid(Frame frame) {
     RuntimeException error = frame.loadError;
     if (error != null) {
       throw error;
     }
   }
 
-  /** The exclusively latched page was left half changed: nobody may read or write it any more. */
-  public void condemn(Frame frame, RuntimeException error) {
+  /** Marks an exclusively latched page as half changed, so that it is never read or written. */
+  public void poison(Frame frame, RuntimeException error) {
     frame.loadError = error;
   }
 
-  /** The exclusively latched page was changed by a group that begins at that LSN. */
+  /** Records that the group at this LSN changed the exclusively latched page. */
   public void dirtied(Frame frame, long startLsn) {
     flushList.dirtied(frame, startLsn);
   }
@@ -299,7 +336,7 @@ public final class BufferPool implements AutoCloseable {
   }
 
   /** Returns null if another thread is loading the page. */
-  private Frame bringIn(long pageId, boolean read) {
+  private Frame loadPage(long pageId, boolean read) {
     Frame frame = obtainFrame();
     if (!claim(frame, pageId)) {
       return null;
@@ -325,6 +362,7 @@ public final class BufferPool implements AutoCloseable {
    * a frame, this one returns to the free list and the result is false.
    */
   boolean claim(Frame frame, long pageId) {
+    Invariant.check(!frame.isFixed() && !frame.dirty(), "BufferPool", "a frame in use was reused");
     frame.loadError = null;
     long stamp = frame.latch.writeLock();
     if (table.insert(pageId, frame) == null) {
@@ -402,8 +440,8 @@ public final class BufferPool implements AutoCloseable {
   }
 
   /**
-   * Drops a tablespace from memory: its pages are not written any more. Waits for nobody; a page
-   * that is still held goes when it is evicted. {@code unlink}: removes the file too.
+   * Discards a tablespace's pages without writing them. It does not wait: a page that is still
+   * fixed stays until it is evicted. With {@code unlink}, the file is removed too.
    */
   public void dropSpace(int spaceId, boolean unlink) {
     Tablespace space = tablespaces.forget(spaceId);
@@ -434,7 +472,7 @@ public final class BufferPool implements AutoCloseable {
     }
   }
 
-  /** Nobody may hold a page any more. */
+  /** No page may be fixed any more. */
   @Override
   public void close() {
     readAhead.close();

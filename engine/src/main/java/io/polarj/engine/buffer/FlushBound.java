@@ -6,7 +6,7 @@ package io.polarj.engine.buffer;
  */
 @FunctionalInterface
 public interface FlushBound {
-  /** Without replicas everything may be flushed. */
+  /** Without replicas, any page may be flushed. */
   FlushBound NONE = () -> Long.MAX_VALUE;
 
   long lsn();

@@ -1,14 +1,15 @@
 package io.polarj.engine.buffer;
 
+import io.polarj.platform.Invariant;
 import java.util.List;
 
 /**
- * Dirty pages by oldest modification. A page's place tells from where redo is needed to make it
- * again; the head decides the checkpoint. A mini-transaction lists its pages before its group can
- * become durable, so the list never lacks a page whose redo is below the durable LSN.
+ * The dirty pages, ordered by oldest modification: the LSN from which redo is needed to recover the
+ * page. The head of the list limits the checkpoint. A mini-transaction adds its pages before its
+ * group can become durable, so the list contains every unwritten change below the durable LSN.
  */
 final class FlushList {
-  // Circular; next of the sentinel is the oldest.
+  // A circular list. The sentinel's successor is the oldest page.
   private final Frame sentinel = new Frame(java.lang.foreign.MemorySegment.NULL);
   private int count;
 
@@ -39,7 +40,7 @@ final class FlushList {
   private void insert(Frame frame, long lsn) {
     Frame after = sentinel.flushPrevious;
     if (count > 0 && lsn <= sentinel.flushNext.oldestLsn) {
-      after = sentinel; // recovery lists many pages at one old LSN
+      after = sentinel; // Recovery adds many pages with the same old LSN.
     }
     while (after != sentinel && after.oldestLsn > lsn) {
       after = after.flushPrevious;
@@ -61,9 +62,7 @@ final class FlushList {
     count--;
   }
 
-  /**
-   * Begins a flush of the page, which is latched; false when it is clean or being flushed already.
-   */
+  /** Begins to flush a latched page. Returns false if it is clean or already being flushed. */
   synchronized boolean beginFlush(Frame frame) {
     if (frame.oldestLsn == 0 || frame.flushing) {
       return false;
@@ -73,8 +72,11 @@ final class FlushList {
     return true;
   }
 
-  /** Ends a flush: the frozen copy is durable, or ({@code written} false) was given up. */
+  /**
+   * Ends a flush. {@code written} is true if the copy is durable, and false if it was abandoned.
+   */
   synchronized void endFlush(Frame frame, boolean written) {
+    Invariant.check(frame.flushing, "BufferPool", "a flush ended that has not begun");
     if (written) {
       long next = frame.nextOldestLsn;
       unlink(frame);
@@ -103,7 +105,7 @@ final class FlushList {
     return count == 0 ? Long.MAX_VALUE : sentinel.flushNext.oldestLsn;
   }
 
-  /** Adds the oldest pages that are not being flushed and were dirtied below the LSN, fixed. */
+  /** Fixes and adds the oldest pages that were dirtied below the LSN and are not being flushed. */
   synchronized void collect(List<Frame> into, int max, long belowLsn) {
     for (Frame at = sentinel.flushNext;
         at != sentinel && into.size() < max && at.oldestLsn < belowLsn;

@@ -1,17 +1,18 @@
 package io.polarj.engine.buffer;
 
 /**
- * Decides, tick by tick, which dirty pages the {@link Flusher} writes. Writing a page early costs
- * six disk writes on three ChunkServers and saves none, for it will change again; writing it late
- * makes recovery, and what replicas keep in memory, longer. So a busy engine writes what has become
- * older in the log than a target, and everything only while too much of the pool is dirty; an
- * engine that hardly writes redo becomes clean, a batch at a time. One thread.
+ * Decides on each tick which dirty pages the {@link Flusher} writes. Not thread-safe.
+ *
+ * <p>An early flush costs six disk writes on three ChunkServers and saves none, because the page
+ * will change again. A late flush prolongs recovery and increases the pending redo of replicas. A
+ * busy engine therefore writes only pages older than a target age, unless too much of the pool is
+ * dirty. An idle engine becomes clean one batch at a time.
  */
 final class FlushPace {
-  /** A tick with less new redo than this is a quiet one. */
+  /** A tick with less new redo than this counts as quiet. */
   static final long QUIET_REDO_BYTES = 16 << 10;
 
-  /** After so many quiet ticks in a row a batch of any age is written. */
+  /** After this many consecutive quiet ticks, one batch is written regardless of age. */
   static final int QUIET_TICKS = 4;
 
   private final long targetAge;
@@ -20,15 +21,15 @@ final class FlushPace {
   private int quietTicks;
 
   /**
-   * @param targetAge bytes of redo after which a change should have reached its page's file
-   * @param targetDirty pages of the pool that may be dirty
+   * @param targetAge the bytes of redo after which a change should have been flushed
+   * @param targetDirty the number of pages that may be dirty
    */
   FlushPace(long targetAge, int targetDirty) {
     this.targetAge = targetAge;
     this.targetDirty = targetDirty;
   }
 
-  /** Write the oldest pages among those dirtied below this LSN now; {@code dirty} are there. */
+  /** Returns the LSN below which dirty pages should be written now. */
   long writeBelow(long newestLsn, int dirty) {
     boolean quiet = newestLsn - lastNewestLsn < QUIET_REDO_BYTES;
     lastNewestLsn = newestLsn;

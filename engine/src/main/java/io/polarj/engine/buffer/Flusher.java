@@ -5,7 +5,7 @@ import io.polarj.engine.redo.LogWriter;
 import io.polarj.engine.redo.Shortage;
 import java.util.concurrent.locks.LockSupport;
 
-/** The background thread that writes dirty pages, as many as {@link FlushPace} says. */
+/** The background thread that writes the dirty pages that {@link FlushPace} selects. */
 public final class Flusher implements AutoCloseable {
 
   private static final long TICK_NANOS = 50_000_000L;
@@ -30,7 +30,7 @@ public final class Flusher implements AutoCloseable {
 
   private long flushSome() {
     long below = Math.max(requestedLsn, pace.writeBelow(log.newestLsn(), pool.dirtyCount()));
-    // When space is short, everything is written, so that old redo files can be recycled.
+    // When out of space, write all pages, so that old redo files can be recycled.
     if (writer.writeOldest(log.shortage().message() == null ? below : Long.MAX_VALUE) > 0) {
       return 0;
     }
@@ -40,7 +40,7 @@ public final class Flusher implements AutoCloseable {
     return TICK_NANOS;
   }
 
-  /** Begin flushing now instead of at the next tick. */
+  /** Begins flushing now instead of at the next tick. */
   public void hurry() {
     thread.wake();
   }
@@ -54,7 +54,8 @@ public final class Flusher implements AutoCloseable {
   public void flushBelow(long lsn) {
     while (!thread.stopping() && pool.oldestDirtyLsn() < lsn) {
       if (writer.writeOldest(lsn) == 0) {
-        LockSupport.parkNanos(this, 1_000_000L); // others hold or write what is left
+        LockSupport.parkNanos(
+            this, 1_000_000L); // The remaining pages are latched or being written.
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.polarj.engine.buffer;
 
 import io.polarj.engine.page.PageId;
+import io.polarj.platform.Invariant;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandles;
@@ -8,9 +9,9 @@ import java.lang.invoke.VarHandle;
 import java.util.concurrent.locks.StampedLock;
 
 /**
- * A page-sized piece of the buffer pool. {@code fixes}: how many hold it; -1 while it is free or
- * being given to another page. The content is guarded by {@code latch}; a frame is only latched
- * while fixed.
+ * A page-sized slot of the buffer pool. {@code fixes} is the fix count, or -1 while the frame is
+ * free or being reassigned. {@code latch} guards the content and may be taken only while the frame
+ * is fixed.
  */
 public final class Frame {
   private static final VarHandle FIXES;
@@ -29,10 +30,10 @@ public final class Frame {
   volatile long pageId = PageId.NONE;
   private volatile int fixes = -1;
 
-  /** Chain of the page table; written under the chain's lock. */
+  /** The next frame in the page table's chain. Written under the chain's lock. */
   volatile Frame hashNext;
 
-  /** Why the page can not be used; set under the exclusive latch. */
+  /** Why the page is unusable, or null. Set under the exclusive latch. */
   volatile RuntimeException loadError;
 
   // Guarded by the Lru's lock.
@@ -56,7 +57,7 @@ public final class Frame {
     this.readOnly = memory.asReadOnly();
   }
 
-  /** The page's bytes; to be written by mini-transactions and the applier alone. */
+  /** The page's bytes. Only mini-transactions and the applier may write them. */
   public MemorySegment memory() {
     return memory;
   }
@@ -91,19 +92,22 @@ public final class Frame {
   }
 
   void unfix() {
-    FIXES.getAndAdd(this, -1);
+    int previous = (int) FIXES.getAndAdd(this, -1);
+    Invariant.check(previous > 0, "BufferPool", "a frame was unfixed that is not fixed");
   }
 
   boolean isFixed() {
     return fixes > 0;
   }
 
-  /** Takes a frame that nobody holds, so that nobody can. */
+  /** Takes an unfixed frame for reuse, so that it cannot be fixed. */
   boolean tryTake() {
     return fixes == 0 && FIXES.compareAndSet(this, 0, -1);
   }
 
-  /** Ends {@link #tryTake}, or makes a new page's frame known, with that many fixes. */
+  /**
+   * Makes the frame fixable again with this fix count, after {@link #tryTake} or for a new page.
+   */
   void open(int count) {
     fixes = count;
   }

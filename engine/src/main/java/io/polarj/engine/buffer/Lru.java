@@ -3,15 +3,17 @@ package io.polarj.engine.buffer;
 import java.util.List;
 
 /**
- * Pages by recent use, with midpoint insertion: a page enters the old part (the last three eighths)
- * and becomes young when it is used again later than a moment after its first use, so that a scan
- * does not push out the working set. Hits take the lock only when a page has to move, which is
- * rarely: a young page moves only when a quarter of the list has passed it.
+ * An LRU list with midpoint insertion, so that a scan does not evict the working set. A page enters
+ * the old sublist, which is the last three eighths. It becomes young if it is used again more than
+ * a second after its first use.
+ *
+ * <p>A hit takes the lock only if the page must move, which is rare: a young page moves only after
+ * a quarter of the list has overtaken it.
  */
 final class Lru {
   private static final long OLD_NANOS = 1_000_000_000L;
 
-  // Circular lists around sentinels; next of a sentinel is its newest.
+  // Circular lists. A sentinel's successor is the newest page.
   private final Frame young = new Frame(java.lang.foreign.MemorySegment.NULL);
   private final Frame aged = new Frame(java.lang.foreign.MemorySegment.NULL);
   private final int movesBeforeRefresh;
@@ -54,7 +56,7 @@ final class Lru {
     }
   }
 
-  /** A page that was just loaded. {@code used} is false for read-ahead: its first use is ahead. */
+  /** Adds a page that was just loaded. {@code used} is false for read-ahead. */
   synchronized void add(Frame frame, boolean used) {
     frame.unused = !used;
     frame.firstUseNanos = System.nanoTime();
@@ -96,8 +98,8 @@ final class Lru {
   }
 
   /**
-   * Takes the least recently used clean page that nobody holds out of the list, or returns null.
-   * Dirty ones seen on the way, at most {@code maxDirty}, are added to {@code dirty}.
+   * Removes and returns the least recently used page that is clean and unfixed, or returns null.
+   * Adds up to {@code maxDirty} of the dirty pages that it passes to {@code dirty}.
    */
   synchronized Frame takeVictim(int maxSteps, List<Frame> dirty, int maxDirty) {
     int steps = 0;

@@ -3,8 +3,8 @@ package io.polarj.engine.buffer;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * Hash from page id to frame. Lookups take no lock: they may miss a page while chains change, so a
- * miss is confirmed under the chain's lock before anything follows from it.
+ * A hash table from page id to frame. A lock-free lookup can miss a page while its chain changes,
+ * so the caller confirms a miss under the chain's lock before acting on it.
  */
 final class PageTable {
   private static final int LOCKS = 64;
@@ -28,7 +28,10 @@ final class PageTable {
     return (int) (h >>> 40) & mask;
   }
 
-  /** A frame that probably holds the page: fix it and look at its id again. Null: perhaps none. */
+  /**
+   * A lock-free lookup. The caller must fix the frame and recheck its page id. Null is not
+   * definitive.
+   */
   Frame find(long pageId) {
     Frame frame = heads.get(chain(pageId));
     for (int steps = 0; frame != null && steps < MAX_STEPS; steps++) {
@@ -40,8 +43,8 @@ final class PageTable {
     return null;
   }
 
-  /** The frame of the page, or null when there is certainly none. */
-  Frame findSurely(long pageId) {
+  /** Returns the page's frame, or null if it is definitely not cached. */
+  Frame findLocked(long pageId) {
     int chain = chain(pageId);
     synchronized (locks[chain % LOCKS]) {
       return scan(chain, pageId);
@@ -56,7 +59,7 @@ final class PageTable {
     return frame;
   }
 
-  /** Gives the frame to the page with one fix, or returns the frame that has it already. */
+  /** Assigns the frame to the page with a fix count of 1, or returns the page's existing frame. */
   Frame insert(long pageId, Frame fresh) {
     int chain = chain(pageId);
     synchronized (locks[chain % LOCKS]) {

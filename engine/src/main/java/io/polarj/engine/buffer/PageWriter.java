@@ -24,12 +24,12 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Writes dirty pages. A page is copied under a shared latch together with its LSN (a frozen copy);
- * the copy is written once redo is durable up to that LSN (E1) and every live replica has applied
- * it (R3), however much the page changes meanwhile. A page leaves the flush list when its copy is
- * durable. Adjacent pages are written with one request, which may be torn between pages but not
- * within one (S3). Any thread; the background flusher may wait for replicas, an evicting thread
- * does not.
+ * Writes dirty pages. Each page is copied with its LSN under a shared latch. The copy is written
+ * once redo is durable up to that LSN (E1) and every live replica has applied it (R3), however much
+ * the page changes meanwhile. The page leaves the flush list when its copy is durable.
+ *
+ * <p>Adjacent pages share one request, which may be torn between pages but not within one (S3).
+ * Thread-safe. The background flusher may wait for replicas; an evicting thread does not.
  */
 public final class PageWriter implements AutoCloseable {
   public static final int BATCH = 64;
@@ -83,8 +83,8 @@ public final class PageWriter implements AutoCloseable {
   }
 
   /**
-   * Writes the oldest dirty pages that were dirtied below the LSN, at most a batch, waiting for
-   * replicas where it must; returns how many. One background thread.
+   * Writes one batch of the oldest pages that were dirtied below the LSN, waiting for replicas if
+   * necessary. Returns the number written.
    */
   synchronized int writeOldest(long belowLsn) {
     List<Frame> fixed = new ArrayList<>(backgroundBatch);
@@ -92,7 +92,9 @@ public final class PageWriter implements AutoCloseable {
     return write(fixed, backgroundStaging, true);
   }
 
-  /** For eviction: writes those of the pages that may be written at once; returns how many. */
+  /**
+   * For eviction: writes those pages that need no wait for replicas. Returns the number written.
+   */
   int writeNow(List<Frame> frames) {
     List<Frame> fixed = new ArrayList<>(frames.size());
     for (Frame frame : frames) {
@@ -131,7 +133,7 @@ public final class PageWriter implements AutoCloseable {
     long newest = 0;
     for (Frame frame : fixed) {
       Copy copy =
-          freeze(
+          copyForFlush(
               frame,
               staging.asSlice((long) copies.size() * PageLayout.PAGE_BYTES, PageLayout.PAGE_BYTES),
               mayWait);
@@ -170,7 +172,7 @@ public final class PageWriter implements AutoCloseable {
     return count;
   }
 
-  private Copy freeze(Frame frame, MemorySegment target, boolean mayWait) {
+  private Copy copyForFlush(Frame frame, MemorySegment target, boolean mayWait) {
     long stamp;
     try {
       stamp =
@@ -201,8 +203,8 @@ public final class PageWriter implements AutoCloseable {
   }
 
   /**
-   * Writes and syncs; the copies are ended either way. False when there was no room: the pages stay
-   * dirty.
+   * Writes and syncs the copies, and ends their flushes in any case. Returns false if storage is
+   * out of space, which leaves the pages dirty.
    */
   private boolean writeCopies(List<Copy> copies, MemorySegment staging) {
     if (copies.isEmpty()) {
@@ -253,7 +255,7 @@ public final class PageWriter implements AutoCloseable {
     }
   }
 
-  /** Groups consecutive pages. Their copies are consecutive too, having been made in page order. */
+  /** Groups consecutive pages. Their copies were taken in page order, so they are adjacent too. */
   private static List<List<Copy>> runs(List<Copy> copies) {
     List<List<Copy>> runs = new ArrayList<>();
     for (int from = 0, to = 1; from < copies.size(); to++) {
@@ -318,7 +320,7 @@ public final class PageWriter implements AutoCloseable {
     }
   }
 
-  /** Lets a waiting background write give up. */
+  /** Ends a background write's wait for replicas. */
   public void stop() {
     closed = true;
   }

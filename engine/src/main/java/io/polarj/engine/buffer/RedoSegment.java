@@ -71,9 +71,8 @@ final class RedoSegment {
   /** Whether the group continues this segment and fits, however many pages it changes. */
   boolean accepts(RedoGroup group) {
     int length = group.bytes().length;
-    int mostLinks = length / (RedoFormat.SECTION_HEADER + Long.BYTES);
-    return group.startLsn() == endLsn()
-        && groupsEnd + length + mostLinks * LINK_BYTES <= linksStart;
+    int maxLinks = length / (RedoFormat.SECTION_HEADER + Long.BYTES);
+    return group.startLsn() == endLsn() && groupsEnd + length + maxLinks * LINK_BYTES <= linksStart;
   }
 
   /** Returns the offset of the group, whose page sections the caller must {@link #link}. */

@@ -8,7 +8,7 @@ import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.file.PolarFile;
 import java.io.IOException;
 
-/** A file of pages. Grown in steps ahead of use, so that page writes change no metadata (F3). */
+/** A file of pages. It grows in steps ahead of use, so that page writes change no metadata (F3). */
 public final class Tablespace {
   /** Storage copies a request into an array, and G1 handles arrays of 512 KiB and more slowly. */
   static final int MAX_REQUEST_PAGES = 31;
@@ -44,7 +44,7 @@ public final class Tablespace {
     return file;
   }
 
-  /** Whether the first pages have space. */
+  /** Whether space is allocated for this many pages. */
   public boolean hasPages(int pages) {
     return bytes(pages) <= allocatedBytes;
   }
@@ -53,7 +53,7 @@ public final class Tablespace {
     return Integer.toUnsignedLong(pages) * PageLayout.PAGE_BYTES;
   }
 
-  /** Makes sure that the first pages have space. Throws {@code NoSpace}. */
+  /** Allocates space for this many pages if necessary. Throws {@code NoSpace}. */
   public void ensurePages(int pages) {
     if (hasPages(pages)) {
       return;

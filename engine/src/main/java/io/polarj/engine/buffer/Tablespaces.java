@@ -11,12 +11,12 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The tablespaces of a volume: id to file. Opened when first used. Any thread. */
+/** The tablespaces of a volume, by id. Each file is opened on first use. Thread-safe. */
 public final class Tablespaces implements AutoCloseable {
   public static final int DICTIONARY = 1;
   public static final int UNDO = 2;
 
-  /** Lower ids are the engine's own. */
+  /** Lower ids are reserved for the engine. */
   public static final int FIRST_TABLE = 16;
 
   private final FileSystem fileSystem;
@@ -30,7 +30,7 @@ public final class Tablespaces implements AutoCloseable {
     this.readOnly = readOnly;
   }
 
-  /** The file of a tablespace: tables' ids are their tablespaces'. */
+  /** The path of a tablespace's file. A table's tablespace has the table's id. */
   public static String path(int spaceId) {
     return switch (spaceId) {
       case DICTIONARY -> "/data/dictionary.pjd";
@@ -53,13 +53,13 @@ public final class Tablespaces implements AutoCloseable {
     }
   }
 
-  /** The tablespace. Throws {@code StorageFailure} when its file can not be opened. */
+  /** Throws {@code StorageFailure} if the tablespace's file cannot be opened. */
   public Tablespace of(int spaceId) {
     Tablespace known = open.get(spaceId);
     return known != null ? known : open.computeIfAbsent(spaceId, id -> openFile(id, false));
   }
 
-  /** Makes the file. Throws {@code AlreadyExists}. */
+  /** Creates the file. Throws {@code AlreadyExists}. */
   public Tablespace create(int spaceId) {
     return open.compute(
         spaceId,
@@ -99,15 +99,15 @@ public final class Tablespaces implements AutoCloseable {
   }
 
   /**
-   * Forgets the tablespace; its pages are not written any more. Returns what was open, or null. The
-   * file stays open for those who still use it until {@link #closeFile}.
+   * Marks the tablespace as dropped, so that its pages are no longer written. Returns it if it was
+   * open, and otherwise null. Its file stays open for current users until {@link #closeFile}.
    */
   Tablespace forget(int spaceId) {
     dropped.add(spaceId);
     return open.remove(spaceId);
   }
 
-  /** Ids are never used again. */
+  /** Permanent, because ids are never reused. */
   boolean isDropped(int spaceId) {
     return dropped.contains(spaceId);
   }

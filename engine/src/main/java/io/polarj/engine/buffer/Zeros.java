@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 
-/** Takes space on the disks under a volume, which allocating a file's blocks does not. */
+/** Claims space on the disks under a volume, which merely allocating a file's blocks does not. */
 public final class Zeros {
   private static final MemorySegment BLOCK = Arena.global().allocate(256 << 10, 4096);
 

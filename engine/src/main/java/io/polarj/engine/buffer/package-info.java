@@ -1,2 +1,2 @@
-/** Tablespaces, the buffer pool, flushing, and redo that waits for its page. */
+/** Tablespaces, the buffer pool, flushing and pending redo. */
 package io.polarj.engine.buffer;

@@ -11,8 +11,9 @@ import java.util.function.IntConsumer;
  * against the use of a leaf.
  *
  * <p>A writer registers the leaf, takes its monitor and only then verifies that it is uncached. A
- * user of the leaf caches it first and then looks here. Either the writer sees the cached page and
- * gives up, or the user sees the registration and waits for the change. Thread-safe.
+ * user of the leaf caches it first and then checks this index. Either the writer sees the cached
+ * page and does not buffer, or the user sees the registration and waits for the change.
+ * Thread-safe.
  */
 final class BufferedLeaves {
   private static final class Entry {

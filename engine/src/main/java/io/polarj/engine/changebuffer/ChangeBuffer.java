@@ -98,7 +98,7 @@ public final class ChangeBuffer {
     }
   }
 
-  /** Whether {@link #offer} can succeed at present. */
+  /** Whether {@link #offer} can currently succeed. */
   public boolean accepting() {
     return evicted != null && !inherited && bytes.get() < limitBytes;
   }

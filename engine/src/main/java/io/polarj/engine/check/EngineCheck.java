@@ -33,9 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Walks everything: the checksum of every page in the files, the dictionary, the undo streams,
- * every tree, and every index against its table. The result is a list of findings, empty when all
- * holds. While it runs nobody may change tables; transactions that are open are passed over.
+ * Verifies the whole database: every page checksum, the dictionary, the undo streams, every tree,
+ * and every index against its table. The result lists the findings and is empty if there are none.
+ * Tables must not change meanwhile. Records of open transactions are skipped.
  */
 public final class EngineCheck {
   private static final Logger LOG = LoggerFactory.getLogger(EngineCheck.class);
@@ -75,16 +75,16 @@ public final class EngineCheck {
   }
 
   private List<String> checkAll() {
-    step("dictionary", this::dictionary);
-    step("change buffer", () -> findings.addAll(changeBuffer.checkLeaves()));
-    step("undo", () -> findings.addAll(transactions.segments().check()));
-    step(Tablespaces.path(Tablespaces.DICTIONARY), () -> pages(Tablespaces.DICTIONARY));
-    step(Tablespaces.path(Tablespaces.UNDO), () -> pages(Tablespaces.UNDO));
+    runCheck("dictionary", this::dictionary);
+    runCheck("change buffer", () -> findings.addAll(changeBuffer.checkLeaves()));
+    runCheck("undo", () -> findings.addAll(transactions.segments().check()));
+    runCheck(Tablespaces.path(Tablespaces.DICTIONARY), () -> pages(Tablespaces.DICTIONARY));
+    runCheck(Tablespaces.path(Tablespaces.UNDO), () -> pages(Tablespaces.UNDO));
     CatalogView view = dictionary.load();
     for (StoredTable table : view.byId().values()) {
       String name = table.def().schema() + "." + table.def().name();
-      step(name, () -> pages(table.spaceId()));
-      step(
+      runCheck(name, () -> pages(table.spaceId()));
+      runCheck(
           name,
           () -> {
             TableCheck check = new TableCheck(tables.of(table).data(), transactions.table());
@@ -95,13 +95,13 @@ public final class EngineCheck {
             }
           });
     }
-    step(Tablespaces.path(Tablespaces.UNDO), this::undoSpace);
+    runCheck(Tablespaces.path(Tablespaces.UNDO), this::undoSpace);
     return findings;
   }
 
   /**
-   * After {@link #run}: pages by file that are neither used nor free. They are leaked by a crash
-   * and not yet reclaimed, which is not damage.
+   * After {@link #run}: the number of pages per file that are neither used nor free. A crash leaked
+   * them and they are not yet reclaimed, which is not damage.
    */
   public Map<String, Integer> unreachablePages() {
     return unreachable;
@@ -131,8 +131,8 @@ public final class EngineCheck {
     }
   }
 
-  /** What throws is a finding, and the rest is still looked at. */
-  private void step(String what, Runnable check) {
+  /** Records an exception as a finding, so that the remaining checks still run. */
+  private void runCheck(String what, Runnable check) {
     try {
       check.run();
     } catch (EngineException e) {
@@ -142,10 +142,10 @@ public final class EngineCheck {
 
   private void dictionary() {
     TreeSet<Integer> used = new TreeSet<>();
-    boolean sound = collect("dictionary", dictionary.tree().check(), used);
-    sound &=
+    boolean valid = collect("dictionary", dictionary.tree().check(), used);
+    valid &=
         changeBuffer.checkTree().map(tree -> collect("change buffer", tree, used)).orElse(true);
-    if (sound) {
+    if (valid) {
       space(Tablespaces.DICTIONARY, used);
     }
     dictionary.requireComplete();
@@ -166,15 +166,15 @@ public final class EngineCheck {
     }
   }
 
-  /** Adds the tree's findings and pages. Returns whether it is sound. */
+  /** Adds the tree's findings and pages. Returns whether it is valid. */
   private boolean collect(String name, TreeCheck.Report tree, Set<Integer> used) {
     tree.findings().forEach(finding -> findings.add(name + ": " + finding));
     used.addAll(tree.pages());
     used.addAll(tree.overflowPages());
-    return tree.sound();
+    return tree.valid();
   }
 
-  /** The checksums of a file's pages. A page that was never written is all zeros. */
+  /** Verifies the checksums of a file's pages. A page that was never written is all zeros. */
   private void pages(int spaceId) {
     String path = Tablespaces.path(spaceId);
     try (PolarFile file = fileSystem.open(path, Set.of(OpenMode.READ));
@@ -183,7 +183,7 @@ public final class EngineCheck {
       long count = file.size() / PageLayout.PAGE_BYTES;
       for (long number = 0; number < count; number++) {
         String finding = null;
-        // A page that is just being written may be read half: then it is read again.
+        // A read that overlaps a flush of the page can be torn, so retry.
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
           if (file.read(number * PageLayout.PAGE_BYTES, page) == 0) {
             return; // The file has been truncated meanwhile.
@@ -219,6 +219,6 @@ public final class EngineCheck {
     boolean own =
         page.get(INT, PageLayout.SPACE) == spaceId
             && page.get(INT, PageLayout.PAGE_NO) == (int) number;
-    return own ? null : "is another page";
+    return own ? null : "wrong page id";
   }
 }

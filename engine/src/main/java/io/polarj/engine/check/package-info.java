@@ -1,2 +1,2 @@
-/** Walks everything that is stored and says whether it holds together. */
+/** The consistency check of all stored data. */
 package io.polarj.engine.check;

@@ -2,7 +2,7 @@ package io.polarj.engine.codec;
 
 import java.util.Arrays;
 
-/** A growing byte array that keys are written into. One thread, short-lived. */
+/** A growable byte array for encoding keys. Not thread-safe. */
 final class ByteSink {
   private byte[] bytes;
   private int length;

@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a column's values look as bits, common to keys and rows: a number of 1 to 8 bytes, a DECIMAL
- * of fixed width, or bytes of any length. Stateless.
+ * The binary form of a column's values, shared by keys and rows: a number of 1 to 8 bytes, a
+ * fixed-width DECIMAL, or bytes of any length. Immutable.
  */
 final class ColumnForm {
   enum Shape {
@@ -49,12 +49,15 @@ final class ColumnForm {
     return shape;
   }
 
-  /** Bytes of a fixed-width value, 0 for others. */
+  /** The width of a fixed-width value in bytes, and otherwise 0. */
   int width() {
     return width;
   }
 
-  /** The text that zero bytes stand for. Releases up to 0.2 stored an implicit JSON null so. */
+  /**
+   * The text that an empty value represents. Releases up to 0.2 stored an implicit JSON null as
+   * one.
+   */
   String emptyText() {
     return type.kind() == TypeKind.JSON ? "null" : "";
   }
@@ -164,7 +167,7 @@ final class ColumnForm {
         ZoneOffset.UTC);
   }
 
-  /** 1 for the first member; 0 for the empty string that is no member. */
+  /** 1 for the first member, and 0 for an empty string that is not a member. */
   private long memberNumber(String name) {
     int index = memberIndex(name);
     if (index < 0 && !name.isEmpty()) {

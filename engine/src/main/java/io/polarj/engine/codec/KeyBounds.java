@@ -3,7 +3,8 @@ package io.polarj.engine.codec;
 import java.util.Arrays;
 
 /**
- * A range of encoded keys: {@code low} belongs to it, {@code high} does not; null means no bound.
+ * A range of encoded keys from {@code low}, inclusive, to {@code high}, exclusive. Null is
+ * unbounded.
  */
 public record KeyBounds(byte[] low, byte[] high) {
   public static final KeyBounds ALL = new KeyBounds(null, null);
@@ -18,12 +19,12 @@ public record KeyBounds(byte[] low, byte[] high) {
         && (high == null || Arrays.compareUnsigned(key, high) < 0);
   }
 
-  /** Whether no key at all is in the range. */
+  /** Whether the range contains no key. */
   public boolean empty() {
     return low != null && high != null && Arrays.compareUnsigned(low, high) >= 0;
   }
 
-  /** The lowest bytes above everything that begins with {@code prefix}; null if there are none. */
+  /** The lowest key above all keys that begin with {@code prefix}, or null if there is none. */
   public static byte[] after(byte[] prefix) {
     int length = prefix.length;
     while (length > 0 && prefix[length - 1] == (byte) 0xff) {

@@ -22,14 +22,16 @@ import java.util.StringJoiner;
 import java.util.function.IntFunction;
 
 /**
- * Encodes the keys of one index so that their unsigned lexicographic order is the SQL order. A key
- * of the clustered index is its columns, or the 8-byte row id when the primary key is hidden. A key
- * of a secondary index is its columns followed by the whole clustered key, so entries are unique
- * and the row is found by cutting the tail off. A FULLTEXT index has a word and its frequency in
- * place of the columns. Immutable, any thread.
+ * Encodes the keys of one index so that their unsigned lexicographic order is the SQL order.
+ * Immutable.
+ *
+ * <p>A clustered key consists of the primary key columns, or the 8-byte row id if the primary key
+ * is hidden. A secondary key consists of the index columns and the complete clustered key, so
+ * entries are unique and their suffix locates the row. A FULLTEXT index has a word and its
+ * frequency in place of the columns.
  */
 public final class KeyCodec {
-  /** The longest key; with it an inner page still has a fan-out of 5. */
+  /** The maximum key length, at which an inner page still has a fan-out of 5. */
   public static final int MAX_KEY_BYTES = 3072;
 
   private static final int ROW_ID_BYTES = 8;
@@ -108,14 +110,14 @@ public final class KeyCodec {
     return index;
   }
 
-  /** Whether every column of the index and of the primary key can be had back from an entry. */
+  /** Whether every column of the index and of the primary key can be decoded from an entry. */
   public static boolean decodable(TableDef table, IndexDef index) {
     KeyCodec codec = new KeyCodec(table, index);
     return Arrays.stream(codec.own).allMatch(KeyPart::decodable)
         && Arrays.stream(codec.primary).allMatch(KeyPart::decodable);
   }
 
-  /** Whether that column of the table can be had back from an entry of this index. */
+  /** Whether that column of the table can be decoded from an entry of this index. */
   public boolean decodable(int column) {
     return decodablePart(column) >= 0;
   }
@@ -190,8 +192,8 @@ public final class KeyCodec {
   }
 
   /**
-   * The bytes that all entries with these values of the first index columns begin with. With all
-   * columns of the primary key it is the clustered key.
+   * The common prefix of all entries with these values in the leading index columns. With all
+   * columns of the primary key, it is the clustered key.
    */
   public byte[] prefix(Object... values) {
     ByteSink sink = new ByteSink(32);
@@ -201,7 +203,7 @@ public final class KeyCodec {
     return checked(sink);
   }
 
-  /** The bytes that the index columns of this row make, without the clustered key. */
+  /** The encoded index columns of a row, without the clustered key. */
   public byte[] ownPrefix(Object[] row) {
     ByteSink sink = new ByteSink(32);
     for (KeyPart part : own) {
@@ -251,7 +253,7 @@ public final class KeyCodec {
     return false;
   }
 
-  /** How many bytes of an entry's key its index columns take; the clustered key follows. */
+  /** The length of the index columns in an entry's key. The clustered key follows them. */
   public int ownLength(byte[] key) {
     int at = 0;
     for (KeyPart part : own) {
@@ -265,7 +267,7 @@ public final class KeyCodec {
     return index.primary() ? key : Arrays.copyOfRange(key, ownLength(key), key.length);
   }
 
-  /** The keys of a range; over a column prefix at least these, for the key holds less. */
+  /** The encoded bounds of a range. For a prefix index they may cover more than the range. */
   public KeyBounds bounds(KeyRange values) {
     KeyRange range = inKeyOrder(values);
     byte[] low = range.low() == null ? null : bound(range.low(), range.lowInclusive(), true);
@@ -290,28 +292,28 @@ public final class KeyCodec {
 
   private byte[] bound(Object[] values, boolean inclusive, boolean low) {
     ByteSink sink = new ByteSink(32);
-    boolean whole = inclusive;
+    boolean includesPrefix = inclusive;
     for (int i = 0; i < values.length; i++) {
       KeyPart part = part(i);
       if (values[i] == null && !part.nullable()) {
         // NULL is less than every value of this column.
-        whole = low != part.descending();
+        includesPrefix = low != part.descending();
         break;
       }
       part.writeBound(sink, values[i]);
-      if (part.cut(values[i])) {
-        whole = true;
+      if (part.truncates(values[i])) {
+        includesPrefix = true;
         break;
       }
     }
     byte[] bytes = sink.toArray();
-    return low == whole
+    return low == includesPrefix
         ? bytes
-        : KeyBounds.after(bytes) == null ? edge(low) : KeyBounds.after(bytes);
+        : KeyBounds.after(bytes) == null ? aboveAllKeys(low) : KeyBounds.after(bytes);
   }
 
-  /** Above all that begins with the bytes there is nothing: no upper bound, or an empty range. */
-  private static byte[] edge(boolean low) {
+  /** A bound above all keys: no upper bound, or a lower bound that makes the range empty. */
+  private static byte[] aboveAllKeys(boolean low) {
     if (!low) {
       return null;
     }
@@ -365,13 +367,13 @@ public final class KeyCodec {
               + table.name()
               + "."
               + index.name()
-              + "; the most is "
+              + "; the maximum is "
               + MAX_KEY_BYTES);
     }
     return sink.toArray();
   }
 
-  /** A row whose columns come out of a key. */
+  /** A row whose columns are decoded from a key. */
   private final class KeyRow implements Row {
     private final byte[] key;
     private final int[] offsets;

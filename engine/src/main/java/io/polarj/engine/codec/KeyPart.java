@@ -10,12 +10,12 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 
 /**
- * One column of a key. No encoding is a prefix of another one of the same part, so parts can be
- * concatenated. Nullable columns begin with 0 for NULL and 1 for a value. Stateless.
+ * Encodes one column of a key. The encoding is prefix-free, so parts can be concatenated. Nullable
+ * columns begin with 0 for NULL and 1 for a value. Immutable.
  *
- * <p>Numbers are big-endian with the sign flipped; bytes and characters are escaped (0 becomes 1 1,
- * 1 becomes 1 2) and end with 0, except for sort keys that end themselves. A descending part has
- * all bits inverted.
+ * <p>Numbers are big-endian with the sign flipped. Bytes and characters are escaped (0 becomes 1 1,
+ * 1 becomes 1 2) and end with 0, except for self-terminating sort keys. A descending part has all
+ * bits inverted.
  */
 final class KeyPart {
   private static final int END = 0;
@@ -45,7 +45,7 @@ final class KeyPart {
     return nullable;
   }
 
-  /** Whether the column's value can be had back from the key exactly. */
+  /** Whether the column's exact value can be decoded from the key. */
   boolean decodable() {
     return switch (form.shape()) {
       case NUMBER -> !floating();
@@ -55,8 +55,8 @@ final class KeyPart {
     };
   }
 
-  /** Whether the key holds less than the value, so that different values may be equal in it. */
-  boolean cut(Object value) {
+  /** Whether the key may hold only a prefix of the value, so that different values can be equal. */
+  boolean truncates(Object value) {
     if (prefixLength == 0 || value == null) {
       return false;
     }
@@ -142,7 +142,7 @@ final class KeyPart {
   }
 
   private String shortened(String value) {
-    if (!cut(value)) {
+    if (!truncates(value)) {
       return value;
     }
     return value.substring(0, value.offsetByCodePoints(0, prefixLength));
@@ -195,7 +195,7 @@ final class KeyPart {
     sink.put(END);
   }
 
-  /** The offset behind this part, which begins at {@code offset} of the key. */
+  /** The offset after this part, which begins at {@code offset} in the key. */
   int skip(byte[] stored, int offset) {
     byte[] key = ascending(stored, offset);
     int at = offset;
@@ -291,7 +291,7 @@ final class KeyPart {
 
   private static void require(byte[] key, int offset, int count) {
     if (offset + count > key.length) {
-      throw new EngineException.Corruption("index key of " + key.length + " bytes is cut short");
+      throw new EngineException.Corruption("index key of " + key.length + " bytes is truncated");
     }
   }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The row format. Every column is found without decoding the others. Immutable, any thread.
+ * The row format. Each column can be read without decoding the others. Immutable.
  *
  * <pre>
  * u8  flags: bit 0: offsets are u32, else u16; bit 1: the row version is above 0
@@ -92,14 +92,14 @@ public final class RowCodec {
     return forms.length;
   }
 
-  /** The encoded row behind {@code headroom} bytes of zeros, which are the caller's to fill. */
+  /** Encodes a row after {@code headroom} zero bytes, which the caller fills in. */
   public byte[] encode(Object[] values, int headroom) {
     return encode(values, headroom, layout.version());
   }
 
   /**
-   * Encodes the new values of the row that is stored behind {@code headroom} bytes. The row keeps
-   * its row version while the columns added since have their defaults, so that it does not grow.
+   * Encodes new values for the row that is stored after {@code headroom} bytes. The row keeps its
+   * row version while the columns added since have their defaults, so that it does not grow.
    */
   public byte[] encodeUpdate(Object[] values, byte[] stored, int headroom) {
     boolean versioned = (stored[headroom] & VERSIONED) != 0;
@@ -194,9 +194,7 @@ public final class RowCodec {
     }
   }
 
-  /**
-   * The row that begins at {@code offset} and goes to the end of the bytes, which are not copied.
-   */
+  /** The row from {@code offset} to the end of the array, which is not copied. */
   public Row row(byte[] bytes, int offset) {
     return new StoredRow(this, bytes, offset);
   }
@@ -219,7 +217,7 @@ public final class RowCodec {
 
     StoredRow(RowCodec codec, byte[] bytes, int offset) {
       if (offset < 0 || offset + HEADER > bytes.length) {
-        throw new EngineException.Corruption("row of " + bytes.length + " bytes is cut short");
+        throw new EngineException.Corruption("row of " + bytes.length + " bytes is truncated");
       }
       this.codec = codec;
       this.bytes = bytes;
@@ -232,7 +230,7 @@ public final class RowCodec {
       offsetsAt = fixedAt + format.fixedBytes;
       dataAt = offsetsAt + format.variableFields * (wide ? 4 : 2);
       if (dataAt > bytes.length) {
-        throw new EngineException.Corruption("row of " + bytes.length + " bytes is cut short");
+        throw new EngineException.Corruption("row of " + bytes.length + " bytes is truncated");
       }
     }
 
@@ -315,7 +313,7 @@ public final class RowCodec {
     private int end(int column) {
       int end = dataAt + storedEnd(format.positions[column]);
       if (end < start(column) || end > bytes.length) {
-        throw new EngineException.Corruption("row has a column outside its bytes");
+        throw new EngineException.Corruption("a column offset lies outside its row");
       }
       return end;
     }

@@ -159,7 +159,7 @@ final class Version1Keys {
         || script == UnicodeScript.CYRILLIC;
   }
 
-  /** Latin letters that differ from ASCII ones by less than a letter, yet do not decompose. */
+  /** Latin letters that sort as ASCII letters but have no Unicode decomposition. */
   private static String latinBase(int codePoint) {
     return switch (codePoint) {
       case 'ß', 'ẞ' -> "ss";

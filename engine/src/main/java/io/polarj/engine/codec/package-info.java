@@ -1,2 +1,2 @@
-/** Memcomparable keys, the row format, and how characters compare. */
+/** Memcomparable keys, the row format and collation order. */
 package io.polarj.engine.codec;

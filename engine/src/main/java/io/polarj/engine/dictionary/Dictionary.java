@@ -25,9 +25,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The dictionary's tree. Each change of a schema or a table is one row of it, so it is there whole
- * or not at all; its mtr carries the DICTIONARY record that tells replicas. Changes come one at a
- * time (the caller's lock); reading: any thread.
+ * The dictionary's tree. Each change of a schema or table commits with one row, so it is atomic.
+ * That row's mini-transaction carries the DICTIONARY record that notifies replicas. The caller
+ * serializes changes. Reads are thread-safe.
  *
  * <pre>
  * 'M'            u32 format: the volume is complete
@@ -37,7 +37,7 @@ import java.util.TreeSet;
  * 'T' u64 id     a table, see TableCodec
  * 'R'            {u32 length, table}...: definitions that supersede older 'T' rows
  * 'A' u64 id     u64 AUTO_INCREMENT bound of a table
- * 'D' u64 id     u64 LSN: the table was dropped there, its file is to be removed; or NOT_YET
+ * 'D' u64 id     u64 LSN: of the table's drop, or NOT_YET; its file must be removed
  * 'O', 'P'       views, routines, triggers and accounts, see ObjectRows
  * </pre>
  */
@@ -45,7 +45,7 @@ public final class Dictionary {
   /** The id of the dictionary's own tree. */
   public static final long INDEX_ID = 1;
 
-  /** Ids below are the engine's own. */
+  /** Lower ids are reserved for the engine. */
   public static final long FIRST_ID = Tablespaces.FIRST_TABLE;
 
   private static final int FORMAT = 2;
@@ -97,12 +97,12 @@ public final class Dictionary {
     return ByteBuffer.wrap(value).getLong();
   }
 
-  /** The version that the next change makes. */
+  /** The catalog version after the next change. */
   public long nextVersion() {
     return version + 1;
   }
 
-  /** Says that the volume is complete. Returns the LSN. */
+  /** Marks the creation of the database as complete. Returns the LSN. */
   public long markComplete() {
     tree.put(key('N'), number(FIRST_ID));
     return tree.put(key('M'), number(FORMAT));
@@ -117,7 +117,7 @@ public final class Dictionary {
     byte[] mark = tree.get(key('M'));
     if (mark == null) {
       throw new EngineException.Corruption(
-          "the volume was not made completely; format it and create it again");
+          "the creation of the database was not completed; format the volume and create it again");
     }
     if (number(mark) < 1 || number(mark) > LEVELED_FORMAT) {
       throw new EngineException.Corruption(
@@ -136,7 +136,7 @@ public final class Dictionary {
     return first;
   }
 
-  /** That id was given once, though a crash took the record of it: it is never given again. */
+  /** Ensures that an id is never assigned again, although a crash lost its reservation. */
   public void skipId(long id) {
     tree.modify(key('N'), next -> next != null && number(next) > id ? next : number(id + 1));
   }
@@ -164,7 +164,7 @@ public final class Dictionary {
     return publishChanges(catalog, newVersion);
   }
 
-  /** Reads only the changed rows into the catalog, and returns the ids of the tables it lost. */
+  /** Reads only the changed rows into the catalog. Returns the ids of the dropped tables. */
   public List<Long> publishChanges(CatalogCache catalog, long newVersion) {
     CatalogChange change = read(changed, catalog.view());
     List<Long> dropped =
@@ -186,25 +186,25 @@ public final class Dictionary {
   }
 
   private CatalogChange read(Set<Long> changedIds, CatalogView view) {
-    Set<String> going = names('X');
+    Set<String> dropping = names('X');
     Map<Long, StoredTable> batch = pendingBatch();
     Set<Long> ids = new TreeSet<>(changedIds);
     ids.addAll(batch.keySet());
-    going.forEach(schema -> ids.addAll(view.idsIn(schema)));
-    boolean beyondTables = ids.remove(NO_TABLE);
+    dropping.forEach(schema -> ids.addAll(view.idsIn(schema)));
+    boolean schemasOrObjectsChanged = ids.remove(NO_TABLE);
     Map<Long, StoredTable> tables = new HashMap<>();
     for (long id : ids) {
       StoredTable row = table(id);
       StoredTable table = row == null ? batch.get(id) : newest(row, batch);
-      tables.put(id, table == null || going.contains(table.def().schema()) ? null : table);
+      tables.put(id, table == null || dropping.contains(table.def().schema()) ? null : table);
     }
-    if (!beyondTables) {
+    if (!schemasOrObjectsChanged) {
       return new CatalogChange(tables, null, null);
     }
     SortedMap<String, Collation> schemas = collations();
-    schemas.keySet().removeAll(going);
+    schemas.keySet().removeAll(dropping);
     Map<ObjectKey, String> definitions = objects.load();
-    definitions.keySet().removeIf(key -> going.contains(key.schema()));
+    definitions.keySet().removeIf(key -> dropping.contains(key.schema()));
     return new CatalogChange(tables, schemas, new CatalogObjects(definitions));
   }
 
@@ -240,7 +240,7 @@ public final class Dictionary {
     return names;
   }
 
-  /** Whether that table is there now and has that index. */
+  /** Whether the table currently exists and has that index. */
   public boolean has(long tableId, long indexId) {
     StoredTable table = table(tableId);
     return table != null
@@ -248,7 +248,7 @@ public final class Dictionary {
         && !names('X').contains(table.def().schema());
   }
 
-  /** The table's row as it is now, or null. */
+  /** The table's current row, or null. */
   public StoredTable table(long id) {
     byte[] row = tree.get(key('T', id));
     return row == null ? null : TableCodec.decode(row);
@@ -269,7 +269,7 @@ public final class Dictionary {
     }
 
     @Override
-    public void also(Mtr mtr) {
+    public void afterChange(Mtr mtr) {
       version++;
       noteChange(tableId);
       mtr.logical(
@@ -319,8 +319,8 @@ public final class Dictionary {
   }
 
   /**
-   * Drops the schema and its tables. The first row written decides: with it nothing of the schema
-   * is there any more, and {@link #finishSchemaDrops} does after a crash what is left to do.
+   * Drops a schema and its tables. The first row written is the commit point and hides them all.
+   * After a crash, {@link #finishSchemaDrops} removes the remaining rows.
    */
   public void dropSchema(String name, CatalogView view) {
     finishBatch();
@@ -328,7 +328,7 @@ public final class Dictionary {
     removeSchema(name, view.idsIn(name));
   }
 
-  /** At start: ends the drops of schemas that a crash interrupted. */
+  /** At startup: completes the schema drops that a crash interrupted. */
   public void finishSchemaDrops() {
     names('X').forEach(name -> removeSchema(name, storedIdsIn(name)));
   }
@@ -352,7 +352,7 @@ public final class Dictionary {
     tree.modify(key('X', name), new Change(NO_TABLE, null));
   }
 
-  /** Makes the table, or gives it another definition. Returns the LSN. */
+  /** Adds a table or replaces its definition. Returns the LSN. */
   public long putTable(StoredTable table) {
     upgradeFormat();
     return tree.modify(key('T', table.id()), new Change(table.id(), TableCodec.encode(table)));
@@ -413,8 +413,8 @@ public final class Dictionary {
   }
 
   /**
-   * Drops the table. First notes that its file is to be removed, and afterwards from when on: a log
-   * that ends below the removal still has the table, and so have snapshots from there.
+   * Drops a table. Records the pending removal of its file first, and the LSN of the drop
+   * afterwards. A log or a snapshot that ends below that LSN still has the table.
    */
   public void removeTable(long id) {
     finishBatch();
@@ -422,12 +422,12 @@ public final class Dictionary {
     noteDropped(id, tree.modify(key('T', id), new Change(id, null)));
   }
 
-  /** The table's row is gone since that LSN, or since before it. */
+  /** Records that the table's row was removed at or before the LSN. */
   public void noteDropped(long tableId, long lsn) {
     tree.put(key('D', tableId), number(lsn));
   }
 
-  /** Where the AUTO_INCREMENT counter of a table goes on. */
+  /** The value at which a table's AUTO_INCREMENT counter continues. */
   public long autoIncrement(long tableId) {
     byte[] bound = tree.get(key('A', tableId));
     return bound == null ? 1 : number(bound);
@@ -437,9 +437,9 @@ public final class Dictionary {
     tree.put(key('A', tableId), number(bound));
   }
 
-  /** A dropped table whose file is still there. */
+  /** A dropped table whose file still exists. */
   public record Dropped(long tableId, long lsn) {
-    /** The table's row was still to be removed when this was noted. */
+    /** The table's row had not been removed yet when the drop was recorded. */
     public static final long NOT_YET = Long.MAX_VALUE;
   }
 
@@ -453,10 +453,10 @@ public final class Dictionary {
     return dropped;
   }
 
-  /** The file of a dropped table is gone, or the table was not dropped after all. */
-  public void forgetDropped(long tableId, boolean gone) {
+  /** Removes the record of a drop, because the file is removed or the drop never committed. */
+  public void forgetDropped(long tableId, boolean fileRemoved) {
     tree.remove(key('D', tableId));
-    if (gone) {
+    if (fileRemoved) {
       tree.remove(key('A', tableId));
     }
   }

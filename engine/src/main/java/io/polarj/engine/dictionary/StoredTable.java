@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A table as the dictionary has it: its definition and where its trees begin. {@code indexes} goes
- * with the definition's indexes, one by one. The tablespace's id is the table's. Immutable.
+ * A table as stored in the dictionary: its definition and the roots of its trees. {@code indexes}
+ * is parallel to the definition's indexes. The tablespace has the table's id. Immutable.
  */
 public record StoredTable(TableDef def, List<StoredIndex> indexes, RowLayout layout) {
-  /** {@code builtLsn}: the index has what snapshots at or above it see. */
+  /** The index is valid for snapshots at or above {@code builtLsn}. */
   public record StoredIndex(long indexId, int rootPageNo, long builtLsn) {}
 
   public StoredTable {

@@ -4,7 +4,7 @@ import io.polarj.platform.FormatLevel;
 import java.time.Duration;
 import java.util.List;
 
-/** An operation of the engine that failed for a reason its caller is to be told. */
+/** A failure of an engine operation that the caller must handle or report. */
 public sealed class EngineException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -16,7 +16,7 @@ public sealed class EngineException extends RuntimeException {
     super(message, cause);
   }
 
-  /** A unique index has the key already. Only the statement is to be rolled back. */
+  /** The key already exists in a unique index. Only the statement must be rolled back. */
   public static final class DuplicateKey extends EngineException {
     private static final long serialVersionUID = 1L;
     private final String index;
@@ -38,7 +38,7 @@ public sealed class EngineException extends RuntimeException {
     }
   }
 
-  /** A row or metadata lock was not granted in time. Only the statement is to be rolled back. */
+  /** A row or metadata lock was not granted in time. Only the statement must be rolled back. */
   public static final class LockWaitTimeout extends EngineException {
     private static final long serialVersionUID = 1L;
 
@@ -83,7 +83,7 @@ public sealed class EngineException extends RuntimeException {
     }
   }
 
-  /** NOWAIT was asked for and the lock is taken. */
+  /** A NOWAIT request met a conflicting lock. */
   public static final class LockNotAvailable extends EngineException {
     private static final long serialVersionUID = 1L;
 
@@ -92,7 +92,7 @@ public sealed class EngineException extends RuntimeException {
     }
   }
 
-  /** This transaction was chosen as a deadlock's victim; it has been rolled back whole. */
+  /** The transaction was chosen as a deadlock victim and has been rolled back. */
   public static final class Deadlock extends EngineException {
     private static final long serialVersionUID = 1L;
 
@@ -101,7 +101,7 @@ public sealed class EngineException extends RuntimeException {
     }
   }
 
-  /** Another session asked for this one's statement or connection to end. */
+  /** Another session killed the statement or its connection. */
   public static final class Interrupted extends EngineException {
     private static final long serialVersionUID = 1L;
 
@@ -119,7 +119,7 @@ public sealed class EngineException extends RuntimeException {
     }
   }
 
-  /** The table was changed or dropped under a running reader. The statement can be tried again. */
+  /** The table was changed or dropped during a read. The statement can be retried. */
   public static final class TableChanged extends EngineException {
     private static final long serialVersionUID = 1L;
 
@@ -137,7 +137,7 @@ public sealed class EngineException extends RuntimeException {
     }
   }
 
-  /** The node can not answer now; the statement can be tried again, perhaps on another node. */
+  /** The node cannot serve requests now. The statement can be retried, possibly on another node. */
   public static final class NotServing extends EngineException {
     private static final long serialVersionUID = 1L;
 
@@ -170,7 +170,7 @@ public sealed class EngineException extends RuntimeException {
     }
   }
 
-  /** A row, key or value is larger than a page can take. */
+  /** A row, key or value exceeds the engine's size limit. */
   public static final class TooLarge extends EngineException {
     private static final long serialVersionUID = 1L;
 
@@ -188,7 +188,7 @@ public sealed class EngineException extends RuntimeException {
     }
   }
 
-  /** A page, a redo block or an index is not what it has to be. The message names it. */
+  /** A page, redo block or index is damaged. The message identifies it. */
   public static final class Corruption extends EngineException {
     private static final long serialVersionUID = 1L;
 
@@ -197,7 +197,7 @@ public sealed class EngineException extends RuntimeException {
     }
   }
 
-  /** Storage failed; the engine has stopped taking writes. */
+  /** Storage has failed, and the engine no longer accepts writes. */
   public static final class StorageFailure extends EngineException {
     private static final long serialVersionUID = 1L;
 
@@ -206,7 +206,7 @@ public sealed class EngineException extends RuntimeException {
     }
   }
 
-  /** Asked for something that is not built yet. */
+  /** The requested feature is not implemented, or needs a higher format level. */
   public static final class NotSupported extends EngineException {
     private static final long serialVersionUID = 1L;
 

@@ -1,2 +1,2 @@
-/** What can go wrong in the engine, told to its callers. */
+/** The exceptions that the engine throws to its callers. */
 package io.polarj.engine.error;

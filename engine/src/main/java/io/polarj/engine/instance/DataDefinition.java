@@ -45,8 +45,8 @@ import java.util.stream.Stream;
 /**
  * Creates, changes and drops schemas and tables. A change commits with one dictionary row, under
  * exclusive metadata locks on every node. Files and trees are created before that row and removed
- * after it; startup removes what a crash left without a row. Tables stay readable and writable
- * while they are copied or indexed. Thread-safe.
+ * after it. Startup removes those that a crash left without a row. Tables stay readable and
+ * writable while they are copied or indexed. Thread-safe.
  */
 final class DataDefinition {
   /** Keeps the key of a catalog object within the limit of the dictionary tree. */
@@ -288,7 +288,7 @@ final class DataDefinition {
             () -> {
               StoredTable old = require(schema, table);
               StoredTable empty = build(old.def());
-              // Its row is the commit point: of two tables with a name the newer one counts.
+              // This row is the commit point: of two tables with one name, the newer wins.
               dictionary.putTable(empty);
               dictionary.removeTable(old.id());
               return old.id();
@@ -405,7 +405,7 @@ final class DataDefinition {
       }
       builds.finish(names);
       if (prepared.values().stream().anyMatch(PreparedChange::touchesData)) {
-        awaitBackgroundRollbacks(statement, waitMillis); // A writer may have left one meanwhile.
+        awaitBackgroundRollbacks(statement, waitMillis); // A writer may have started one meanwhile.
       }
       verifier.verify(name -> {
         statement.lock(List.of(name), MetadataMode.SHARED_NO_WRITE);
@@ -425,7 +425,7 @@ final class DataDefinition {
     return prepared.values();
   }
 
-  /** They hold no metadata locks, but need the indexes that their changes were made with. */
+  /** Background rollbacks hold no metadata locks, but need the indexes that they have changed. */
   private void awaitBackgroundRollbacks(DdlStatement statement, long waitMillis) {
     transactions.backgroundRollbacks().await(waitMillis, statement::checkInterrupted);
   }
@@ -472,7 +472,7 @@ final class DataDefinition {
     return new StoredIndex(id, createTree(table.spaceId(), id), 0);
   }
 
-  /** At start: removes what a crash left of creations and drops that did not get to their end. */
+  /** At startup: completes interrupted drops and removes the remains of interrupted creations. */
   void cleanUp(FileSystem fileSystem) {
     synchronized (dictionaryLock) {
       dictionary.finishSchemaDrops();
@@ -480,24 +480,24 @@ final class DataDefinition {
       CatalogView view = dictionary.load();
       for (Dictionary.Dropped dropped : dictionary.dropped()) {
         StoredTable table = view.byId().get(dropped.tableId());
-        if (table != null && named(view, table)) {
+        if (table != null && ownsItsName(view, table)) {
           dictionary.forgetDropped(dropped.tableId(), false);
         } else if (table == null && dropped.lsn() == Dictionary.Dropped.NOT_YET) {
           dictionary.noteDropped(dropped.tableId(), kernel.newestLsn());
         }
       }
       for (StoredTable table : view.byId().values()) {
-        if (!named(view, table)) {
+        if (!ownsItsName(view, table)) {
           dictionary.removeTable(table.id());
         }
       }
       removeOrphans(fileSystem, view);
-      // A replica that missed the record of the last change hears of it now.
+      // Publish again, in case a replica missed the record of the last change.
       dictionary.publishChanges(catalog, dictionary.version());
     }
   }
 
-  private static boolean named(CatalogView view, StoredTable table) {
+  private static boolean ownsItsName(CatalogView view, StoredTable table) {
     StoredTable current = view.table(table.def().schema(), table.def().name());
     return current != null && current.id() == table.id();
   }
@@ -519,8 +519,8 @@ final class DataDefinition {
   }
 
   /**
-   * Removes files of dropped tables that no snapshot anywhere can need. Snapshots are of what is
-   * durable, so no crash brings a table back whose file has gone.
+   * Removes the files of dropped tables that no snapshot on any node can need. Snapshots cover only
+   * durable redo, so a crash cannot bring back a table whose file is gone.
    */
   void removeDroppedFiles() {
     for (Dictionary.Dropped dropped : dictionary.dropped()) {

@@ -57,7 +57,7 @@ final class DdlStatement implements AutoCloseable {
             ? null
             : ((EngineTransaction) request.tableLocks()).lockOwner();
     if (tableLocks != null) {
-      owner.under(tableLocks);
+      owner.inheritLocksOf(tableLocks);
     }
   }
 

@@ -9,7 +9,7 @@ import java.util.List;
  */
 @FunctionalInterface
 public interface DefinitionBarrier {
-  /** There are no replicas. */
+  /** For a primary without replicas. */
   DefinitionBarrier NONE = _ -> {};
 
   /**

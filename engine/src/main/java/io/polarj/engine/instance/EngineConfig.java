@@ -5,17 +5,18 @@ import io.polarj.platform.spill.SpillSpace;
 import java.nio.file.Path;
 
 /**
- * Settings of an engine.
+ * Engine settings.
  *
  * @param bufferPoolBytes memory for pages, at least 1 MiB
- * @param redoFileBytes size of each redo file, a multiple of 4096; fixed when the volume is made
- * @param logBufferBytes redo not yet written, a power of two of at least 4 MiB
- * @param maxCheckpointAgeBytes how far the checkpoint may be behind before writers wait
- * @param dirtyPercent share of the pool that may be dirty, 1 to 95
- * @param lockWaitSeconds how long a transaction waits for a lock if it does not say otherwise
+ * @param redoFileBytes the size of each redo file, a multiple of 4096; fixed when the database is
+ *     created
+ * @param logBufferBytes memory for unwritten redo, a power of two of at least 4 MiB
+ * @param maxCheckpointAgeBytes the checkpoint age above which writers are delayed
+ * @param dirtyPercent the percentage of the pool that may be dirty, 1 to 95
+ * @param lockWaitSeconds the default lock wait timeout of a transaction
  * @param pendingRedoBytes memory for the pending redo of a replica or of recovery
  * @param spillDirectory where pending redo beyond that memory is kept
- * @param changeBufferBytes size limit of the change buffer; 0 turns it off
+ * @param changeBufferBytes the size limit of the change buffer; 0 turns it off
  */
 public record EngineConfig(
     long bufferPoolBytes,
@@ -83,7 +84,7 @@ public record EngineConfig(
     return new EngineConfig(256L << 20, 64L << 20, 16 << 20, 512L << 20, 75, 50);
   }
 
-  /** For tests: small enough to cross every boundary. */
+  /** Sizes for tests, small enough that eviction, checkpoints and new redo files all occur. */
   public static EngineConfig small() {
     return new EngineConfig(4L << 20, 1L << 20, 4 << 20, 8L << 20, 50, 5);
   }

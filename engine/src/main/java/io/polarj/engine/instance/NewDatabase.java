@@ -19,36 +19,36 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Makes the files of a database. The file {@code /creating} is there from before the first of them
- * until the last is durable: it alone tells a database that a crash left unfinished, which is
- * removed and made again, from a damaged one, which nobody may touch.
+ * Creates the files of a database. The marker {@code /creating} exists from before the first file
+ * is created until the last is durable. It distinguishes an interrupted creation, which is removed
+ * and repeated, from a damaged database, which must be left untouched.
  */
 final class NewDatabase {
-  private static final String MARK = "/creating";
-  private static final List<String> FOLDERS = List.of("/redo", "/data");
+  private static final String MARKER = "/creating";
+  private static final List<String> DIRECTORIES = List.of("/redo", "/data");
 
   private NewDatabase() {}
 
-  /** Whether a crash cut the making short; nothing was ever stored there then. */
+  /** Whether a crash interrupted the creation. No user data was ever stored in that case. */
   static boolean unfinished(FileSystem fileSystem) {
     try {
-      return fileSystem.exists(MARK);
+      return fileSystem.exists(MARKER);
     } catch (IOException e) {
       throw new EngineException.StorageFailure("the volume cannot be read", e);
     }
   }
 
   /** Durable on return. */
-  static void make(FileSystem fileSystem, EngineConfig config, FormatLevel level) {
+  static void create(FileSystem fileSystem, EngineConfig config, FormatLevel level) {
     try {
-      if (fileSystem.exists(MARK)) {
+      if (fileSystem.exists(MARKER)) {
         removeFiles(fileSystem);
       } else {
         requireNoFiles(fileSystem);
-        fileSystem.open(MARK, Set.of(OpenMode.WRITE, OpenMode.CREATE)).close();
+        fileSystem.open(MARKER, Set.of(OpenMode.WRITE, OpenMode.CREATE)).close();
       }
-      makeFiles(fileSystem, config, level);
-      fileSystem.unlink(MARK);
+      createFiles(fileSystem, config, level);
+      fileSystem.unlink(MARKER);
     } catch (IOException e) {
       throw new EngineException.StorageFailure("the database cannot be created", e);
     }
@@ -58,19 +58,19 @@ final class NewDatabase {
     if (fileSystem.exists(CheckpointFile.PATH)) {
       throw new EngineException.AlreadyExists(CheckpointFile.PATH + ": the volume has a database");
     }
-    for (String folder : FOLDERS) {
-      if (fileSystem.exists(folder) && !fileSystem.readdir(folder).isEmpty()) {
+    for (String directory : DIRECTORIES) {
+      if (fileSystem.exists(directory) && !fileSystem.readdir(directory).isEmpty()) {
         throw new EngineException.AlreadyExists(
-            folder + " has files of a database whose " + CheckpointFile.PATH + " is missing");
+            directory + " has files of a database whose " + CheckpointFile.PATH + " is missing");
       }
     }
   }
 
   private static void removeFiles(FileSystem fileSystem) throws IOException {
-    for (String folder : FOLDERS) {
-      if (fileSystem.exists(folder)) {
-        for (FileStat file : fileSystem.readdir(folder)) {
-          fileSystem.unlink(folder + "/" + file.name());
+    for (String directory : DIRECTORIES) {
+      if (fileSystem.exists(directory)) {
+        for (FileStat file : fileSystem.readdir(directory)) {
+          fileSystem.unlink(directory + "/" + file.name());
         }
       }
     }
@@ -79,7 +79,7 @@ final class NewDatabase {
     }
   }
 
-  private static void makeFiles(FileSystem fileSystem, EngineConfig config, FormatLevel level) {
+  private static void createFiles(FileSystem fileSystem, EngineConfig config, FormatLevel level) {
     UUID id = UUID.randomUUID();
     Kernel.format(
         fileSystem, config.kernel(), id.getMostSignificantBits(), id.getLeastSignificantBits());

@@ -74,7 +74,7 @@ final class PreparedChange {
     return result;
   }
 
-  /** Creates the empty trees that the change needs, and returns what fills them. */
+  /** Creates the empty trees that the change needs, and returns the target that fills them. */
   Optional<BuildTarget> create() {
     TableDef def = TableDefinitions.withoutCounter(change.definition());
     TableDefinitions.require(def);
@@ -164,7 +164,8 @@ final class PreparedChange {
     }
     // As after TRUNCATE, no snapshot that is already open on any node may read the new table.
     StoredTable copy = changed.withBuiltLsn(_ -> true, kernel.newestLsn() + 1);
-    // Of two tables with one name, the newer one counts. The old one therefore moves with its copy.
+    // Of two tables with one name, the newer wins. The old table is therefore renamed with its
+    // copy.
     return change.table().equals(ObjectName.of(def))
         ? List.of(copy)
         : List.of(

@@ -136,7 +136,7 @@ public final class PrimaryEngine implements Engine {
   /** Creates a database that releases from {@code level} on can read. */
   public static PrimaryEngine create(
       FileSystem fileSystem, EngineConfig config, FormatLevel level) {
-    NewDatabase.make(fileSystem, config, level);
+    NewDatabase.create(fileSystem, config, level);
     return open(fileSystem, config);
   }
 
@@ -313,7 +313,7 @@ public final class PrimaryEngine implements Engine {
     EngineTransaction transaction = transactions.begin(isolation, readOnly);
     DdlStatement enclosing = ddlStatements.of(Thread.currentThread());
     if (enclosing != null) {
-      transaction.lockOwner().under(enclosing.owner());
+      transaction.lockOwner().inheritLocksOf(enclosing.owner());
     }
     return transaction;
   }
@@ -328,7 +328,7 @@ public final class PrimaryEngine implements Engine {
   public Transaction begin(IsolationLevel isolation, boolean readOnly, Transaction holder) {
     requireOpen();
     EngineTransaction transaction = transactions.begin(isolation, readOnly);
-    transaction.lockOwner().under(((EngineTransaction) holder).lockOwner());
+    transaction.lockOwner().inheritLocksOf(((EngineTransaction) holder).lockOwner());
     return transaction;
   }
 
@@ -689,7 +689,7 @@ public final class PrimaryEngine implements Engine {
     try {
       maintenance.close();
       if (kernel.healthy()) {
-        tables.settle();
+        tables.storeExactAutoIncrements();
       }
     } finally {
       kernel.close();
@@ -709,7 +709,7 @@ public final class PrimaryEngine implements Engine {
     kernel.waitForRoomNoMore();
     try {
       if (idle && kernel.healthy()) {
-        tables.settle();
+        tables.storeExactAutoIncrements();
         kernel.log().waitDurable(kernel.newestLsn());
       }
     } finally {

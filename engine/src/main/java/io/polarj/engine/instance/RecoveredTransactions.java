@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * What the logical records of a recovery tell of transactions: the highest id. Which of them had
- * not ended is told by the undo segments. The recovering thread.
+ * Derives the next transaction id from the checkpoint and the logical records that recovery reads.
+ * Unfinished transactions are found in the undo segments instead. Not thread-safe.
  */
 final class RecoveredTransactions {
   private long nextId = 1;

@@ -41,17 +41,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The engine of a replica: reads what the primary has written, as of the applied LSN, and writes
- * nothing. Whoever drives it calls {@link #applyTo} with LSNs that the primary has announced as
- * durable, from one thread at a time; it serves once {@link #ready}. Reading: any thread.
+ * The engine of a replica. It reads the primary's data as of the applied LSN and writes nothing.
+ * One thread at a time calls {@link #applyTo} with LSNs that the primary has announced as durable.
+ * Once {@link #ready}, any thread may read.
  *
- * <p>The transaction table follows the redo's logical records: a TRX_STATE first, then every end. A
- * PURGE record comes before the changes of that purge, so a reader whose snapshot is older finds
- * out before it believes what it read.
+ * <p>The transaction table follows the logical records: first a TRX_STATE, then every commit and
+ * rollback. A PURGE record precedes the changes of that purge, so a reader with an older snapshot
+ * detects the purge before it returns a result.
  *
- * <p>The catalog is updated after a step of redo that changed the dictionary. Until then snapshots
- * stay before that change, for what was committed after it must not be read through the definition
- * before it. They are at the applied LSN again when {@link #applyTo} returns.
+ * <p>The catalog is updated after each step of redo that changed the dictionary. Until then,
+ * snapshots stay below that change, because later commits must not be read through the old
+ * definition. They are back at the applied LSN when {@link #applyTo} returns.
  */
 public final class ReplicaEngine implements ReadOnlyEngine {
   private static final int PRUNE_EVERY = 64;
@@ -73,7 +73,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   private volatile boolean stateKnown;
   private volatile boolean ready;
 
-  /** What was applied before the first change that the catalog lacks; else Long.MAX_VALUE. */
+  /** The applied LSN before the first DDL change that the catalog lacks, or Long.MAX_VALUE. */
   private volatile long catalogLsn = Long.MAX_VALUE;
 
   /** The primary's DDL locks if the current step of redo changed them; otherwise null. */
@@ -89,7 +89,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   private int applies;
   private volatile boolean closed;
 
-  /** Opens over a read-only mount of the primary's volume; applies nothing yet. */
+  /** Opens the engine on a read-only mount of the primary's volume. Applies no redo. */
   public static ReplicaEngine open(FileSystem fileSystem, EngineConfig config) {
     return new ReplicaEngine(fileSystem, config);
   }
@@ -100,7 +100,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     kernel = ReplicaKernel.open(fileSystem, config.kernel(), this::logical);
     changeBuffer = new ReplicaChangeBuffer(kernel);
     onStandby = kernel.onStandby();
-    // A volume's first checkpoint has no state: nothing had run.
+    // A volume's first checkpoint has no payload, because no transaction has run yet.
     stateKnown = kernel.startCheckpoint().payload().length == 0;
     UndoLog undo = new UndoLog(Tablespaces.UNDO, kernel);
     transactions = new Transactions(table, undo, this::snapshotLsn);
@@ -131,7 +131,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     throw new EngineException.ReadOnly("this node is a replica; write on the primary");
   }
 
-  /** The applied LSN is read first: it moves past a change of the dictionary after the limit. */
+  /** Reads the applied LSN first: it passes a DDL change only after {@link #catalogLsn} is set. */
   private long snapshotLsn() {
     long applied = kernel.appliedLsn();
     return Math.min(applied, catalogLsn);
@@ -144,7 +144,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
         table.end(in.getLong(), endLsn);
       }
     } else if (type == LogicalType.TRX_STATE.code()) {
-      state(in, endLsn);
+      applyTransactionState(in, endLsn);
     } else if (type == LogicalType.PURGE.code()) {
       transactions.purgeFloor(in.getLong());
     } else if (type == LogicalType.DICTIONARY.code()) {
@@ -161,7 +161,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     }
   }
 
-  private void state(ByteBuffer in, long lsn) {
+  private void applyTransactionState(ByteBuffer in, long lsn) {
     long nextId = in.getLong();
     int count = in.getInt();
     if (count < 0 || count > in.remaining() / 8) {
@@ -202,18 +202,19 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     return applied;
   }
 
-  /** Whether the redo so far has told which transactions are active; needed to {@link #serve}. */
+  /** Whether the set of active transactions is known, which {@link #serve} requires. */
   public boolean knowsTransactions() {
     return stateKnown;
   }
 
   /**
-   * Begins to serve: the primary's flush bound and redo retention have counted this replica since
-   * before the LSN up to which redo was applied. Until then pages may be from the future.
+   * Begins to serve reads. Redo must be applied up to a durable LSN that the primary read after it
+   * included this replica in its flush bound and redo retention. Until then, stored pages may be
+   * newer than the applied LSN.
    */
   public void serve() {
     if (!stateKnown) {
-      throw new IllegalStateException("no transaction state was met in the redo yet; apply more");
+      throw new IllegalStateException("no TRX_STATE record has been applied yet");
     }
     long futurePageReads = kernel.futurePageReads();
     if (futurePageReads != futurePageReadsAtServe
@@ -229,9 +230,9 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   }
 
   /**
-   * Stops serving until {@link #serve}: the primary did not count this replica for a while, so
-   * pages may be from the future until redo is applied up to where it is counted again. From the
-   * thread that applies.
+   * Stops serving until the next {@link #serve}. The replica was not registered for a while, so
+   * stored pages may be newer than the applied LSN until it has caught up. Call it on the apply
+   * thread.
    *
    * <p>Open transactions can continue afterwards, unless such a page was read or DDL may have run
    * without waiting for them. They detect purge themselves.
@@ -240,7 +241,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     ready = false;
   }
 
-  /** Invalidates all open transactions. From the thread that applies. */
+  /** Invalidates all open transactions. Call it on the apply thread. */
   public void abortReaders() {
     readerGeneration = readerGeneration + 1;
     locks.revokeAll("the replica stopped serving reads");
@@ -280,17 +281,17 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     return kernel.appliedLsn();
   }
 
-  /** No reader here needs versions that ended at or below it. */
+  /** No reader on this replica needs a version that was replaced at or below this LSN. */
   public long oldestSnapshot() {
     return transactions.snapshots().oldest();
   }
 
-  /** Drops kept redo of changes up to the LSN, which the primary's checkpoint has passed. */
+  /** Drops pending redo up to an LSN that the primary's checkpoint has passed. */
   public void releaseTo(long checkpointLsn) {
     kernel.release(checkpointLsn);
   }
 
-  /** Where this replica began to read redo. */
+  /** The LSN at which this replica began to read redo. */
   public long startLsn() {
     return kernel.startCheckpoint().lsn();
   }
@@ -327,7 +328,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   @Override
   public Transaction begin(IsolationLevel isolation, boolean readOnly) {
     if (closed || !ready) {
-      throw new IllegalStateException("the replica does not serve");
+      throw new IllegalStateException("the replica is not serving reads");
     }
     return transactions.begin(isolation, true);
   }
@@ -335,7 +336,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   @Override
   public Transaction begin(IsolationLevel isolation, boolean readOnly, Transaction holder) {
     EngineTransaction transaction = (EngineTransaction) begin(isolation, readOnly);
-    transaction.lockOwner().under(((EngineTransaction) holder).lockOwner());
+    transaction.lockOwner().inheritLocksOf(((EngineTransaction) holder).lockOwner());
     // LOCK TABLES cannot stop the primary's writers. One snapshot keeps the tables unchanged
     // instead.
     transaction.shareSnapshotOf((EngineTransaction) holder);

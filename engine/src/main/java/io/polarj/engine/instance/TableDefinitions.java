@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks definitions and makes changed copies of them. */
+/** Validates table definitions and creates modified copies of them. */
 final class TableDefinitions {
   private static final int MAX_COLUMNS = 4096;
   private static final int MAX_INDEXES = 65;
@@ -20,7 +20,7 @@ final class TableDefinitions {
 
   private TableDefinitions() {}
 
-  /** Where the counter of a new table begins; it is no property of the table afterwards. */
+  /** The initial AUTO_INCREMENT value of a new table. The option is not stored with the table. */
   static long firstAutoIncrement(TableDef given) {
     String first = given.options().get(AUTO_INCREMENT);
     try {
@@ -43,11 +43,16 @@ final class TableDefinitions {
   static void require(TableDef def) {
     if (def.columns().isEmpty() || def.columns().size() > MAX_COLUMNS) {
       throw new IllegalArgumentException(
-          "table " + def.name() + " of " + def.columns().size() + " columns");
+          "table "
+              + def.name()
+              + " has "
+              + def.columns().size()
+              + " columns; the limits are 1 and "
+              + MAX_COLUMNS);
     }
     if (def.indexes().isEmpty() || def.indexes().size() > MAX_INDEXES || !def.primary().primary()) {
       throw new IllegalArgumentException(
-          "table " + def.name() + ": the first index must be the primary one, and at most 64 more");
+          "table " + def.name() + " needs a primary index first, and at most 64 secondary indexes");
     }
     Set<String> names = new HashSet<>();
     def.columns().forEach(column -> unique(names, "column", column.name()));
@@ -56,7 +61,12 @@ final class TableDefinitions {
       unique(names, "index", index.name());
       if (index.primary() != (index == def.primary())
           || index.columns().isEmpty() && !index.primary()) {
-        throw new IllegalArgumentException("index " + index.name() + " of table " + def.name());
+        throw new IllegalArgumentException(
+            "secondary index "
+                + index.name()
+                + " of table "
+                + def.name()
+                + " is marked primary or has no columns");
       }
       for (IndexColumn part : index.columns()) {
         if (part.column() < 0 || part.column() >= def.columns().size()) {

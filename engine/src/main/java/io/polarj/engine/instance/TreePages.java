@@ -12,9 +12,9 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Frees the pages of dropped and abandoned indexes. That takes redo, so in a shortage the statement
- * leaves the rest to {@link #freePostponed}. A crash leaks the rest until it is reclaimed.
- * Thread-safe.
+ * Frees the pages of dropped and abandoned indexes. That writes redo, so a statement that runs out
+ * of space leaves the remaining pages to {@link #freePostponed}. A crash leaks them until they are
+ * reclaimed. Thread-safe.
  */
 final class TreePages {
   private record Remainder(int spaceId, TreeSet<Integer> pages) {}
@@ -28,7 +28,7 @@ final class TreePages {
 
   void free(BTree tree) {
     TreeCheck.Report report = tree.check();
-    if (!report.sound()) {
+    if (!report.valid()) {
       return; // A damaged tree may refer to pages of another one.
     }
     Remainder remainder = new Remainder(tree.spaceId(), new TreeSet<>(report.pages()));

@@ -1,2 +1,2 @@
-/** Puts the engine together: the primary's and the replica's. */
+/** The primary and replica engines, which assemble the other packages, and DDL. */
 package io.polarj.engine.instance;

@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What holds and waits for locks: one per transaction. The list of held locks belongs to the
- * transaction's thread; {@link #interrupt} may come from any thread. An owner waits for at most one
- * lock at a time.
+ * The identity under which a transaction holds and waits for locks. An owner waits for at most one
+ * lock at a time. Its list of held locks is confined to the transaction's thread. {@link
+ * #interrupt} is thread-safe.
  */
 public final class LockOwner {
   /** As in InnoDB, owners without a transaction id are reported with ids above 2^48. */
@@ -23,8 +23,10 @@ public final class LockOwner {
   private volatile Thread waiter;
   private long timeoutNanos = 50_000_000_000L;
 
-  /** This transaction's session has locked tables (LOCK TABLES); the holder outlives it. */
-  public void under(LockOwner holderOfTableLocks) {
+  /**
+   * Makes the session's LOCK TABLES count as this owner's locks. Their holder outlives this owner.
+   */
+  public void inheritLocksOf(LockOwner holderOfTableLocks) {
     metadata.parent = holderOfTableLocks;
     holderOfTableLocks.metadata.child = this;
   }
@@ -33,7 +35,7 @@ public final class LockOwner {
     return metadata;
   }
 
-  /** How much work a rollback of this owner would throw away: the rows it has modified. */
+  /** Sets the cost of choosing this owner as a deadlock victim: the rows that it has modified. */
   public void weight(int modifiedRows) {
     weight = modifiedRows;
   }
@@ -50,7 +52,7 @@ public final class LockOwner {
     return timeoutNanos;
   }
 
-  /** Ends the current wait, or the next one when there is none now, with {@code Interrupted}. */
+  /** Ends the current wait, or else the next one, with {@code Interrupted}. */
   public void interrupt() {
     interrupted = true;
     Thread thread = waiter;
@@ -59,12 +61,12 @@ public final class LockOwner {
     }
   }
 
-  /** Forgets an interrupt that met no wait. */
+  /** Discards an interrupt that no wait has consumed. */
   public void clearInterrupt() {
     interrupted = false;
   }
 
-  /** This thread waits for the owner from now on: {@link #interrupt} unparks it. */
+  /** Registers the current thread as the one that {@link #interrupt} unparks. */
   public void beginWait() {
     waiter = Thread.currentThread();
   }
@@ -73,9 +75,7 @@ public final class LockOwner {
     waiter = null;
   }
 
-  /**
-   * Whether somebody asked for the wait to end; a thread that is interrupted can not park either.
-   */
+  /** Consumes a pending interrupt. Also true if the thread is interrupted, since it cannot park. */
   public boolean takeInterrupt() {
     boolean was = interrupted;
     if (was) {

@@ -5,8 +5,8 @@ import io.polarj.engine.page.PageId;
 
 /**
  * A slot of a latched leaf, valid while the latch is held. The slot after the last record is the
- * supremum: it has a null key and stands for the gap at the end of the page. {@code writer} is the
- * transaction id stored in the record; 0 will do for a request that covers only the gap.
+ * supremum: it has a null key and represents the gap at the end of the page. {@code writer} is the
+ * transaction id stored in the record, and may be 0 for a request that covers only the gap.
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record LockTarget(LockedIndex index, long pageId, int slot, byte[] key, long writer) {

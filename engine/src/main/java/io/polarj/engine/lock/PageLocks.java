@@ -1,5 +1,6 @@
 package io.polarj.engine.lock;
 
+import io.polarj.platform.Invariant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -123,6 +124,7 @@ final class PageLocks {
   }
 
   void enqueue(RowWait wait) {
+    Invariant.check(!retired, "RowLocks", "a request was queued on a retired page");
     queue.add(wait);
   }
 

@@ -3,6 +3,7 @@ package io.polarj.engine.lock;
 import io.polarj.engine.api.LockMonitor;
 import io.polarj.engine.btree.LeafListener;
 import io.polarj.engine.error.EngineException;
+import io.polarj.platform.Invariant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,17 +15,47 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
 /**
- * The row lock table. Explicit locks are bits on the slots of a leaf, and follow their records
- * through inserts, purge, splits and merges. A record that carries the id of an active transaction
- * is also locked <i>implicitly</i>, in exclusive mode and at no cost in memory. The first other
- * transaction to request such a record makes that lock explicit and queues behind it.
+ * The row lock table. Thread-safe.
  *
- * <p>Locks are requested under the leaf's latch, which makes reading a record and locking it
- * atomic. A blocked caller releases the latch, calls {@link #await}, searches for the record again
- * and repeats the request.
+ * <p><i>Explicit</i> locks are mode bits on the slots of a leaf ({@link LockBits}), for the record
+ * and for the gap before it. Each leaf with locks has one {@link PageLocks}, with a wait queue and
+ * a monitor. A record that carries the id of an active transaction is also locked
+ * <i>implicitly</i>, in exclusive mode and at no cost in memory. The first other transaction to
+ * request such a record makes that lock explicit and queues behind it.
  *
- * <p>Thread-safe. Lock order: page latch, {@link PageLocks}, {@link RowLockHolder}. Only splits and
- * merges take the monitors of two pages, whose exclusive latches they hold.
+ * <p>The states of a request:
+ *
+ * <pre>
+ * From     To         When
+ * new      GRANTED    it conflicts with no granted lock and no earlier waiting request
+ * new      REFUSED    it conflicts, and the caller does not want to wait
+ * new      WAITING    it conflicts; the caller releases the leaf latch and calls await
+ * WAITING  GRANTED    the conflicting locks are released
+ * WAITING  RESTARTED  its record is purged, or the gap for its insert gains a holder
+ * WAITING  WITHDRAWN  timeout, interrupt, or its transaction is chosen as a deadlock victim
+ * </pre>
+ *
+ * <p>After {@link #await} returns, the caller searches for the record again and repeats the
+ * request.
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>Locks are requested under the leaf's latch, so reading a record and locking it are atomic.
+ *       A thread never waits for a lock while it holds a latch.
+ *   <li>Locks and waiters follow their records through inserts, purge, splits and merges (T2). The
+ *       tree reports each movement while it holds the leaves exclusively.
+ *   <li>Gap locks block only inserts, and an insert intention blocks nothing.
+ *   <li>Requests for a record are granted in arrival order, except that a transaction that already
+ *       holds the record overtakes the queue.
+ *   <li>A transaction has at most one waiting request. Each new wait runs deadlock detection
+ *       ({@link WaitForGraph}).
+ *   <li>Locks are released when the commit or rollback has been published. Only locks on unmatched
+ *       rows, below REPEATABLE READ, are released earlier.
+ * </ul>
+ *
+ * <p>Lock order: page latch, {@link PageLocks}, {@link RowLockHolder}. Only splits and merges take
+ * the monitors of two pages, whose exclusive latches they hold.
  */
 public final class RowLocks implements LeafListener {
   /** The result of a request. */
@@ -171,6 +202,7 @@ public final class RowLocks implements LeafListener {
    */
   public void await(RowLockHolder holder) {
     RowWait wait = holder.queued;
+    Invariant.check(wait != null, "RowLocks", "there is no queued request to wait for");
     holder.queued = null;
     waits.increment();
     long start = System.nanoTime();

@@ -1,2 +1,2 @@
-/** Row locks and metadata locks, held to the end of a transaction, and deadlock detection. */
+/** Row locks, metadata locks and deadlock detection. */
 package io.polarj.engine.lock;

@@ -6,7 +6,7 @@ import io.polarj.engine.page.PageBytes;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
-/** A page that a {@link PageMtr} holds, with the operations it has done on it. */
+/** A page that a {@link PageMtr} holds, and the operations applied to it. */
 final class FixedPage implements PageRef {
   final Frame frame;
   final long pageId;

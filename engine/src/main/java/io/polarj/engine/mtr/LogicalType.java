@@ -12,9 +12,9 @@ public enum LogicalType {
   TRX_STATE(3),
   /** u64 table id, u64 catalog version, u64 Unix milliseconds: the dictionary changed. */
   DICTIONARY(4),
-  /** Room for other engines: their WAL travels in the same redo. */
+  /** Reserved for other engines, whose WAL would travel in the same redo. */
   FOREIGN(5),
-  /** u64 LSN: from here on, what ended at or below it may be purged; older snapshots are over. */
+  /** u64 LSN: the new purge horizon. Snapshots below it have expired. */
   PURGE(6),
   /** u64 tablespace id: its file was created. Precedes all redo for its pages. */
   FILE_CREATE(7),

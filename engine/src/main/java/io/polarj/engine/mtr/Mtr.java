@@ -4,15 +4,17 @@ import io.polarj.engine.page.PageType;
 import java.util.function.LongConsumer;
 
 /**
- * A mini-transaction: a group of page changes that recovery and replicas see whole or not at all
- * (E3). One thread. It must end with {@link #commit}; once it has changed something it can not be
- * given up ({@link #close} then fails the engine), so validate first. Never wait for a lock, for
- * I/O of others or for a durable LSN while holding one.
+ * A mini-transaction: a group of page changes that recovery and replicas apply atomically (E3). Not
+ * thread-safe.
+ *
+ * <p>It must end with {@link #commit}. Changes cannot be undone, and {@link #close} fails the
+ * engine if there are any, so validate first. While it is open, the thread must not wait for a
+ * lock, for another thread's I/O or for a durable LSN.
  */
 public interface Mtr {
   /**
-   * Fixes and latches a page, reading it if needed. Fixing one twice in an mtr returns the held one
-   * (S can't become X).
+   * Fixes and latches a page, reading it if needed. A page that is already held is returned as it
+   * is. A shared latch cannot be upgraded.
    */
   PageRef fix(long pageId, Latch latch);
 
@@ -29,17 +31,17 @@ public interface Mtr {
     return 0;
   }
 
-  /** Lets go of a page that this mtr has not changed, before commit. */
+  /** Releases an unchanged page before the commit. */
   void release(PageRef page);
 
-  /** A new page of the tablespace: zeroed, with header set, exclusively latched. */
+  /** Allocates a page, which is zeroed apart from its header and latched exclusively. */
   PageRef allocate(int spaceId, PageType type);
 
-  /** Gives the page (exclusively latched) back to its tablespace; it is not readable afterwards. */
+  /** Frees an exclusively latched page. It must not be read afterwards. */
   void free(PageRef page);
 
-  // Changes of an exclusively latched page. Offsets below PageLayout.PREVIOUS (crc, magic, lsn,
-  // ids) are refused.
+  // These methods change an exclusively latched page. Offsets below PageLayout.PREVIOUS (checksum,
+  // magic, LSN and ids) are refused.
 
   void putByte(PageRef page, int offset, int value);
 
@@ -68,12 +70,12 @@ public interface Mtr {
    */
   void structureChange(long indexId);
 
-  /** Adds a logical record, handed to listeners by recovery and replicas in LSN order. */
+  /** Adds a logical record. Recovery and replicas deliver these to listeners in LSN order. */
   void logical(LogicalType type, byte[] payload);
 
   /**
-   * Writes the group to the log buffer, stamps the pages and releases everything. Returns the end
-   * LSN, or 0 when nothing was changed. Not durable yet.
+   * Writes the group to the log buffer, stamps the pages and releases them. Returns the end LSN, or
+   * 0 if nothing was changed. The group is not durable yet.
    */
   long commit();
 
@@ -91,9 +93,9 @@ public interface Mtr {
   }
 
   /**
-   * For a {@code finally}: does nothing after {@link #commit}. Without one it lets go of the pages;
-   * when some were changed the change can be neither kept nor undone, so the engine fails: nothing
-   * is logged or written any more, and whoever meets those pages gets the error.
+   * Releases the pages if {@link #commit} was not called; use it in a {@code finally} block.
+   * Uncommitted changes can be neither kept nor undone, so they fail the engine. Nothing more is
+   * then logged or written, and any access to those pages throws.
    */
   void close();
 }

@@ -1,21 +1,22 @@
 package io.polarj.engine.mtr;
 
-/** Begins mini-transactions. Any thread. */
+/** Begins mini-transactions. Thread-safe. */
 @FunctionalInterface
 public interface MtrSource {
   /**
-   * One that may change pages. It may wait for the checkpoint, so ask before taking latches. A
-   * replica throws {@code EngineException.ReadOnly}.
+   * Begins a mini-transaction that may change pages. This may wait for a checkpoint, so call it
+   * before taking latches. A replica throws {@code EngineException.ReadOnly}.
    */
   Mtr begin();
 
   /**
    * Work that spans many mini-transactions calls this between them, with no page latched. Waits
-   * while the remaining redo is needed to end a shortage, and throws {@code NoSpace} after a while.
+   * while the remaining redo space is reserved for recovering from an out-of-space state, and
+   * throws {@code NoSpace} after a timeout.
    */
   default void awaitSpaceToContinue() {}
 
-  /** One that only reads. */
+  /** Begins a read-only mini-transaction. */
   default Mtr read() {
     return begin();
   }

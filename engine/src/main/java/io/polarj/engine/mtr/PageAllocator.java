@@ -1,10 +1,10 @@
 package io.polarj.engine.mtr;
 
-/** Gives out and takes back page numbers of a tablespace, in mini-transactions of its own. */
+/** Allocates and frees the pages of a tablespace, in separate mini-transactions. */
 public interface PageAllocator {
-  /** A page that nobody uses. Throws {@code NoSpace}. */
+  /** Returns the id of an unused page. Throws {@code NoSpace}. */
   long allocate(int spaceId);
 
-  /** The page is not used any more; its user has committed that. */
+  /** Frees a page. The removal of the last reference to it must already be committed. */
   void free(long pageId);
 }

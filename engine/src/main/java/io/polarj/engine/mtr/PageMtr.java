@@ -17,18 +17,23 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * A mini-transaction over the buffer pool. Operations change the page at once and are encoded per
- * page; commit makes one group of them. The order at commit matters: reserve (the end LSN is
- * known), stamp the pages, list them as dirty, publish the group, let go of the latches: a group
- * that can become durable has its pages on the flush list, and nobody sees a page without its LSN.
+ * A mini-transaction over the buffer pool. Each operation changes the page immediately and is
+ * encoded for redo. The commit combines the operations into one group, in this order:
  *
- * <p>Pages are allocated and freed in mini-transactions of their own ({@link PageAllocator}), so
- * that no one holds a tablespace's header while waiting for other latches; a crash in between leaks
- * a page until it is reclaimed.
+ * <ol>
+ *   <li>Reserve the log range, which determines the end LSN.
+ *   <li>Stamp the pages with that LSN and add them to the flush list.
+ *   <li>Publish the group. Its pages are thus on the flush list before it can become durable.
+ *   <li>Release the latches. No thread has seen a changed page with its old LSN.
+ * </ol>
+ *
+ * <p>Pages are allocated and freed in separate mini-transactions ({@link PageAllocator}), so that
+ * no thread holds a tablespace header while it waits for other latches. A crash in between leaks
+ * the page until it is reclaimed.
  */
 public final class PageMtr implements Mtr {
   private final BufferPool pool;
-  private final LogWriter log; // null: reading only
+  private final LogWriter log; // Null in a read-only mini-transaction.
   private final PageAllocator allocator;
   private final PageHooks hooks;
   private final List<FixedPage> pages = new ArrayList<>(6);
@@ -36,7 +41,7 @@ public final class PageMtr implements Mtr {
   private List<FixedPage> freed;
   private boolean ended;
 
-  /** It changes a shadow page and is never committed. */
+  /** Whether this changes a shadow page and is never committed. */
   private boolean unlogged;
 
   public PageMtr(BufferPool pool, LogWriter log, PageAllocator allocator, PageHooks hooks) {
@@ -64,7 +69,7 @@ public final class PageMtr implements Mtr {
       if (page.pageId == pageId) {
         if (latch == Latch.EXCLUSIVE && page.latch == Latch.SHARED) {
           throw new IllegalStateException(
-              "page " + PageId.toString(pageId) + " is held shared; it cannot become exclusive");
+              "page " + PageId.toString(pageId) + " has a shared latch, which cannot be upgraded");
         }
         return page;
       }
@@ -76,7 +81,7 @@ public final class PageMtr implements Mtr {
     long stamp = latch == Latch.SHARED ? frame.latch().readLock() : frame.latch().writeLock();
     FixedPage page = new FixedPage(frame, pageId, latch, stamp);
     try {
-      pool.mustBeSound(frame);
+      pool.requireValid(frame);
       DeferredChanges deferred = hooks.latched(page);
       if (deferred != null && latch == Latch.SHARED) {
         page = page.showing(shadow(page, deferred));
@@ -142,7 +147,9 @@ public final class PageMtr implements Mtr {
     FixedPage fixed = (FixedPage) page;
     if (fixed.changed()) {
       throw new IllegalStateException(
-          "page " + PageId.toString(fixed.pageId) + " was changed: it is held to the commit");
+          "page "
+              + PageId.toString(fixed.pageId)
+              + " was changed and must be held until the commit");
     }
     if (!pages.remove(fixed)) {
       throw new IllegalStateException("page " + PageId.toString(fixed.pageId) + " is not held");
@@ -153,13 +160,13 @@ public final class PageMtr implements Mtr {
 
   @Override
   public PageRef allocate(int spaceId, PageType type) {
-    mustWrite();
+    requireWritable();
     return initialize(allocator.allocate(spaceId), type);
   }
 
-  /** Makes a page of that id anew, whatever it held before; for the allocator and page 0. */
+  /** Initializes a page regardless of its previous content. For the allocator and page 0. */
   public PageRef initialize(long pageId, PageType type) {
-    mustWrite();
+    requireWritable();
     FixedPage page = held(pageId, Latch.EXCLUSIVE);
     if (page == null) {
       page = hold(pool.fixNew(pageId), pageId, Latch.EXCLUSIVE);
@@ -181,13 +188,13 @@ public final class PageMtr implements Mtr {
 
   private OpBuffer change(PageRef page, int offset, int length) {
     PageOps.checkRange(offset, length);
-    mustWrite();
+    requireWritable();
     return ((FixedPage) page).ops();
   }
 
-  private void mustWrite() {
+  private void requireWritable() {
     if (log == null && !unlogged) {
-      throw new IllegalStateException("a reading mini-transaction cannot change anything");
+      throw new IllegalStateException("a read-only mini-transaction cannot change pages");
     }
     if (ended) {
       throw new IllegalStateException("the mini-transaction has ended");
@@ -249,7 +256,7 @@ public final class PageMtr implements Mtr {
 
   @Override
   public void setType(PageRef page, PageType type) {
-    mustWrite();
+    requireWritable();
     ((FixedPage) page).ops().put1(PageOps.TYPE).put2(type.code());
     ((FixedPage) page)
         .writable()
@@ -270,13 +277,13 @@ public final class PageMtr implements Mtr {
 
   @Override
   public void structureChange(long indexId) {
-    mustWrite();
+    requireWritable();
     sections().put4(RedoFormat.STRUCTURE_SECTION).put4(8).put8(indexId);
   }
 
   @Override
   public void logical(LogicalType type, byte[] payload) {
-    mustWrite();
+    requireWritable();
     sections()
         .put4(RedoFormat.LOGICAL_SECTION)
         .put4(payload.length + 4)
@@ -286,7 +293,7 @@ public final class PageMtr implements Mtr {
 
   private OpBuffer sections() {
     if (sections == null) {
-      sections = new OpBuffer().put8(0); // the group's header
+      sections = new OpBuffer().put8(0); // Space for the group header.
     }
     return sections;
   }
@@ -300,7 +307,7 @@ public final class PageMtr implements Mtr {
   @Override
   public long commit(Object order, LongConsumer reserved) {
     if (ended) {
-      throw new IllegalStateException("the mini-transaction has ended already");
+      throw new IllegalStateException("the mini-transaction has already ended");
     }
     long endLsn = 0;
     try {
@@ -334,19 +341,19 @@ public final class PageMtr implements Mtr {
       commit();
       return;
     }
-    fail(new IllegalStateException("an error left a change of pages in the middle"));
+    fail(new IllegalStateException("a mini-transaction was closed with uncommitted page changes"));
   }
 
-  /** Ends with changes that are not in the log and never will be. */
+  /** Fails the engine, because there are page changes that will never be logged. */
   private void fail(Throwable cause) {
-    // First, so that a page which is let go of is never written.
+    // Fail the log first, so that no page is written after its latch is released.
     log.fail(cause);
     RuntimeException error =
         new EngineException.StorageFailure(
             "the engine has stopped in the middle of a change; restart it to recover", cause);
     for (FixedPage page : pages) {
       if (page.changed()) {
-        pool.condemn(page.frame, error);
+        pool.poison(page.frame, error);
       }
     }
     end();

@@ -3,13 +3,13 @@ package io.polarj.engine.mtr;
 import java.lang.foreign.MemorySegment;
 
 /**
- * A page that an mtr has fixed and latched. Reading needs either latch. Valid until released or
- * until the mtr commits. Offsets are bytes in the page; values are little-endian.
+ * A page that a mini-transaction has fixed and latched in either mode. Valid until it is released
+ * or the mini-transaction ends. Offsets are in bytes, and values are little-endian.
  */
 public interface PageRef {
   long pageId();
 
-  /** The page's 16 KiB. Read only: changes go through {@link Mtr}. */
+  /** The page's 16 KiB, read-only. Changes go through {@link Mtr}. */
   MemorySegment memory();
 
   long lsn();

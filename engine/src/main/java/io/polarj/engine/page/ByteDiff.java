@@ -13,17 +13,17 @@ public final class ByteDiff {
   private ByteDiff() {}
 
   /**
-   * A change of length shifts the end of a value. Returns the length of the suffix that is best
-   * taken as shifted, so that the fewest bytes differ. Zero for values of the same length.
+   * A change of length shifts the end of a value. Returns the length of the suffix to treat as
+   * shifted so that the fewest bytes differ, or 0 for values of equal length.
    */
   public static int shiftedSuffix(byte[] a, byte[] b) {
-    int most = a.length == b.length ? 0 : Math.min(a.length, b.length);
+    int maxLength = a.length == b.length ? 0 : Math.min(a.length, b.length);
     int best = 0;
     int gain = 0;
     int bestGain = 0;
-    for (int length = 1; length <= most; length++) {
+    for (int length = 1; length <= maxLength; length++) {
       gain += a[a.length - length] == b[b.length - length] ? 1 : 0;
-      gain -= a[most - length] == b[most - length] ? 1 : 0;
+      gain -= a[maxLength - length] == b[maxLength - length] ? 1 : 0;
       if (gain > bestGain) {
         bestGain = gain;
         best = length;

@@ -5,7 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/** A growing run of encoded page operations. One thread. */
+/** A growable buffer of encoded page operations. Not thread-safe. */
 public final class OpBuffer {
   private static final VarHandle SHORT =
       MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.LITTLE_ENDIAN)
@@ -29,53 +29,53 @@ public final class OpBuffer {
   }
 
   public OpBuffer put1(int value) {
-    room(1);
+    ensureCapacity(1);
     bytes[length++] = (byte) value;
     return this;
   }
 
   public OpBuffer put2(int value) {
-    room(2);
+    ensureCapacity(2);
     SHORT.set(bytes, length, (short) value);
     length += 2;
     return this;
   }
 
   public OpBuffer put4(int value) {
-    room(4);
+    ensureCapacity(4);
     INT.set(bytes, length, value);
     length += 4;
     return this;
   }
 
   public OpBuffer put8(long value) {
-    room(8);
+    ensureCapacity(8);
     LONG.set(bytes, length, value);
     length += 8;
     return this;
   }
 
   public OpBuffer put(byte[] source, int offset, int count) {
-    room(count);
+    ensureCapacity(count);
     System.arraycopy(source, offset, bytes, length, count);
     length += count;
     return this;
   }
 
-  /** Overwrites what is at the offset already. */
+  /** Overwrites four bytes that were already written. */
   public void set4(int offset, int value) {
     INT.set(bytes, offset, value);
   }
 
   /** Adds zeros up to a multiple of 8. */
   public void padTo8() {
-    room(8);
+    ensureCapacity(8);
     while (length % 8 != 0) {
       bytes[length++] = 0;
     }
   }
 
-  private void room(int count) {
+  private void ensureCapacity(int count) {
     if (length + count > bytes.length) {
       bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, length + count));
     }

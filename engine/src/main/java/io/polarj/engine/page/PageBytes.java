@@ -5,7 +5,7 @@ import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 
-/** Little-endian access to pages, and the checksum that pages carry. */
+/** Little-endian access to pages, and the page checksum. */
 public final class PageBytes {
   public static final ValueLayout.OfByte BYTE = ValueLayout.JAVA_BYTE;
   public static final ValueLayout.OfShort SHORT =
@@ -25,7 +25,7 @@ public final class PageBytes {
     page.set(LONG, PageLayout.LSN, lsn);
   }
 
-  /** What the page's checksum has to be. */
+  /** Computes the checksum of the page's content. */
   public static int checksum(MemorySegment page) {
     CRC32C crc = new CRC32C();
     crc.update(
@@ -38,7 +38,7 @@ public final class PageBytes {
     page.set(INT, PageLayout.CRC, checksum(page));
   }
 
-  /** What is wrong with a page that was read, or null when it is sound and of that id. */
+  /** Describes why a page that was read is invalid. Returns null if it is valid and has this id. */
   public static String defect(MemorySegment page, long pageId) {
     int magic = page.get(SHORT, PageLayout.MAGIC) & 0xffff;
     if (magic != PageLayout.MAGIC_VALUE) {
@@ -46,12 +46,13 @@ public final class PageBytes {
     }
     long id = PageId.of(page.get(INT, PageLayout.SPACE), page.get(INT, PageLayout.PAGE_NO));
     if (id != pageId) {
-      return "it says that it is page " + PageId.toString(id);
+      return "its header has the page id " + PageId.toString(id);
     }
     int expected = checksum(page);
     int found = page.get(INT, PageLayout.CRC);
     if (expected != found) {
-      return "checksum is 0x%08x, content has 0x%08x".formatted(found, expected);
+      return "the stored checksum is 0x%08x, but the computed one is 0x%08x"
+          .formatted(found, expected);
     }
     return null;
   }

@@ -1,11 +1,7 @@
 package io.polarj.engine.page;
 
-/**
- * Names a page: tablespace and page number, packed in a long so that maps and records need no
- * object.
- */
+/** Page ids: a tablespace id and a page number packed into a long, so that they need no object. */
 public final class PageId {
-  /** No page. */
   public static final long NONE = -1L;
 
   private PageId() {}

@@ -6,9 +6,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * The operations that change a page, and their redo encoding. A mini-transaction applies each
- * through the same methods as recovery and replicas, so redo can not differ from what was done.
- * Encoded operations are little-endian: u8 code, then
+ * The operations that change a page, and their redo encoding. Mini-transactions, recovery and
+ * replicas apply them with the same methods, so replay reproduces the original change. Encoded
+ * operations are little-endian: u8 code, then
  *
  * <pre>
  *  1 byte   u16 offset, u8        5 bytes  u16 offset, u16 length, bytes
@@ -36,7 +36,7 @@ public final class PageOps {
 
   private PageOps() {}
 
-  /** Throws when the range is not one that operations may change. */
+  /** Throws unless page operations may change the range. */
   public static void checkRange(int offset, int length) {
     if (offset < PageLayout.PREVIOUS || length < 0 || offset + length > PageLayout.PAGE_BYTES) {
       throw new IllegalArgumentException(
@@ -58,14 +58,14 @@ public final class PageOps {
     MemorySegment.copy(page, source, page, target, length);
   }
 
-  /** Whether the page's whole content is made by these operations: they begin with init. */
+  /** Whether the operations begin with init, so that they define the page's entire content. */
   public static boolean beginsWithInit(byte[] ops, int offset, int length) {
     return length > 0 && ops[offset] == INIT;
   }
 
   /**
-   * Applies a group's operations on one page and sets its LSN. Throws {@code Corruption} when they
-   * are not well-formed; the page's content is undefined then.
+   * Applies a group's operations to one page and sets its LSN. Throws {@code Corruption} if they
+   * are malformed, which leaves the page's content undefined.
    */
   public static void apply(MemorySegment page, byte[] ops, int offset, int length, long endLsn) {
     ByteBuffer in = ByteBuffer.wrap(ops, offset, length).order(ByteOrder.LITTLE_ENDIAN);
@@ -92,7 +92,8 @@ public final class PageOps {
         int length = in.getShort() & 0xffff;
         checkRange(at, length);
         if (length > in.remaining()) {
-          throw new IllegalArgumentException("bytes operation of " + length + " is cut off");
+          throw new IllegalArgumentException(
+              "bytes operation of " + length + " bytes is truncated");
         }
         MemorySegment.copy(
             MemorySegment.ofArray(in.array()), in.arrayOffset() + in.position(), page, at, length);

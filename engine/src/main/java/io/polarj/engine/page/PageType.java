@@ -1,6 +1,6 @@
 package io.polarj.engine.page;
 
-/** What a page is. Codes are part of the format. */
+/** The type of a page. The codes are part of the on-disk format. */
 public enum PageType {
   FREE(0),
   SPACE_HEADER(1),
@@ -22,7 +22,7 @@ public enum PageType {
     return code;
   }
 
-  /** The type, or null when there is none of that code. */
+  /** Returns null for an unknown code. */
   public static PageType of(int code) {
     return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;
   }

@@ -1,2 +1,2 @@
-/** Page layout. */
+/** The layout of a page and the operations that change it. */
 package io.polarj.engine.page;

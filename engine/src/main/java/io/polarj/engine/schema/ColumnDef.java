@@ -1,10 +1,13 @@
 package io.polarj.engine.schema;
 
 /**
- * A column. {@code defaultSql} is the SQL text of the DEFAULT clause ({@code CURRENT_TIMESTAMP(3)},
- * {@code 'abc'}, {@code 0}), null when there is none; {@code onUpdateNow} for ON UPDATE
- * CURRENT_TIMESTAMP. {@code explicitCollation}: the definition named a character set or collation.
- * {@code generation} is null unless the column is generated.
+ * A column definition.
+ *
+ * @param defaultSql the SQL text of the DEFAULT clause, such as {@code CURRENT_TIMESTAMP(3)} or
+ *     {@code 'abc'}; null if there is none
+ * @param onUpdateNow whether it has ON UPDATE CURRENT_TIMESTAMP
+ * @param explicitCollation whether the definition named a character set or collation
+ * @param generation null unless the column is generated
  */
 public record ColumnDef(
     String name,

@@ -3,11 +3,14 @@ package io.polarj.engine.schema;
 import java.util.List;
 
 /**
- * A column's type. {@code length}: characters for character types, bytes for binary ones, digits
- * for DECIMAL, bits for BIT, display width (or 0) for integers. {@code scale}: digits after the
- * point for DECIMAL, fraction digits (0 to 6) for TIME, DATETIME and TIMESTAMP. {@code members}: of
- * ENUM and SET, else empty. {@code coercibility}: IMPLICIT for a column; the types of expressions
- * have the other values.
+ * The type of a column or expression.
+ *
+ * @param length characters for character types, bytes for binary types, digits for DECIMAL, bits
+ *     for BIT, and the display width or 0 for integers
+ * @param scale digits after the decimal point for DECIMAL; fractional digits, 0 to 6, for TIME,
+ *     DATETIME and TIMESTAMP
+ * @param members the members of an ENUM or SET; otherwise empty
+ * @param coercibility IMPLICIT for a column; the types of expressions can have other values
  */
 public record ColumnType(
     TypeKind kind,

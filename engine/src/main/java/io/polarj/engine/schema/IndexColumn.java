@@ -1,7 +1,8 @@
 package io.polarj.engine.schema;
 
 /**
- * A part of an index: the column's ordinal, and how many characters or bytes of it count (0: all).
+ * A key part: a column's ordinal and its prefix length in characters or bytes, or 0 for the whole
+ * column.
  */
 public record IndexColumn(int column, int prefixLength, boolean descending) {
   public IndexColumn(int column, int prefixLength) {

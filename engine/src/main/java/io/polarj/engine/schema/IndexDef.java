@@ -3,9 +3,9 @@ package io.polarj.engine.schema;
 import java.util.List;
 
 /**
- * An index. The primary one is the clustered one and is always first in its table; a table without
- * a primary key gets a hidden one ({@code columns} empty) over an internal row id. {@code id} is
- * unique in the engine, 0 before creation.
+ * An index definition. The primary index is clustered and comes first in its table. A table without
+ * a primary key gets a hidden one over an internal row id, with empty {@code columns}. {@code id}
+ * is unique in the engine, and 0 until the index is created.
  */
 public record IndexDef(
     long id,

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A table's definition; immutable, a change makes a new one with a higher {@code version}. {@code
- * id} is unique in the engine, 0 before creation. {@code options}: ENGINE, CHARSET, COMMENT and so
- * on as they were given. {@code constraints} are sorted by name.
+ * A table definition. Immutable: DDL creates a new one with a higher {@code version}.
+ *
+ * @param id unique in the engine, and 0 until the table is created
+ * @param options ENGINE, CHARSET, COMMENT and so on, as they were specified
+ * @param constraints sorted by name
  */
 public record TableDef(
     long id,

@@ -142,7 +142,7 @@ public final class StatisticsStore implements Statistics {
           }
 
           @Override
-          public void also(Mtr mtr) {
+          public void afterChange(Mtr mtr) {
             mtr.logical(LogicalType.STATISTICS, LogicalPayload.of(tableId));
           }
         });

@@ -20,7 +20,7 @@ public final class AutoIncrement {
   private final LongConsumer store;
   private volatile long bound;
 
-  /** {@code store} makes a bound part of the redo. */
+  /** {@code store} writes a new bound to the dictionary. */
   public AutoIncrement(long next, LongConsumer store) {
     this.next = new AtomicLong(next == 0 ? 1 : next);
     this.bound = next;
@@ -50,14 +50,14 @@ public final class AutoIncrement {
     }
   }
 
-  /** Sets the counter, possibly lowering it. The caller keeps writers out of the table. */
+  /** Sets the counter, possibly lowering it. The caller has blocked the table's writers. */
   synchronized void reset(long value) {
     next.set(value);
-    settle();
+    storeExact();
   }
 
-  /** Stores the exact counter; for a clean stop. */
-  public synchronized void settle() {
+  /** Stores the exact counter instead of a bound, for a clean shutdown. */
+  public synchronized void storeExact() {
     if (bound != next.get()) {
       store.accept(next.get());
       bound = next.get();

@@ -60,7 +60,7 @@ final class BatchedWrite implements KeyChange {
   }
 
   @Override
-  public void also(Mtr mtr) {
+  public void afterChange(Mtr mtr) {
     written = true;
   }
 

@@ -103,7 +103,7 @@ final class BulkWriter implements DeferredWrites {
   }
 
   private boolean defer(RowEdit edit) {
-    requireSound();
+    rethrowFailure();
     if (!mayDefer(edit)) {
       return false;
     }
@@ -112,24 +112,24 @@ final class BulkWriter implements DeferredWrites {
     pending.add(edit);
     pendingBytes += edit.version().length;
     if (pending.size() == MAX_ROWS || pendingBytes >= MAX_BYTES) {
-      transaction.deferral().whileWriting(() -> failing(this::writeRows));
+      transaction.deferral().whileWriting(() -> recordingFailure(this::writeRows));
     }
     return true;
   }
 
   void finish() {
     transaction.deferral().write(table.id());
-    requireSound();
+    rethrowFailure();
   }
 
   /** The error of a deferred write may have surfaced in a stored program that handled it. */
-  private void requireSound() {
+  private void rethrowFailure() {
     if (failure != null) {
       throw failure;
     }
   }
 
-  private void failing(Runnable work) {
+  private void recordingFailure(Runnable work) {
     try {
       work.run();
     } catch (RuntimeException e) {
@@ -146,7 +146,7 @@ final class BulkWriter implements DeferredWrites {
 
   @Override
   public void write() {
-    failing(() -> {
+    recordingFailure(() -> {
       writeRows();
       applyEntries();
     });
@@ -173,7 +173,7 @@ final class BulkWriter implements DeferredWrites {
         writeEntries(pending.get(next));
       }
       if (end < writes.size()) {
-        writeAlone(pending.get(end));
+        writeUnbatched(pending.get(end));
       }
     }
     pending.clear();
@@ -203,7 +203,7 @@ final class BulkWriter implements DeferredWrites {
   }
 
   /** The edit's undo record stays unused, and rollback skips it. */
-  private void writeAlone(RowEdit edit) {
+  private void writeUnbatched(RowEdit edit) {
     applyEntries();
     if (edit.values() == null) {
       writer.delete(transaction, edit.base());

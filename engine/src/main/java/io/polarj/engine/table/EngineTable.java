@@ -24,11 +24,11 @@ import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 
 /**
- * The rows of a table, for any transaction that holds its metadata lock. A plain get by primary key
- * is one descent and a visibility check. Any thread.
+ * The rows of a table, for any transaction that holds its metadata lock. A consistent read by
+ * primary key costs one descent and a visibility check. Thread-safe.
  */
 public final class EngineTable implements Table {
-  /** What was done to rows, for SHOW STATUS. */
+  /** Row operation counters for SHOW STATUS. */
   public record RowCounts(
       LongAdder read, LongAdder inserted, LongAdder updated, LongAdder deleted) {
     public static RowCounts zero() {
@@ -76,7 +76,7 @@ public final class EngineTable implements Table {
     return own;
   }
 
-  /** The snapshot of a plain read through that index. */
+  /** The snapshot for a consistent read through that index. */
   private long snapshot(EngineTransaction transaction, IndexTree index) {
     table.requireUsable();
     long snapshot = transaction.snapshot();
@@ -92,7 +92,7 @@ public final class EngineTable implements Table {
       return;
     }
     if (!writable) {
-      throw new EngineException.ReadOnly("a replica locks no rows");
+      throw new EngineException.ReadOnly("a replica cannot lock rows; use the primary");
     }
     transaction.readNewest();
   }
@@ -135,7 +135,7 @@ public final class EngineTable implements Table {
       try {
         version = reader.read(own, snapshot, key);
       } catch (EngineException e) {
-        throw reader.explained(e, table.clustered(), snapshot);
+        throw reader.translate(e, table.clustered(), snapshot);
       }
       reader.requireReadable(snapshot);
     } else {
@@ -255,7 +255,7 @@ public final class EngineTable implements Table {
     if (row instanceof VersionedRow versioned) {
       return versioned;
     }
-    throw new IllegalArgumentException("the row was not read from this table for a change");
+    throw new IllegalArgumentException("the row was not returned by a read of a stored table");
   }
 
   @Override
@@ -299,7 +299,7 @@ public final class EngineTable implements Table {
     try {
       return index.tree().estimate(low, high);
     } catch (EngineException e) {
-      throw reader.explained(e, index);
+      throw reader.translate(e, index);
     }
   }
 }

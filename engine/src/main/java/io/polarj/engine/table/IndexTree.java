@@ -15,8 +15,8 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * An index of a table and the tree that holds it. {@code builtLsn}: snapshots below it can not be
- * read through it. {@code buffer} is null on a replica. Immutable; any thread.
+ * An index and its tree. Snapshots below {@code builtLsn} cannot read it. {@code buffer} is null on
+ * a replica. Immutable.
  */
 public record IndexTree(
     IndexDef def, KeyCodec codec, BTree tree, long builtLsn, ChangeBuffer buffer)

@@ -118,7 +118,7 @@ final class LockingCursor implements RowCursor {
           return row;
         }
       }
-      transaction.passOver(locksBefore);
+      transaction.releaseUnmatchedRowLocks(locksBefore);
     }
     return null;
   }

@@ -10,17 +10,20 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
 /**
- * Undoes and purges row changes. Rollback never removes anything: an inserted row, or an added
- * index entry, becomes delete-marked by the transaction, and purge removes it later by the one rule
- * for all: marked, by a transaction that ended at or below the purge bound. The undo record of a
- * change leads to the key of every entry that it marked: it lists the entry, or the row, or the
- * columns that the row had before. Thread-safe.
+ * Undoes and purges row changes. Thread-safe.
+ *
+ * <p>Rollback removes nothing. It delete-marks the rows and index entries that the transaction
+ * added. Purge later removes them by its one rule: a record is removed if it was delete-marked by a
+ * transaction that ended at or below the purge horizon.
+ *
+ * <p>The undo record of a change identifies every entry that the change marked. It lists the entry
+ * itself, or its row, or the row's previous columns.
  */
 public final class RowHistory implements RowChanges {
   private final LongFunction<TableData> tables;
   private final TransactionTable transactions;
 
-  /** {@code tables}: finds a table by id, null when it was dropped. */
+  /** {@code tables} finds a table by id, and returns null if it was dropped. */
   public RowHistory(LongFunction<TableData> tables, TransactionTable transactions) {
     this.tables = tables;
     this.transactions = transactions;
@@ -28,7 +31,7 @@ public final class RowHistory implements RowChanges {
 
   @Override
   public void undo(UndoRecord record, long rollPointer) {
-    TableData table = entered(record.tableId());
+    TableData table = pinned(record.tableId());
     if (table == null) {
       return;
     }
@@ -44,22 +47,22 @@ public final class RowHistory implements RowChanges {
         undoRow(table, record, version, previous);
       }
     } finally {
-      table.exit();
+      table.unpin();
     }
   }
 
   /**
-   * The table as it is defined now, entered; null when it is gone. A definition that was replaced
-   * before it was entered may have an index whose pages are free.
+   * Pins the table's current definition, or returns null if it was dropped. A definition that was
+   * replaced before it was pinned may have an index whose pages have been freed.
    */
-  private TableData entered(long tableId) {
+  private TableData pinned(long tableId) {
     TableData table = tables.apply(tableId);
-    while (table != null && table.enter()) {
+    while (table != null && table.pin()) {
       TableData now = tables.apply(tableId);
       if (now == table) {
         return table;
       }
-      table.exit();
+      table.unpin();
       table = now;
     }
     return null;
@@ -117,27 +120,27 @@ public final class RowHistory implements RowChanges {
   }
 
   @Override
-  public boolean purge(List<Ended> changes, long bound, BooleanSupplier yields) {
+  public boolean purge(List<Ended> changes, long horizon, BooleanSupplier yields) {
     Map<Long, List<Ended>> byTable =
         changes.stream().collect(Collectors.groupingBy(change -> change.record().tableId()));
     for (Map.Entry<Long, List<Ended>> ofTable : byTable.entrySet()) {
-      TableData table = entered(ofTable.getKey());
+      TableData table = pinned(ofTable.getKey());
       if (table == null) {
         continue;
       }
       try {
-        if (!new TablePurge(table, id -> ended(id, bound), yields).run(ofTable.getValue())) {
+        if (!new TablePurge(table, id -> ended(id, horizon), yields).run(ofTable.getValue())) {
           return false;
         }
       } finally {
-        table.exit();
+        table.unpin();
       }
     }
     return true;
   }
 
-  private boolean ended(long trxId, long bound) {
+  private boolean ended(long trxId, long horizon) {
     long end = transactions.endLsn(trxId);
-    return end != TransactionTable.ACTIVE && end <= bound;
+    return end != TransactionTable.ACTIVE && end <= horizon;
   }
 }

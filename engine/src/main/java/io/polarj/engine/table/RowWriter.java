@@ -60,7 +60,9 @@ final class RowWriter {
     atomically(transaction, () -> replace(transaction, current, base -> edits.delete(id, base)));
   }
 
-  /** A row is changed in all its trees or in none, whatever the statement does about the error. */
+  /**
+   * Changes a row in all its trees or in none, regardless of how the statement handles an error.
+   */
   private static void atomically(EngineTransaction transaction, Runnable change) {
     Savepoint before = transaction.savepoint();
     try {
@@ -97,7 +99,7 @@ final class RowWriter {
       if (!Version.deleted(marked)) {
         throw table.clustered().codec().duplicate(edit.values());
       }
-      // The key's last row is only marked, so the insert becomes a new version of it.
+      // The key has a delete-marked row, so the insert becomes a new version of it.
       transaction.reserveForRollback(marked.length, edit.version().length);
       pointer = transaction.writeUndo(edits.reinsertUndo(edit, marked));
     }
@@ -124,7 +126,8 @@ final class RowWriter {
       }
       byte[] found = Version.checked(write.found());
       if (found == null || Version.deleted(found)) {
-        throw new IllegalStateException("the row was deleted after it was read for a change");
+        throw new IllegalStateException(
+            "the row was deleted between its locking read and its update");
       }
       // This transaction has changed the row since it was read.
       base = new VersionedRow(table, base.key(), found);

@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /**
- * A plain scan: the rows as one snapshot sees them. A secondary entry whose writer the snapshot
- * sees says itself whether it counts; any other one is decided by the row's version, whose key must
- * still be the entry's. One thread.
+ * A consistent read of a range: the rows as one snapshot sees them. If the snapshot sees the writer
+ * of a secondary entry, the entry's own delete mark is valid. Any other entry counts only if the
+ * visible version of its row still has the entry's key. Not thread-safe.
  */
 final class SnapshotCursor implements RowCursor {
   private final TableData table;
@@ -52,12 +52,12 @@ final class SnapshotCursor implements RowCursor {
     }
     transaction.requireActive();
     if (transaction.isolation().snapshotPerStatement() && transaction.statements() != statement) {
-      throw new IllegalStateException("the cursor's statement is over, and its snapshot with it");
+      throw new IllegalStateException("the cursor's statement has ended and released its snapshot");
     }
     try {
       return nextVisible();
     } catch (EngineException e) {
-      throw reader.explained(e, index, snapshot);
+      throw reader.translate(e, index, snapshot);
     }
   }
 
@@ -75,7 +75,7 @@ final class SnapshotCursor implements RowCursor {
               new SnapshotCursor(
                   table, index, reader, transaction, part.get(), snapshot, indexOnly, reads);
     } catch (EngineException e) {
-      throw reader.explained(e, index, snapshot);
+      throw reader.translate(e, index, snapshot);
     }
   }
 
@@ -104,11 +104,11 @@ final class SnapshotCursor implements RowCursor {
     byte[] entryKey = cursor.key();
     byte[] entry = cursor.value();
     boolean deleted = Version.entryDeleted(entry);
-    boolean decided = transaction.visible(Version.trx(entry), snapshot);
-    if (decided && deleted) {
+    boolean writerVisible = transaction.visible(Version.trx(entry), snapshot);
+    if (writerVisible && deleted) {
       return null;
     }
-    if (decided && indexOnly) {
+    if (writerVisible && indexOnly) {
       return index.codec().row(entryKey);
     }
     byte[] key = index.codec().clusteredKey(entryKey);

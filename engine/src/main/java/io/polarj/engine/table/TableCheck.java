@@ -9,12 +9,13 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Whether a table's trees are sound, share no page, and agree: every row that is there has exactly
- * its entries, every entry that is there has its row. Rows and entries of running transactions are
- * passed over; what is marked may be there or be gone. One thread, with nobody changing the table.
+ * Verifies that a table's trees are valid, share no page and agree with each other. Every live row
+ * must have exactly its entries, and every live entry its row. Records of active transactions are
+ * skipped, and delete-marked records may or may not exist. The table must not change meanwhile. Not
+ * thread-safe.
  */
 public final class TableCheck {
-  private static final int MOST_FINDINGS = 50;
+  private static final int MAX_FINDINGS = 50;
   private final TableData table;
   private final TransactionTable transactions;
   private final List<String> findings = new ArrayList<>();
@@ -25,7 +26,7 @@ public final class TableCheck {
     this.transactions = transactions;
   }
 
-  /** The pages of all trees of the table; complete after a {@link #run} that found nothing. */
+  /** The pages of all the table's trees. Complete only after a {@link #run} without findings. */
   public TreeSet<Integer> pages() {
     return pages;
   }
@@ -41,7 +42,7 @@ public final class TableCheck {
   }
 
   private void report(IndexTree index, byte[] key, String what) {
-    if (findings.size() < MOST_FINDINGS) {
+    if (findings.size() < MAX_FINDINGS) {
       findings.add(
           table.def().schema()
               + "."
@@ -86,12 +87,12 @@ public final class TableCheck {
                 : index.codec().entries(row::get, table.rowId(key));
         for (byte[] entryKey : entryKeys) {
           byte[] entry = index.tree().get(entryKey);
-          boolean there = entry != null && !Version.entryDeleted(entry);
+          boolean live = entry != null && !Version.entryDeleted(entry);
           if (entry != null && transactions.running(Version.trx(entry))) {
             continue;
           }
-          if (there == Version.deleted(version)) {
-            report(index, entryKey, there ? "entry of a deleted row" : "row without its entry");
+          if (live == Version.deleted(version)) {
+            report(index, entryKey, live ? "entry of a deleted row" : "row without its entry");
           }
         }
       }

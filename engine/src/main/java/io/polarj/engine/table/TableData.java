@@ -12,9 +12,10 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
- * A version of a table's definition with its trees and counters. Shared by all that use the table.
- * Background work (purge, rollback after a crash) holds no metadata lock; it {@link #enter}s
- * instead, and {@link #discard} waits for it before the table's file goes.
+ * One version of a table's definition with its trees and counters, shared by all its users.
+ *
+ * <p>Background work, such as purge and the rollback of losers, holds no metadata lock. It calls
+ * {@link #pin} instead, and {@link #discard} waits for it before the table's file is removed.
  */
 public final class TableData {
   private final TableDef def;
@@ -24,12 +25,12 @@ public final class TableData {
   private final boolean hiddenKey;
   private final Counters counters;
 
-  /** What all versions of a table share. */
+  /** The state that all versions of a table share. */
   public static final class Counters {
     final LongAdder rows = new LongAdder();
     final AtomicLong nextRowId = new AtomicLong();
     final AutoIncrement autoIncrement;
-    final ReentrantReadWriteLock life = new ReentrantReadWriteLock();
+    final ReentrantReadWriteLock pins = new ReentrantReadWriteLock();
     volatile boolean discarded;
 
     public Counters(AutoIncrement autoIncrement) {
@@ -51,7 +52,7 @@ public final class TableData {
     this.counters = counters;
   }
 
-  /** Counts what is there; for a table opened for the first time. */
+  /** Initializes the row count and the next row id when the table is first opened. */
   public void initializeCounters() {
     counters.rows.add(clustered.tree().estimate(null, null));
     if (hiddenKey) {
@@ -121,42 +122,42 @@ public final class TableData {
     return null;
   }
 
-  /** Keeps the table's file until {@link #exit}; false when it goes or is gone. */
-  boolean enter() {
-    counters.life.readLock().lock();
+  /** Keeps the table's file until {@link #unpin}. Returns false if the table has been dropped. */
+  boolean pin() {
+    counters.pins.readLock().lock();
     if (counters.discarded) {
-      counters.life.readLock().unlock();
+      counters.pins.readLock().unlock();
       return false;
     }
     return true;
   }
 
-  void exit() {
-    counters.life.readLock().unlock();
+  void unpin() {
+    counters.pins.readLock().unlock();
   }
 
   /** Runs work that needs the table's file, unless the table has been dropped. */
   public void unlessDropped(Runnable work) {
-    if (enter()) {
+    if (pin()) {
       try {
         work.run();
       } finally {
-        exit();
+        unpin();
       }
     }
   }
 
-  /** Waits for background work and lets no more begin: the file is about to go. */
+  /** Waits for background work and refuses any more, because the file is about to be removed. */
   public void discard() {
-    counters.life.writeLock().lock();
+    counters.pins.writeLock().lock();
     counters.discarded = true;
-    counters.life.writeLock().unlock();
+    counters.pins.writeLock().unlock();
   }
 
-  /** Returns when what background work had begun with this table is done. */
+  /** Waits until the background work in progress on this table has ended. */
   public void awaitBackgroundWork() {
-    counters.life.writeLock().lock();
-    counters.life.writeLock().unlock();
+    counters.pins.writeLock().lock();
+    counters.pins.writeLock().unlock();
   }
 
   void requireUsable() {

@@ -16,7 +16,7 @@ import java.util.function.LongPredicate;
 /**
  * Purges one batch of changes from one table. Keys are collected and sorted per index, so each leaf
  * is read ahead, latched and logged once. Entries are removed before their row, so after a crash
- * the row still leads to them. One thread, one use.
+ * the row still leads to them. Used once, by one thread.
  */
 final class TablePurge {
   /** Purge can yield after this many keys. */

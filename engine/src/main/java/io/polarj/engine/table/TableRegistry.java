@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongFunction;
 
 /**
- * The tables that have been opened, by id: a new version of a definition shares the counters of the
- * one before. Any thread.
+ * The open tables, by id. A new version of a definition shares the counters of its predecessor.
+ * Thread-safe.
  */
 public final class TableRegistry {
   private final ConcurrentHashMap<Long, EngineTable> open = new ConcurrentHashMap<>();
@@ -30,8 +30,8 @@ public final class TableRegistry {
   private volatile ChangeBuffer changeBuffer;
 
   /**
-   * {@code autoIncrements}: makes the counter of a table id; {@code counted}: whether rows are
-   * counted when a table is opened.
+   * @param autoIncrements creates the AUTO_INCREMENT counter for a table id
+   * @param counted whether the row count is estimated when a table is opened
    */
   public TableRegistry(
       Transactions transactions,
@@ -57,7 +57,7 @@ public final class TableRegistry {
     return counts;
   }
 
-  /** The table as stored; opened when it was not. */
+  /** Returns the table, opening it if necessary. */
   public EngineTable of(StoredTable stored) {
     EngineTable known = open.get(stored.id());
     if (known != null && known.def().version() == stored.def().version()) {
@@ -112,7 +112,9 @@ public final class TableRegistry {
     return open.get(id);
   }
 
-  /** Forgets a dropped table, after background work has left it. Readers get TableChanged. */
+  /**
+   * Removes a dropped table once its background work has ended. Readers get {@code TableChanged}.
+   */
   public void discard(long id) {
     EngineTable table = open.remove(id);
     if (table != null) {
@@ -129,7 +131,7 @@ public final class TableRegistry {
   }
 
   /** Stores the exact AUTO_INCREMENT counters. */
-  public void settle() {
-    open.values().forEach(table -> table.data().counters().autoIncrement.settle());
+  public void storeExactAutoIncrements() {
+    open.values().forEach(table -> table.data().counters().autoIncrement.storeExact());
   }
 }

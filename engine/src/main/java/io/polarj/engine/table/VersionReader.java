@@ -12,8 +12,9 @@ import io.polarj.engine.trx.UndoRecord;
 import java.util.Arrays;
 
 /**
- * Finds the version of a row that a reader is to see: through the undo chain for plain reads, the
- * newest one under a lock for locking reads. Any thread; holds no latch between steps.
+ * Finds the version of a row that a reader must see. A consistent read follows the undo chain, and
+ * a locking read takes the latest version under a lock. {@link Transactions} describes the
+ * visibility rules. Holds no latch between steps. Thread-safe.
  */
 final class VersionReader {
   private final TableData table;
@@ -26,7 +27,7 @@ final class VersionReader {
     this.definitions = definitions;
   }
 
-  /** The version that the snapshot sees, null when it sees no row; {@code newest} may be null. */
+  /** The version that the snapshot sees, or null if it sees no row. {@code newest} may be null. */
   byte[] visible(EngineTransaction transaction, long snapshot, byte[] key, byte[] newest) {
     byte[] version = Version.checked(newest);
     while (version != null) {
@@ -42,12 +43,12 @@ final class VersionReader {
   private byte[] before(byte[] key, byte[] version, long trx, long snapshot) {
     UndoRecord undo = transactions.undoLog().read(Version.pointer(version), trx);
     if (undo == null || undo.tableId() != table.id() || !Arrays.equals(undo.key(), key)) {
-      throw lost(trx, snapshot);
+      throw missingUndo(trx, snapshot);
     }
     return Version.before(version, undo);
   }
 
-  private EngineException lost(long trx, long snapshot) {
+  private EngineException missingUndo(long trx, long snapshot) {
     String what =
         "undo of transaction "
             + trx
@@ -63,47 +64,46 @@ final class VersionReader {
   }
 
   /**
-   * What a reader of a replica is told instead of an error it met: purge may have freed the undo
-   * that it was reading, or a change of the definition the pages or the file before the catalog
-   * followed.
+   * Translates an error on a replica into its likely cause. Purge may have freed the undo that was
+   * being read, or DDL may have freed the pages or the file before the catalog was updated.
    */
-  EngineException explained(EngineException met, IndexTree index, long snapshot) {
-    if (!mayBeStale(met)) {
-      return met;
+  EngineException translate(EngineException error, IndexTree index, long snapshot) {
+    if (!mayBeStale(error)) {
+      return error;
     }
     try {
       transactions.requireReadable(snapshot);
     } catch (EngineException.SnapshotTooOld e) {
       return e;
     }
-    return explained(met, index);
+    return translate(error, index);
   }
 
-  /** The same for a read of the index that uses no snapshot. */
-  EngineException explained(EngineException met, IndexTree index) {
-    return !mayBeStale(met) || definitions.has(table.id(), index.id())
-        ? met
+  /** Translates the error of a read that uses no snapshot. */
+  EngineException translate(EngineException error, IndexTree index) {
+    return !mayBeStale(error) || definitions.has(table.id(), index.id())
+        ? error
         : new EngineException.TableChanged(table.def().schema() + "." + table.def().name());
   }
 
-  private boolean mayBeStale(EngineException met) {
+  private boolean mayBeStale(EngineException error) {
     return !transactions.writable()
-        && (met instanceof EngineException.Corruption
-            || met instanceof EngineException.StorageFailure);
+        && (error instanceof EngineException.Corruption
+            || error instanceof EngineException.StorageFailure);
   }
 
   void requireReadable(long snapshot) {
     transactions.requireReadable(snapshot);
   }
 
-  /** The newest version of that clustered key for a plain read. */
+  /** A consistent read of one clustered key. */
   byte[] read(EngineTransaction transaction, long snapshot, byte[] key) {
     return visible(transaction, snapshot, key, table.clustered().tree().get(key));
   }
 
   /** The last committed version of a row, or null: a semi-consistent read. */
   byte[] lastCommitted(EngineTransaction transaction, byte[] key) {
-    transaction.openSnapshot(); // Keeps purge away from the undo records read below.
+    transaction.openSnapshot(); // Keeps purge from freeing the undo records read below.
     long lsn = transaction.newestEnd();
     byte[] version = Version.checked(table.clustered().tree().get(key));
     while (version != null && !transaction.ownOrEndedBy(Version.trx(version), lsn)) {

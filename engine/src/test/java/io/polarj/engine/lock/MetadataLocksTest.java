@@ -158,7 +158,7 @@ class MetadataLocksTest {
   @Test
   void tableLocksCoverTheirSessionsTransactionsAndOutliveThem() {
     locks.acquire(ddl, A, EXCLUSIVE);
-    reader.under(ddl);
+    reader.inheritLocksOf(ddl);
     locks.acquire(reader, A, SHARED_WRITE);
     locks.releaseAll(reader);
     assertThat(available(SHARED_READ)).isFalse();
