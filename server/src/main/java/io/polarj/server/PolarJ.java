@@ -17,6 +17,7 @@ import io.polarj.server.command.StatusCommand;
 import io.polarj.server.command.SwitchoverCommand;
 import io.polarj.server.command.UpCommand;
 import io.polarj.server.command.UpgradeCommand;
+import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.SupportedPlatform;
 import io.polarj.server.ctl.CtlCommand;
@@ -90,7 +91,8 @@ public final class PolarJ implements Runnable {
   }
 
   /**
-   * Runs a command line and returns the exit code: 0 done, 1 refused or failed, 2 not understood.
+   * Runs a command line and returns the exit code: 0 done, 1 refused or failed, 2 not understood,
+   * 78 wrongly configured.
    */
   static int run(String... arguments) {
     RoleCommand role = plainRole(arguments);
@@ -116,7 +118,7 @@ public final class PolarJ implements Runnable {
       err.println("polarj: internal error: " + e + " (the log has more)");
     }
     err.flush();
-    return 1;
+    return e instanceof ConfigurationException ? ConfigurationException.EXIT_CODE : 1;
   }
 
   private static RoleCommand plainRole(String... arguments) {

@@ -8,7 +8,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.zaxxer.hikari.HikariDataSource;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
-import io.polarj.server.cluster.StandaloneNode;
+import io.polarj.server.cluster.RoleContext;
+import io.polarj.server.cluster.RoleSpec;
 import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
@@ -160,13 +161,9 @@ final class FailoverTest {
         number -> ChunkServerRole.start(data, identity, number, settings, networks, null);
     IntFunction<Role> node =
         number ->
-            StandaloneNode.start(
-                data,
-                identity,
-                settings,
-                networks,
-                new NodeSpec(number, port + number, port, number == 0),
-                port + 2);
+            new RoleSpec.Node(
+                    new NodeSpec(number, port + number, port, number == 0), port + 2, false)
+                .start(RoleContext.alone(data, identity, settings, networks));
     try (Role _ = PolarCtrlRole.startAlone(data, identity, settings, networks);
         Role _ = storage.apply(1);
         Role _ = storage.apply(2);

@@ -4,15 +4,17 @@ import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.topology.TopologyAction;
 import io.polarj.replication.standby.StandbyRoles;
 import io.polarj.server.cluster.Branch;
+import io.polarj.server.cluster.RoleContext;
+import io.polarj.server.cluster.RoleSpec;
 import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
-import io.polarj.server.node.NodeRole;
 import io.polarj.server.node.NodeSpec;
 import io.polarj.server.role.Networks;
+import io.polarj.server.role.Role;
 import io.polarj.server.role.VolumeAccess;
 import java.io.IOException;
 import java.util.Optional;
@@ -46,16 +48,9 @@ final class BranchProcess {
     try (TopologyConnection topology = new TopologyConnection(cluster, networks)) {
       topology.execute(TopologyAction.RESET, "", topology.view().topology().appointment().term());
     }
-    NodeRole node =
-        new NodeRole(
-                branch.directory(),
-                cluster,
-                settings,
-                networks,
-                null,
-                new NodeSpec(0, port, port, true),
-                0)
-            .startStandalone();
+    Role node =
+        new RoleSpec.Node(new NodeSpec(0, port, port, true), 0, false)
+            .start(RoleContext.alone(branch.directory(), cluster, settings, networks));
     Runnable stop =
         () -> {
           try (directory) {

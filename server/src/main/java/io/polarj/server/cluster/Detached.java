@@ -18,7 +18,7 @@ public final class Detached {
   private Detached() {}
 
   /** Returns the exit code: 0 when the cluster serves. What it printed so far is printed here. */
-  public static int start(Launch start) {
+  public static int start(ClusterStart start) {
     DataDirectory.requireFree(start.data());
     try {
       Path logs = PrivateFiles.createDirectories(start.data().resolve("log"));

@@ -1,17 +1,15 @@
 package io.polarj.server.cluster;
 
-import io.polarj.platform.loop.IdleMode;
-import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
-import io.polarj.platform.net.Network;
 import io.polarj.polarctrl.client.BlockingPolarCtrl;
-import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.protocol.NodeStatus;
 import io.polarj.polarctrl.protocol.StatusReply;
 import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.Host;
 import io.polarj.server.config.Hosts;
+import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
@@ -19,98 +17,121 @@ import io.polarj.server.role.VolumeAccess;
 import io.polarj.server.standby.StandbySetup;
 import io.polarj.storage.protocol.DiskState;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
- * Holds a host's database node back until the cluster has a database. In a new cluster the founder
+ * Holds a host's database nodes back until the cluster has a database. In a new cluster the founder
  * creates the volume and fills it from a backup or a source. The other hosts wait for the first
  * election, because a node that won it earlier would create an empty database.
  */
-final class Founding {
-  private final Path data;
-  private final ClusterIdentity cluster;
-  private final Hosts hosts;
-  private final Settings settings;
-  private final TopologyConnection topology;
-  private final Consumer<String> progress;
-
-  Founding(
-      Path data,
-      ClusterIdentity cluster,
-      Settings settings,
-      TopologyConnection topology,
-      Consumer<String> progress) {
-    this.data = data;
-    this.cluster = cluster;
-    this.hosts = cluster.hosts().orElseThrow();
-    this.settings = settings;
-    this.topology = topology;
-    this.progress = progress;
+record Founding(HostPlan plan, Networks networks, TopologyConnection topology, StartupWait waits) {
+  /** Refuses a backup or a source that this host cannot load into the volume. */
+  static void checkFounder(HostPlan plan, Optional<StandbySetup> standby) {
+    Hosts hosts = plan.cluster().hosts();
+    RestoredDatabase restored = new RestoredDatabase(plan.data());
+    String founder = " the first database host of the topology, " + hosts.founder().name();
+    boolean founds = hosts.self().equals(hosts.founder());
+    if (standby.isPresent() && !founds) {
+      throw new StartException("give --standby-of only to" + founder);
+    }
+    if (restored.pending()) {
+      if (!founds) {
+        throw new StartException("a backup must be restored on" + founder);
+      }
+      restored.requireFits(plan.settings().volumeBytes());
+    }
   }
 
-  void await(Networks networks, Optional<StandbySetup> standby) {
-    waitFor(() ->
+  /** A host that has lost its data directory looks new. Only PolarCtrl knows that it is not. */
+  void recogniseLostDisks() {
+    KnownDisks disks = new KnownDisks(plan.data(), plan.cluster());
+    List<Integer> unrecorded = disks.newNodes();
+    if (unrecorded.isEmpty()) {
+      return;
+    }
+    waits.until(() -> {
+      try {
+        for (NodeStatus node : new BlockingPolarCtrl(topology.polarCtrl()).status().nodes()) {
+          if (node.chunks() > 0 && unrecorded.contains(node.node())) {
+            disks.markKnown(node.node());
+          }
+        }
+        return "";
+      } catch (IOException e) {
+        return "PolarCtrl, to learn whether this host's disks are new (" + e.getMessage() + ")";
+      }
+    });
+  }
+
+  void awaitDatabase(Optional<StandbySetup> standby) {
+    ClusterIdentity cluster = plan.cluster();
+    Host founder = cluster.hosts().founder();
+    waits.until(() ->
         topology.latest().isPresent()
             ? ""
             : "PolarCtrl at " + cluster.polarCtrlInstances() + "; see log/polarctrl.log there");
-    if (founded()) {
-      refuseNewDatabase(standby);
-    } else if (hosts.self().equals(hosts.founder())) {
-      found(networks, standby);
-    } else if (standby.isPresent()) {
-      throw new StartException(
-          "give --standby-of only to the first database host of the topology, "
-              + hosts.founder().name());
-    } else {
-      waitFor(() -> founded() ? "" : "host " + hosts.founder().name() + " to create the database");
+    if (!cluster.hosts().self().equals(founder)) {
+      waits.until(() -> founded() ? "" : "host " + founder.name() + " to create the database");
+      return;
     }
+    RestoredDatabase restored = new RestoredDatabase(plan.data());
+    if (!founded()) {
+      createVolume();
+    } else if (cluster.multiHost()) {
+      refuseNewDatabase(restored, standby);
+    }
+    if (restored.pending()) {
+      load(restored);
+    }
+    Address sqlAddress = new Address(plan.settings().sqlHost(), plan.ports().primary());
+    standby.ifPresent(setup -> setup.prepare(cluster, plan.settings(), networks, sqlAddress));
   }
 
   private boolean founded() {
     return topology.view().topology().appointment().term() > 0;
   }
 
-  private void refuseNewDatabase(Optional<StandbySetup> standby) {
-    if (new RestoredDatabase(data).pending()) {
-      throw new StartException(
+  /** The nodes of other hosts may be using the volume. */
+  private static void refuseNewDatabase(RestoredDatabase restored, Optional<StandbySetup> standby) {
+    if (restored.pending()) {
+      throw new ConfigurationException(
           "this cluster already has a database; a restored one needs a new cluster.id, empty disks"
               + " and an empty ctrl.database");
     }
     if (standby.isPresent()) {
-      throw new StartException(
+      throw new ConfigurationException(
           "--standby-of applies only to the first start of a multi-host cluster, which then keeps"
               + " its role; omit it, and see `polarj standby --help`");
     }
   }
 
-  private void found(Networks networks, Optional<StandbySetup> standby) {
-    standby.ifPresent(setup -> setup.checkSource(settings));
-    try (ThreadLoop loop = ThreadLoop.start("founder", IdleMode.BLOCK);
-        Network network = networks.forNode(loop)) {
-      PolarCtrlClient client =
-          new PolarCtrlClient(
-              loop, network, cluster.polarCtrl(), new SecureRandom().nextLong() >>> 1);
-      waitFor(() -> missingStorage(new BlockingPolarCtrl(client)));
-      progress.accept("volume");
-      waitFor(() -> missingVolume(client));
+  private void createVolume() {
+    if (waits.otherHosts()) {
+      waits.until(this::missingStorage);
     }
-    if (new RestoredDatabase(data).pending()) {
-      ClusterStart.importRestored(data, cluster, settings, networks, progress);
-    }
-    Address sqlAddress = new Address(settings.sqlHost(), cluster.primaryPort());
-    standby.ifPresent(setup -> setup.prepare(cluster, settings, networks, sqlAddress));
+    waits.progress().accept("volume");
+    waits.retry(
+        "the volume",
+        () ->
+            waits.until(() ->
+                VolumeAccess.findOrCreate(
+                                topology.polarCtrl(),
+                                plan.cluster(),
+                                true,
+                                plan.settings().volumeBytes(),
+                                plan.settings().chunkBytes())
+                            .sizeBytes()
+                        > 0
+                    ? ""
+                    : "the chunks of the volume"));
   }
 
   /** The first placement should see every disk and rack. */
-  private String missingStorage(BlockingPolarCtrl polarCtrl) {
+  private String missingStorage() {
     StatusReply status;
     try {
-      status = polarCtrl.status();
+      status = new BlockingPolarCtrl(topology.polarCtrl()).status();
     } catch (IOException e) {
       return e.getMessage();
     }
@@ -120,29 +141,33 @@ final class Founding {
             .map(NodeStatus::node)
             .toList();
     List<String> missing =
-        hosts.all().stream()
+        plan.cluster().hosts().all().stream()
             .filter(host -> !ready.containsAll(host.disks().keySet()))
             .map(Host::name)
             .toList();
     boolean created =
-        status.volumes().stream().anyMatch(volume -> volume.name().equals(cluster.volume()));
+        status.volumes().stream().anyMatch(volume -> volume.name().equals(ClusterIdentity.VOLUME));
     return created || missing.isEmpty() ? "" : "the disks of " + String.join(", ", missing);
   }
 
-  private String missingVolume(PolarCtrlClient client) {
-    try {
-      return VolumeAccess.findOrCreate(
-                      client, cluster, true, settings.volumeBytes(), settings.chunkBytes())
-                  .sizeBytes()
-              > 0
-          ? ""
-          : "the chunks of the volume";
-    } catch (StartException e) {
-      return "the volume (" + e.getMessage() + ")";
+  private void load(RestoredDatabase restored) {
+    Settings settings = plan.settings();
+    try (VolumeAccess access =
+        VolumeAccess.readWrite(
+            "restore",
+            plan.cluster(),
+            networks,
+            null,
+            settings.volumeBytes(),
+            settings.chunkBytes(),
+            () -> {})) {
+      restored.importInto(access.fileSystem(), waits.progress());
+    } catch (IOException e) {
+      throw new StartException(
+          "cannot copy the restored database into the volume: "
+              + e.getMessage()
+              + "; check the free space, volume.size and disk.size",
+          e);
     }
-  }
-
-  private void waitFor(Supplier<String> missing) {
-    StartupWait.until(missing, progress);
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.server.cluster;
 
+import io.polarj.server.role.Role;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -9,7 +10,7 @@ import org.slf4j.LoggerFactory;
  * Kills a role that lives but does not answer, so that its keeper starts it again. One answer that
  * fails to come is not enough: this process may have stood still itself while it waited.
  */
-final class HangWatch implements AutoCloseable {
+final class HangWatch implements Role {
   private static final Logger LOG = LoggerFactory.getLogger(HangWatch.class);
   private static final long PAUSE_MILLIS = 1_000;
   private static final int MOST_SILENT = 2;
@@ -51,11 +52,16 @@ final class HangWatch implements AutoCloseable {
     }
   }
 
-  /** Kills nothing any more when this returns. */
+  @Override
+  public String describe() {
+    return role.describe();
+  }
+
+  /** Ends the watch first, so that a role that is stopping is not killed. */
   @Override
   public void close() {
     thread.interrupt();
-    try {
+    try (role) {
       thread.join();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -4,29 +4,33 @@ import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.polarctrl.state.Operator;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.PolarCtrlRole;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.function.Function;
 
 /** The control plane and the ChunkServers of a stopped cluster, run in this process for a tool. */
 public final class OfflineCtrl implements AutoCloseable {
-  private final ArrayDeque<AutoCloseable> running = new ArrayDeque<>();
+  private final ThreadLauncher launcher;
+  private final RunningRoles roles;
   private PolarCtrlRole ctrl;
 
-  private OfflineCtrl() {}
+  private OfflineCtrl(ThreadLauncher launcher) {
+    this.launcher = launcher;
+    roles = new RunningRoles(launcher);
+  }
 
   public static OfflineCtrl start(Path data, ClusterIdentity cluster, Settings settings) {
-    OfflineCtrl offline = new OfflineCtrl();
+    if (cluster.multiHost()) {
+      throw new StartException(
+          "this directory holds only one host of a cluster; start the hosts and repeat the command");
+    }
+    OfflineCtrl offline = new OfflineCtrl(new ThreadLauncher(data, cluster, settings, true));
     try {
-      Networks networks = Networks.together(cluster, settings);
-      offline.ctrl = PolarCtrlRole.startAlone(data, cluster, settings, networks);
-      offline.running.push(offline.ctrl);
-      ThreadLoop loop = ThreadLoop.start("storage", settings.idleMode());
-      offline.running.push(loop);
-      EmbeddedCluster.startStorage(data, cluster, settings, networks, loop)
-          .forEach(offline.running::push);
+      offline.ctrl = PolarCtrlRole.startAlone(data, cluster, settings, offline.networks());
+      offline.roles.add("polarctrl", offline.ctrl);
+      offline.roles.startStorage(cluster, settings);
       return offline;
     } catch (RuntimeException e) {
       offline.close();
@@ -38,8 +42,17 @@ public final class OfflineCtrl implements AutoCloseable {
     return ctrl.ask(question);
   }
 
+  public Networks networks() {
+    return launcher.networks();
+  }
+
+  /** The loop of the ChunkServers, on which a tool may mount a volume. */
+  public ThreadLoop loop() {
+    return launcher.loop();
+  }
+
   @Override
   public void close() {
-    EmbeddedCluster.stop(running);
+    RunningRoles.closeInOrder(roles, launcher);
   }
 }

@@ -10,17 +10,13 @@ import io.polarj.engine.replay.BaseCopy;
 import io.polarj.engine.replay.StandbyKernel;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.pfs.file.FileSystem;
-import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.replication.standby.StandbyRoles;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
-import io.polarj.server.role.Networks;
-import io.polarj.server.role.PolarCtrlRole;
 import io.polarj.server.role.VolumeAccess;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -47,23 +43,19 @@ public final class OfflineEngine {
       Settings settings,
       Runnable treesSkipped,
       Consumer<Catalog> inspection) {
-    ArrayDeque<AutoCloseable> running = new ArrayDeque<>();
+    OfflineCtrl storage = OfflineCtrl.start(data, cluster, settings);
+    VolumeAccess access = null;
+    PrimaryEngine engine = null;
     try {
-      Networks networks = Networks.together(cluster, settings);
-      running.push(PolarCtrlRole.startAlone(data, cluster, settings, networks));
-      ThreadLoop loop = ThreadLoop.start("storage", settings.idleMode());
-      running.push(loop);
-      EmbeddedCluster.startStorage(data, cluster, settings, networks, loop).forEach(running::push);
-      VolumeAccess access =
+      access =
           VolumeAccess.readWrite(
               "check",
               cluster,
-              networks,
-              loop,
+              storage.networks(),
+              storage.loop(),
               settings.volumeBytes(),
               settings.chunkBytes(),
               () -> {});
-      running.push(access);
       Optional<StandbyMarker> standby = StandbyMarker.read(access.fileSystem());
       if (standby.isPresent()) {
         treesSkipped.run();
@@ -74,9 +66,8 @@ public final class OfflineEngine {
       if (!PrimaryEngine.exists(access.fileSystem())) {
         return List.of();
       }
-      PrimaryEngine engine =
-          PrimaryEngine.openHeld(access.fileSystem(), settings.primaryEngine(data));
-      running.push(engine);
+      engine = PrimaryEngine.openHeld(access.fileSystem(), settings.primaryEngine(data));
+
       engine.flushBound(FlushBound.NONE);
       engine.purgeBound(() -> Long.MAX_VALUE);
       // Only a running primary knows how much redo the archive and the standbys still need.
@@ -90,7 +81,7 @@ public final class OfflineEngine {
     } catch (IOException e) {
       return List.of(e.getMessage());
     } finally {
-      EmbeddedCluster.stop(running);
+      RunningRoles.closeInOrder(engine, access, storage);
     }
   }
 

@@ -34,20 +34,18 @@ public record Ports(String host, int primary, int readers) {
     return primary + readers + 1;
   }
 
-  /** Fails with the port's name when one is taken, before anything is started. */
-  public void checkFree() {
-    for (int port = primary; port <= readOnlyPrimary(); port++) {
-      checkFree(host, port, "choose others with --port");
-    }
+  IntStream all() {
+    return IntStream.rangeClosed(primary, readOnlyPrimary());
   }
 
   /**
-   * The proxy's port; empty if there is no proxy. A taken default must not keep the cluster from
-   * starting, so the next free port below it stands in.
+   * The proxy's port; empty if there is no proxy.
+   *
+   * @param movable whether the next free port below replaces a default that is taken
    */
-  OptionalInt proxy(Settings settings) {
+  OptionalInt proxy(Settings settings, boolean movable) {
     OptionalInt wanted = ProxyRole.port(settings, primary);
-    if (wanted.isEmpty() || settings.get(Keys.PROXY_PORT) != 0) {
+    if (wanted.isEmpty() || !movable || settings.get(Keys.PROXY_PORT) != 0) {
       wanted.ifPresent(port -> checkFree(host, port, "choose another with the setting proxy.port"));
       return wanted;
     }

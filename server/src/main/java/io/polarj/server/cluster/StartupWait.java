@@ -1,34 +1,66 @@
 package io.polarj.server.cluster;
 
 import io.polarj.server.config.StartException;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** A wait without a limit during a host's start, which other hosts or an operator can end. */
-final class StartupWait {
-  private static final long POLL_MILLIS = 200;
+/**
+ * The waits of a host's start. With other hosts they have no limit: those may start much later, and
+ * they need this host's storage even while its node cannot start. A single host fails instead.
+ */
+record StartupWait(boolean otherHosts, Consumer<String> progress) {
+  private static final Logger LOG = LoggerFactory.getLogger(StartupWait.class);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(2);
+  private static final Duration SINGLE_HOST_LIMIT = Duration.ofSeconds(90);
 
   /** Ordinary waits are over before they are reported. */
-  private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(3);
-
-  private StartupWait() {}
+  private static final Duration QUIET_TIME = Duration.ofSeconds(3);
 
   /** Polls until {@code missing} returns an empty string, and reports each other answer once. */
-  static void until(Supplier<String> missing, Consumer<String> progress) {
+  void until(Supplier<String> missing) {
     long startNanos = System.nanoTime();
     String reported = "";
     for (String now = missing.get(); !now.isEmpty(); now = missing.get()) {
-      if (System.nanoTime() - startNanos > QUIET_NANOS && !now.equals(reported)) {
+      long waitedNanos = System.nanoTime() - startNanos;
+      if (!otherHosts && waitedNanos > SINGLE_HOST_LIMIT.toNanos()) {
+        throw new StartException(
+            "waited %d s for %s".formatted(SINGLE_HOST_LIMIT.toSeconds(), now));
+      }
+      if (waitedNanos > QUIET_TIME.toNanos() && !now.equals(reported)) {
         progress.accept("up, waiting for " + now);
         reported = now;
       }
+      pause(POLL_INTERVAL, now);
+    }
+  }
+
+  /** Repeats a step until it succeeds. */
+  void retry(String subject, Runnable step) {
+    until(() -> {
       try {
-        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new StartException("interrupted while waiting for " + now, e);
+        step.run();
+        return "";
+      } catch (StartException e) {
+        if (!otherHosts || Thread.currentThread().isInterrupted()) {
+          throw e;
+        }
+        LOG.error("{}; retrying", e.getMessage());
+        pause(RETRY_PAUSE, subject);
+        return subject + " (" + e.getMessage() + ")";
       }
+    });
+  }
+
+  private static void pause(Duration time, String subject) {
+    try {
+      Thread.sleep(time);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StartException("interrupted while waiting for " + subject, e);
     }
   }
 }

@@ -4,6 +4,7 @@ import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
+import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.client.TopologyClient;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.TopologyAction;
@@ -26,23 +27,27 @@ public final class TopologyConnection implements AutoCloseable {
   private final ThreadLoop loop = ThreadLoop.start("topology", IdleMode.BLOCK);
   private final Network network;
   private final TopologyClient client;
+  private final PolarCtrlClient polarCtrl;
   private Consumer<TopologyView> observer = _ -> {};
   private TopologyView view;
 
   public TopologyConnection(ClusterIdentity cluster, Networks networks) {
     network = networks.forNode(loop);
+    SecureRandom random = new SecureRandom();
+    polarCtrl = new PolarCtrlClient(loop, network, cluster.polarCtrl(), random.nextLong() >>> 1);
     client =
         new TopologyClient(
             loop,
             network,
             cluster.polarCtrl(),
             cluster.volume(),
-            new SecureRandom().nextLong(),
-            next ->
-                received(
-                    cluster.multiHost()
-                        ? next.with(next.topology().withPrimaryOn(cluster.primaryPort()))
-                        : next));
+            random.nextLong(),
+            next -> received(cluster.withClientAddresses(next)));
+  }
+
+  /** For PolarCtrl's other requests. */
+  PolarCtrlClient polarCtrl() {
+    return polarCtrl;
   }
 
   private synchronized void received(TopologyView next) {
@@ -51,9 +56,10 @@ public final class TopologyConnection implements AutoCloseable {
     notifyAll();
   }
 
-  /** The observer gets every later view and must not block. */
+  /** The observer gets the current view and every later one, and must not block. */
   synchronized void observe(Consumer<TopologyView> next) {
     observer = next;
+    latest().ifPresent(next);
   }
 
   /** The most recent view, unless PolarCtrl has yet to answer. */
@@ -101,6 +107,14 @@ public final class TopologyConnection implements AutoCloseable {
     long done = loop.clock().nanoTime();
     client.refresh();
     return await(next -> next.echoNanos() - done >= 0, ANSWER_LIMIT, "PolarCtrl did not answer");
+  }
+
+  /** Removes the node from the topology, unless it sends heartbeats. */
+  void forgetIfDown(String node) {
+    TopologyView now = view();
+    if (now.topology().member(node).isPresent() && !now.states().containsKey(node)) {
+      execute(TopologyAction.FORGET, node, 0);
+    }
   }
 
   /** Reports a process exit in the background, for as long as it takes. */

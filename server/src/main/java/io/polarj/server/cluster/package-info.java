@@ -1,2 +1,2 @@
-/** Starting whole clusters: all roles in this process, or each in one of its own. */
+/** Starts and supervises the roles of this host, as threads or as processes. */
 package io.polarj.server.cluster;

@@ -13,8 +13,8 @@ import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.polarctrl.state.Operator;
 import io.polarj.polarctrl.view.VolumeView;
 import io.polarj.server.backup.RestoredDatabase;
+import io.polarj.server.cluster.OfflineCtrl;
 import io.polarj.server.cluster.OfflineEngine;
-import io.polarj.server.cluster.OfflineVolumes;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
@@ -22,6 +22,7 @@ import io.polarj.server.config.StartException;
 import io.polarj.server.role.ChunkServerRole;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.PolarCtrlRole;
+import io.polarj.server.role.VolumeCheck;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.store.DiskCheck;
 import java.io.IOException;
@@ -159,10 +160,11 @@ public final class CheckCommand implements Callable<Integer> {
   /** Of the volumes that are not the database's. */
   private int checkFiles(Path path, ClusterIdentity cluster, Settings settings) {
     int wrong = 0;
-    try (OfflineVolumes volumes = OfflineVolumes.open(path, cluster, settings)) {
-      for (String name : volume == null ? volumes.names() : List.of(volume)) {
+    try (OfflineCtrl offline = OfflineCtrl.start(path, cluster, settings);
+        VolumeCheck volumes = new VolumeCheck(cluster, offline.networks(), offline.loop())) {
+      for (String name : volume == null ? volumes.volumes() : List.of(volume)) {
         if (!name.equals(ClusterIdentity.VOLUME)) {
-          FsckReport report = volumes.fsck(name, false, true);
+          FsckReport report = volumes.offline(name, false, true);
           System.out.printf("volume %s: %d files%n", name, report.files());
           wrong += print(report.findings());
         }

@@ -63,10 +63,9 @@ public final class ReaderCommand {
 
     /** A host of a multi-host cluster runs at most one node. */
     private static Stream<String> candidates(ClusterIdentity cluster) {
-      return cluster
-          .hosts()
-          .map(hosts -> hosts.running(Host.Role.DATABASE).stream().map(Host::node))
-          .orElseGet(() -> IntStream.iterate(1, number -> number + 1).mapToObj(NodeSpec::name));
+      return cluster.multiHost()
+          ? cluster.hosts().running(Host.Role.DATABASE).stream().map(Host::node)
+          : IntStream.iterate(1, number -> number + 1).mapToObj(NodeSpec::name);
     }
 
     private static boolean settled(TopologyView view, String name) {

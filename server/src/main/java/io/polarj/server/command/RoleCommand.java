@@ -1,18 +1,13 @@
 package io.polarj.server.command;
 
-import io.polarj.server.cluster.JavaCommand;
-import io.polarj.server.cluster.StandaloneNode;
+import io.polarj.server.cluster.RoleContext;
+import io.polarj.server.cluster.RoleSpec;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
-import io.polarj.server.console.WebConsole;
-import io.polarj.server.node.NodeRole;
 import io.polarj.server.node.NodeSpec;
 import io.polarj.server.proxy.ProxyRole;
-import io.polarj.server.role.ChunkServerRole;
 import io.polarj.server.role.Networks;
-import io.polarj.server.role.PolarCtrlRole;
-import io.polarj.server.role.PolarSwitchRole;
 import io.polarj.server.role.Role;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -116,41 +111,12 @@ public final class RoleCommand implements Callable<Integer> {
           "there is no cluster in " + data.path() + "; `polarj up` creates one");
     }
     Settings settings = Settings.read(data.path());
-    Networks networks = Networks.separate(cluster, settings);
-    Networks volumes =
-        settings.switchDaemon()
+    RoleSpec spec = spec(cluster, settings);
+    Networks networks =
+        spec instanceof RoleSpec.Node && settings.switchDaemon()
             ? Networks.throughDaemon(cluster, settings, settings.switchSocket(data.path()))
-            : networks;
-    Role role =
-        switch (name) {
-          case polarctrl ->
-              PolarCtrlRole.start(
-                  data.path(),
-                  cluster,
-                  settings,
-                  networks,
-                  new WebConsole(data.path(), cluster, settings, networks, JavaCommand::tool));
-          case chunkserver ->
-              ChunkServerRole.start(
-                  data.path(),
-                  wal == null ? settings.walFile(node) : wal,
-                  cluster,
-                  node,
-                  settings,
-                  networks);
-          case polarswitch -> PolarSwitchRole.start(data.path(), cluster, settings, networks);
-          case proxy -> new ProxyRole(cluster, settings, networks, proxyPort(settings));
-          case primary -> startNode(cluster, settings, volumes, new NodeSpec(0, port, port, true));
-          case replica ->
-              startNode(
-                  cluster,
-                  settings,
-                  volumes,
-                  cluster
-                      .hosts()
-                      .map(hosts -> NodeSpec.ofHost(hosts.self(), port))
-                      .orElse(new NodeSpec(node, ownPort, port, supervised)));
-        };
+            : Networks.separate(cluster, settings);
+    Role role = spec.start(RoleContext.alone(data.path(), cluster, settings, networks));
     Runtime.getRuntime().addShutdownHook(new Thread(role::close, "stop"));
     System.out.println("ready " + role.describe());
     System.out.flush();
@@ -166,12 +132,23 @@ public final class RoleCommand implements Callable<Integer> {
                 () -> new StartException("the proxy is off; give it a port with --own-port"));
   }
 
-  private Role startNode(
-      ClusterIdentity cluster, Settings settings, Networks networks, NodeSpec spec) {
-    return supervised
-        ? new NodeRole(data.path(), cluster, settings, networks, null, spec, readOnlyPort)
-            .startRouted()
-        : StandaloneNode.start(data.path(), cluster, settings, networks, spec, readOnlyPort);
+  private RoleSpec spec(ClusterIdentity cluster, Settings settings) {
+    return switch (name) {
+      case polarctrl -> new RoleSpec.PolarCtrl();
+      case chunkserver ->
+          new RoleSpec.ChunkServer(node, wal == null ? settings.walFile(node) : wal);
+      case polarswitch -> new RoleSpec.PolarSwitch();
+      case proxy -> new RoleSpec.Proxy(proxyPort(settings));
+      case primary ->
+          new RoleSpec.Node(new NodeSpec(0, port, port, true), readOnlyPort, supervised);
+      case replica ->
+          new RoleSpec.Node(
+              cluster.multiHost()
+                  ? NodeSpec.ofHost(cluster.hosts().self(), port)
+                  : new NodeSpec(node, ownPort, port, supervised),
+              readOnlyPort,
+              supervised);
+    };
   }
 
   private static void endWithInput() {

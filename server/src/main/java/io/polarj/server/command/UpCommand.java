@@ -3,9 +3,9 @@ package io.polarj.server.command;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.Detached;
-import io.polarj.server.cluster.HostStart;
-import io.polarj.server.cluster.Launch;
+import io.polarj.server.cluster.TopologySource;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.UpOptions;
@@ -61,7 +61,8 @@ public final class UpCommand implements Callable<Integer> {
 
   @Option(
       names = "--processes",
-      description = "Give every role a process of its own (default: as last time).",
+      description =
+          "Give every role a process of its own (default: as last time; on with a topology).",
       negatable = true)
   private Boolean processes;
 
@@ -92,7 +93,7 @@ public final class UpCommand implements Callable<Integer> {
                     SiteClient.parseAddress(source),
                     reseed,
                     line -> System.out.println("  " + line)));
-    Launch start = launch(standby);
+    ClusterStart start = ConfigurationException.checking(() -> start(standby));
     if (detach) {
       return Detached.start(start);
     }
@@ -108,8 +109,8 @@ public final class UpCommand implements Callable<Integer> {
       throw e;
     }
     running.complete(cluster);
-    if (start instanceof ClusterStart oneHost) {
-      remember(oneHost);
+    if (!multiHost()) {
+      remember();
     }
     cluster.endpoints().forEach(System.out::println);
     System.out.println(
@@ -121,18 +122,27 @@ public final class UpCommand implements Callable<Integer> {
     return 0;
   }
 
-  private Launch launch(Optional<StandbySetup> standby) {
-    if (topology == null && ClusterIdentity.hostName(data.path()).isEmpty()) {
+  private boolean multiHost() {
+    return topology != null || ClusterIdentity.hostName(data.path()).isPresent();
+  }
+
+  /** The options of a one-host cluster, with those of its previous start as defaults. */
+  private UpOptions options() {
+    UpOptions last = UpOptions.read(data.path());
+    return new UpOptions(
+        Objects.requireNonNullElse(port, last.port()),
+        Objects.requireNonNullElse(readers, last.readers()),
+        Objects.requireNonNullElse(processes, last.processes()));
+  }
+
+  private ClusterStart start(Optional<StandbySetup> standby) {
+    if (!multiHost()) {
       if (host != null) {
         throw new StartException("--host requires --topology FILE");
       }
-      UpOptions last = UpOptions.read(data.path());
+      UpOptions options = options();
       return new ClusterStart(
-          data.path(),
-          Objects.requireNonNullElse(readers, last.readers()),
-          Objects.requireNonNullElse(port, last.port()),
-          Objects.requireNonNullElse(processes, last.processes()),
-          standby);
+          data.path(), options.readers(), options.port(), options.processes(), standby);
     }
     for (String option : List.of("--readers", "--port")) {
       if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
@@ -140,13 +150,15 @@ public final class UpCommand implements Callable<Integer> {
             option + " does not apply to a multi-host cluster; change its topology instead");
       }
     }
-    return HostStart.of(
-        data.path(), Optional.ofNullable(topology), Optional.ofNullable(host), standby);
+    TopologySource source =
+        TopologySource.file(data.path(), Optional.ofNullable(topology), Optional.ofNullable(host));
+    return new ClusterStart(
+        data.path(), source, Objects.requireNonNullElse(processes, true), standby);
   }
 
-  private static void remember(ClusterStart start) {
+  private void remember() {
     try {
-      new UpOptions(start.port(), start.readers(), start.processes()).remember(start.data());
+      options().remember(data.path());
     } catch (IOException e) {
       System.out.println("warning: the next start will not remember these options: " + e);
     }

@@ -12,23 +12,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.IntStream;
 
 /**
  * What stays the same for a cluster's life, in {@code DIR/cluster.properties}: its number, and the
  * addresses of its roles, which the ChunkServers remember of each other.
  *
- * @param host the address under which other roles reach this host
- * @param chunkServers how many run on this host
- * @param hosts the topology of a multi-host cluster; every host uses the same ports
+ * @param hosts the topology; every host uses the same ports
  */
-public record ClusterIdentity(
-    long clusterId,
-    String host,
-    int basePort,
-    int chunkServers,
-    String volume,
-    Optional<Hosts> hosts) {
+public record ClusterIdentity(long clusterId, int basePort, String volume, Hosts hosts) {
   public static final String FILE = "cluster.properties";
   public static final String VOLUME = "db";
 
@@ -39,24 +30,28 @@ public record ClusterIdentity(
   private static final int MULTI_HOST_FORMAT = 2;
   private static final String HOST_NAME = "host.name";
 
+  /** A cluster of one host. */
   public ClusterIdentity(long clusterId, String host, int basePort, int chunkServers) {
-    this(clusterId, host, basePort, chunkServers, VOLUME, Optional.empty());
+    this(clusterId, basePort, VOLUME, Hosts.single(host, chunkServers));
   }
 
   static ClusterIdentity ofHost(long clusterId, int port, Hosts hosts) {
-    Host self = hosts.self();
-    return new ClusterIdentity(
-        clusterId,
-        self.address(),
-        port + INTERNAL_PORT_DISTANCE,
-        self.disks().size(),
-        VOLUME,
-        Optional.of(hosts));
+    return new ClusterIdentity(clusterId, port + INTERNAL_PORT_DISTANCE, VOLUME, hosts);
+  }
+
+  /** The address under which other roles reach this host. */
+  public String host() {
+    return hosts.self().address();
+  }
+
+  /** The number of ChunkServers on this host. */
+  public int chunkServers() {
+    return hosts.self().disks().size();
   }
 
   /** The cluster as a branch sees it: the same storage, with the database on another volume. */
   public ClusterIdentity onVolume(String name) {
-    return new ClusterIdentity(clusterId, host, basePort, chunkServers, name, hosts);
+    return new ClusterIdentity(clusterId, basePort, name, hosts);
   }
 
   public boolean isBranch() {
@@ -143,16 +138,16 @@ public record ClusterIdentity(
   private Properties properties() {
     Properties properties = new Properties();
     properties.setProperty("cluster.id", Long.toHexString(clusterId));
-    if (hosts.isPresent()) {
+    if (multiHost()) {
       properties.setProperty("format", String.valueOf(MULTI_HOST_FORMAT));
-      properties.setProperty(HOST_NAME, hosts.get().self().name());
-      properties.setProperty("host.id", String.valueOf(hosts.get().self().id()));
+      properties.setProperty(HOST_NAME, hosts.self().name());
+      properties.setProperty("host.id", String.valueOf(hosts.self().id()));
       properties.setProperty("port", String.valueOf(primaryPort()));
     } else {
       properties.setProperty("format", String.valueOf(ONE_HOST_FORMAT));
-      properties.setProperty("internal.host", host);
+      properties.setProperty("internal.host", host());
       properties.setProperty("internal.port", String.valueOf(basePort));
-      properties.setProperty("chunkservers", String.valueOf(chunkServers));
+      properties.setProperty("chunkservers", String.valueOf(chunkServers()));
     }
     return properties;
   }
@@ -165,7 +160,7 @@ public record ClusterIdentity(
   }
 
   public boolean multiHost() {
-    return hosts.isPresent();
+    return hosts.all().size() > 1;
   }
 
   /** The primary's port when the cluster was created. Only a one-host cluster can change it. */
@@ -180,7 +175,7 @@ public record ClusterIdentity(
 
   /** The address at which this host's roles listen. */
   public String bindHost() {
-    return hosts.map(all -> all.self().bind()).orElse(host);
+    return hosts.self().bind();
   }
 
   /** The address for PolarCtrl's clients. Their networks expand it to all instances. */
@@ -189,37 +184,29 @@ public record ClusterIdentity(
   }
 
   public List<Address> polarCtrlInstances() {
-    return hosts
-        .map(all -> all.running(Host.Role.POLARCTRL).stream().map(Host::address).toList())
-        .orElse(List.of(host))
-        .stream()
-        .map(address -> new Address(address, basePort))
+    return hosts.running(Host.Role.POLARCTRL).stream()
+        .map(host -> new Address(host.address(), basePort))
         .toList();
   }
 
   /** The address of this host's PolarCtrl instance. */
   public Address localPolarCtrl() {
-    return new Address(host, basePort);
+    return new Address(host(), basePort);
   }
 
   /** The numbers of this host's ChunkServers. */
   public List<Integer> localChunkServers() {
-    return hosts
-        .map(all -> List.copyOf(all.self().disks().keySet()))
-        .orElseGet(() -> IntStream.rangeClosed(1, chunkServers).boxed().toList());
+    return List.copyOf(hosts.self().disks().keySet());
   }
 
   /** The address of one of this host's ChunkServers. Nodes are numbered from 1. */
   public Address chunkServer(int node) {
-    return new Address(host, basePort + (multiHost() ? node % Host.NODES_PER_HOST : node));
+    return new Address(host(), basePort + node % Host.NODES_PER_HOST);
   }
 
   /** The directory that holds the subdirectory of one of this host's ChunkServers. */
   public Path diskDirectory(Path dataDirectory, int node) {
-    return hosts
-        .map(all -> all.self().disks().get(node))
-        .map(dataDirectory::resolve)
-        .orElse(dataDirectory);
+    return dataDirectory.resolve(hosts.self().disks().getOrDefault(node, Path.of("")));
   }
 
   /** Where a node of a multi-host cluster accepts the clients that other hosts relay. */
@@ -234,11 +221,11 @@ public record ClusterIdentity(
 
   /** The replication address of database node 0. */
   public Address announcer() {
-    return new Address(host, basePort + 80);
+    return new Address(host(), basePort + 80);
   }
 
   /** The replication address of a database node. Nodes are numbered from 0. */
   public Address databaseNode(int number) {
-    return number == 0 || multiHost() ? announcer() : new Address(host, adminPort() + number);
+    return number == 0 || multiHost() ? announcer() : new Address(host(), adminPort() + number);
   }
 }

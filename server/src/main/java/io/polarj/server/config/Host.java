@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * A host in the {@link TopologyFile}.
+ * A host of a cluster, usually from the {@link TopologyFile}.
  *
  * @param id numbers the host's database node and ChunkServers
  * @param address where other hosts and clients reach it

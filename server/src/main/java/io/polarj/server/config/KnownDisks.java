@@ -148,7 +148,7 @@ public final class KnownDisks {
   public void requireMajority() {
     List<String> refusals =
         cluster.localChunkServers().stream().flatMap(node -> refusal(node).stream()).toList();
-    if (refusals.size() > 1) {
+    if (refusals.size() > 1 && !cluster.multiHost()) {
       throw new StartException(String.join("\n", refusals));
     }
   }

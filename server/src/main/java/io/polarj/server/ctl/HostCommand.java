@@ -11,8 +11,8 @@ import io.polarj.polarctrl.view.NodeView;
 import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.command.DataOption;
 import io.polarj.server.command.RemoteCtrl;
+import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Host;
-import io.polarj.server.config.Hosts;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
@@ -107,12 +107,11 @@ public final class HostCommand {
               description = "Exit with 1 after this time; the moves continue (default: a day).")
           int seconds)
       throws InterruptedException {
-    Hosts hosts =
-        RemoteCtrl.running(data.path())
-            .hosts()
-            .orElseThrow(
-                () -> new StartException("this cluster has only one host; see docs/HOSTS.md"));
-    Host host = hosts.named(name);
+    ClusterIdentity cluster = RemoteCtrl.running(data.path());
+    if (!cluster.multiHost()) {
+      throw new StartException("this cluster has only one host; see docs/HOSTS.md");
+    }
+    Host host = cluster.hosts().named(name);
     try (TopologyConnection topology = RemoteCtrl.topology(data.path());
         StorageAdmin storage = new StorageAdmin(data.path())) {
       requireSpareHosts(host, storage.nodes());

@@ -51,7 +51,7 @@ public final class NodeRole implements Role {
   }
 
   /** Starts the node and waits until it serves. {@code connect} attaches it to a router first. */
-  public NodeRole start(Consumer<ClientAcceptor> connect) {
+  private NodeRole start(Consumer<ClientAcceptor> connect) {
     try {
       node = DatabaseNode.create(environment);
       cleanup.push(node::close);
@@ -74,10 +74,16 @@ public final class NodeRole implements Role {
       LOG.warn("the warm-up failed, so this node's first statements will be slow", e);
     }
     // The receiver closes last, because ending sessions still use it.
+    Address polarCtrl = environment.cluster().polarCtrl();
+    return startRouted(_ ->
+        cleanup.addLast(new DescriptorReceiver(polarCtrl, environment.spec().name(), node)::close));
+  }
+
+  /** Starts a node that receives clients from its host's router, and from those of other hosts. */
+  public NodeRole startRouted(Consumer<ClientAcceptor> connect) {
     return start(_ -> {
+      connect.accept(node);
       ClusterIdentity cluster = environment.cluster();
-      cleanup.addLast(
-          new DescriptorReceiver(cluster.polarCtrl(), environment.spec().name(), node)::close);
       if (cluster.multiHost()) {
         Address address = new Address(cluster.bindHost(), cluster.relayPort());
         cleanup.push(

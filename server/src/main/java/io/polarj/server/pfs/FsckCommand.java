@@ -1,7 +1,7 @@
 package io.polarj.server.pfs;
 
 import io.polarj.pfs.volume.fsck.FsckReport;
-import io.polarj.server.cluster.OfflineVolumes;
+import io.polarj.server.cluster.OfflineCtrl;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
@@ -58,9 +58,9 @@ final class FsckCommand implements Callable<Integer> {
       throw new StartException("there is no cluster in " + data);
     }
     try (DataDirectory directory = DataDirectory.open(data);
-        OfflineVolumes volumes =
-            OfflineVolumes.open(directory.path(), cluster, Settings.read(data))) {
-      return volumes.fsck(target.volume(), repair, readData);
+        OfflineCtrl offline = OfflineCtrl.start(directory.path(), cluster, Settings.read(data));
+        VolumeCheck volumes = new VolumeCheck(cluster, offline.networks(), offline.loop())) {
+      return volumes.offline(target.volume(), repair, readData);
     } catch (IOException e) {
       throw new StartException("fsck: " + e.getMessage(), e);
     }

@@ -49,7 +49,7 @@ public final class ProxyRole implements Role {
   /** Starts serving at once. Clients wait until there is a primary. */
   public ProxyRole(ClusterIdentity cluster, Settings settings, Networks networks, int port) {
     address = new Address(settings.sqlHost(), port);
-    name = cluster.multiHost() ? "proxy-" + cluster.hosts().orElseThrow().self().name() : "proxy";
+    name = cluster.multiHost() ? "proxy-" + cluster.hosts().self().name() : "proxy";
     server = new ProxyServer(sockets(cluster, settings), SqlTls.forClients(settings));
     try {
       server.listen(settings.get(Keys.MYSQL_HOST), port);

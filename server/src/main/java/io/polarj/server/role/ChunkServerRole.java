@@ -345,7 +345,7 @@ public final class ChunkServerRole implements Role {
   @Override
   public String describe() {
     String listening = "chunkserver " + config.node() + "        " + config.address();
-    return refusal.isEmpty() ? listening : listening + "  FAILED: " + refusal;
+    return refusal.isEmpty() ? listening : listening + FAILED + refusal;
   }
 
   @Override

@@ -79,20 +79,14 @@ public final class Networks {
     return new Networks(cluster, settings, null, socket);
   }
 
-  /** For a process with all roles. */
+  /** For a process with all roles of its host. */
   public static Networks together(ClusterIdentity cluster, Settings settings) {
-    if (cluster.multiHost()) {
-      throw new StartException(
-          "this directory holds only one host of a cluster; start the hosts and repeat the command");
-    }
     Networks networks = new Networks(cluster, settings, new InProcessHub(), null);
-    networks.members.add(cluster.polarCtrl());
+    networks.members.add(cluster.localPolarCtrl());
     for (int node = 0; node <= Topology.MAX_MEMBERS; node++) {
       networks.members.add(cluster.databaseNode(node));
     }
-    for (int node = 1; node <= cluster.chunkServers(); node++) {
-      networks.members.add(cluster.chunkServer(node));
-    }
+    cluster.localChunkServers().forEach(node -> networks.members.add(cluster.chunkServer(node)));
     return networks;
   }
 
@@ -103,10 +97,12 @@ public final class Networks {
           case RDMA -> rdma(loop);
         };
     if (cluster.multiHost()) {
-      return new CtrlGroupNetwork(
-          new BoundNetwork(outside, cluster.bindHost()), cluster.polarCtrlInstances());
+      outside = new BoundNetwork(outside, cluster.bindHost());
     }
-    return hub == null ? outside : new NodeNetwork(hub, loop, outside, members);
+    Network network = hub == null ? outside : new NodeNetwork(hub, loop, outside, members);
+    return cluster.multiHost()
+        ? new CtrlGroupNetwork(network, cluster.polarCtrlInstances())
+        : network;
   }
 
   /** When this host's certificate expires, if the cluster has certificates. */

@@ -123,7 +123,7 @@ public final class PolarCtrlRole implements Role {
         (loop, network) ->
             PolarCtrlServer.startStandby(
                 loop, network, cluster.localPolarCtrl(), ctrlSettings(settings)));
-    int storageHosts = cluster.hosts().orElseThrow().running(Host.Role.STORAGE).size();
+    int storageHosts = cluster.hosts().running(Host.Role.STORAGE).size();
     running.push(
         CtrlInstance.start(server, cluster.host(), storageHosts, url, cluster.clusterId()));
   }

@@ -57,7 +57,8 @@ public final class PolarSwitchRole implements Role {
   }
 
   private static ServiceInfo info(SwitchDaemon daemon, ClusterIdentity cluster, long incarnation) {
-    String name = "polarswitch" + cluster.hosts().map(hosts -> "-" + hosts.self().id()).orElse("");
+    String name =
+        cluster.multiHost() ? "polarswitch-" + cluster.hosts().self().id() : "polarswitch";
     Address host = new Address(cluster.host(), 0);
     String state = daemon.describe().join();
     return new ServiceInfo(name, ServiceKind.POLARSWITCH, incarnation, host, 0, 0, 0, 0, 0, state);

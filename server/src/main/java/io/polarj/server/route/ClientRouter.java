@@ -64,8 +64,11 @@ public final class ClientRouter implements AutoCloseable {
         loop.scheduleWithFixedDelay(this::retry, RETRY_MILLIS, RETRY_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** Opens a port. Throws {@code StartException} if it is taken. */
+  /** Opens a port unless it is open. Throws {@code StartException} if it is taken. */
   public void listen(int port) {
+    if (listeners.containsKey(port)) {
+      return;
+    }
     Channel server =
         Epoll.isAvailable() ? new EpollServerSocketChannel() : new NioServerSocketChannel();
     server.config().setOption(ChannelOption.SO_REUSEADDR, true);
@@ -80,6 +83,10 @@ public final class ClientRouter implements AutoCloseable {
           bound.cause());
     }
     listeners.put(port, server);
+  }
+
+  public void stopListening() {
+    listeners.keySet().forEach(this::stopListening);
   }
 
   public void stopListening(int port) {
@@ -155,7 +162,7 @@ public final class ClientRouter implements AutoCloseable {
   /** Closes the ports. Connections that nodes have taken over stay open. */
   @Override
   public void close() {
-    listeners.keySet().forEach(this::stopListening);
+    stopListening();
     group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     retry();
   }

@@ -17,14 +17,15 @@ final class PortsTest {
   void aTakenProxyPortStopsTheStartOnlyIfItWasConfigured(@TempDir Path data) throws IOException {
     Ports ports = new Ports("127.0.0.1", TestPorts.freeBase(), 1);
     int port = ports.primary() + 99;
-    assertThat(ports.proxy(Settings.read(data))).hasValue(port);
+    assertThat(ports.proxy(Settings.read(data), true)).hasValue(port);
     try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      assertThat(ports.proxy(Settings.read(data)).orElseThrow())
+      assertThat(ports.proxy(Settings.read(data), true).orElseThrow())
           .isBetween(ports.readOnlyPrimary() + 1, port - 1);
       Files.writeString(data.resolve(Settings.FILE), "proxy.port = " + port);
-      assertThatThrownBy(() -> ports.proxy(Settings.read(data))).hasMessageContaining("proxy.port");
+      assertThatThrownBy(() -> ports.proxy(Settings.read(data), true))
+          .hasMessageContaining("proxy.port");
       Files.writeString(data.resolve(Settings.FILE), "proxy = off");
-      assertThat(ports.proxy(Settings.read(data))).isEmpty();
+      assertThat(ports.proxy(Settings.read(data), true)).isEmpty();
     }
   }
 }

@@ -56,7 +56,7 @@ final class TopologyFileTest {
     assertThat(cluster.chunkServer(703)).isEqualTo(new Address("192.0.2.2", 4103));
     assertThat(cluster.diskDirectory(data, 701)).isEqualTo(Path.of("/mnt/one"));
     assertThat(cluster.diskDirectory(data, 703)).isEqualTo(data.resolve("three"));
-    assertThat(cluster.hosts().orElseThrow().founder().name()).isEqualTo("b");
+    assertThat(cluster.hosts().founder().name()).isEqualTo("b");
 
     Settings settings = Settings.read(data);
     assertThat(settings.get(Keys.MYSQL_HOST)).isEqualTo("0.0.0.0");

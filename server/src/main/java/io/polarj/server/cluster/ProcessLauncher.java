@@ -1,0 +1,94 @@
+package io.polarj.server.cluster;
+
+import io.polarj.pfs.polarswitch.ring.SwitchDaemon;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
+import io.polarj.server.role.Networks;
+import io.polarj.server.role.Role;
+import io.polarj.server.route.DescriptorHandoff;
+import io.polarj.server.route.Handoff;
+import io.polarj.storage.store.DiskOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongConsumer;
+
+/** Runs each role as a {@link RoleProcess}, with real sockets between them. */
+final class ProcessLauncher implements Launcher {
+  /** Extra heap for a node or proxy: the copies made of a statement that fills a 64 MiB packet. */
+  private static final long STATEMENT_HEAP_BYTES = 640L << 20;
+
+  private final Path data;
+  private final Path logs;
+  private final Settings settings;
+  private final Networks networks;
+  private final Handoff handoff;
+
+  ProcessLauncher(Path data, ClusterIdentity cluster, Settings settings) {
+    this.data = data;
+    this.settings = settings;
+    networks = Networks.separate(cluster, settings);
+    handoff = new DescriptorHandoff(cluster.polarCtrl());
+    try {
+      logs = Files.createDirectories(data.resolve("log"));
+    } catch (IOException e) {
+      throw new StartException("cannot create the log directory in " + data + ": " + e, e);
+    }
+  }
+
+  @Override
+  public Role launch(RoleSpec spec, LongConsumer onExit) {
+    RoleProcess process =
+        new RoleProcess(
+            spec.name(), command(spec), logs, spec instanceof RoleSpec.Node ? onExit : null);
+    try {
+      process.awaitReady();
+    } catch (RuntimeException e) {
+      process.close();
+      throw e;
+    }
+    return spec instanceof RoleSpec.PolarSwitch
+        ? HangWatch.start(
+            spec.name(), process, () -> SwitchDaemon.alive(settings.switchSocket(data)))
+        : process;
+  }
+
+  private List<String> command(RoleSpec spec) {
+    long dataHeap =
+        switch (spec) {
+          case RoleSpec.ChunkServer _ -> DiskOptions.blockMemory(settings.diskBytes());
+          case RoleSpec.Node _, RoleSpec.Proxy _ -> STATEMENT_HEAP_BYTES;
+          case RoleSpec.PolarCtrl _, RoleSpec.PolarSwitch _ -> 0;
+        };
+    long poolBytes =
+        spec instanceof RoleSpec.Node
+            ? settings.primaryEngine().bufferPoolBytes()
+                + settings.replicaEngine().bufferPoolBytes()
+            : 0;
+    long heap = settings.processHeap();
+    List<String> options =
+        List.of(
+            "-Xmx" + (heap + dataHeap >> 20) + "m",
+            "-XX:MaxNewSize=" + (heap / 3 >> 20) + "m", // the same for every role
+            "-XX:+UseSerialGC",
+            "-XX:MaxDirectMemorySize=" + ((poolBytes + heap + (512L << 20)) >> 20) + "m",
+            "-D" + Background.OWN_GROUP + "=true");
+    List<String> arguments = new ArrayList<>(List.of("role"));
+    arguments.addAll(spec.arguments());
+    arguments.addAll(List.of("--data", data.toString()));
+    return JavaCommand.of(options, arguments);
+  }
+
+  @Override
+  public Networks networks() {
+    return networks;
+  }
+
+  @Override
+  public Handoff handoff() {
+    return handoff;
+  }
+}
