@@ -3,7 +3,7 @@ package io.polarj.sim;
 import io.polarj.sim.fault.CrashPoint;
 import io.polarj.sim.fault.FaultPlan;
 import io.polarj.sim.model.ModelCheck;
-import io.polarj.storage.raft.PlantedBug;
+import io.polarj.storage.raft.InjectedBug;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -149,7 +149,7 @@ public final class SimCommand {
           (int) number("--chaos", whole.chaosMillis()),
           crashPoint(),
           options.containsKey("--plant")
-              ? Set.of(PlantedBug.valueOf(text("--plant", "")))
+              ? Set.of(InjectedBug.valueOf(text("--plant", "")))
               : Set.of());
     } catch (NumberFormatException malformed) {
       throw new IllegalArgumentException(

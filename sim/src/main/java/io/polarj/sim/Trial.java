@@ -2,12 +2,12 @@ package io.polarj.sim;
 
 import io.polarj.sim.fault.CrashPoint;
 import io.polarj.sim.fault.FaultPlan;
-import io.polarj.storage.raft.PlantedBug;
+import io.polarj.storage.raft.InjectedBug;
 import java.util.Set;
 
 /** How much of a seed's run is carried out: all of it, or what was found to be enough. */
 record Trial(
-    FaultPlan faults, int clients, int chaosMillis, CrashPoint crash, Set<PlantedBug> planted) {
+    FaultPlan faults, int clients, int chaosMillis, CrashPoint crash, Set<InjectedBug> planted) {
   static Trial ofAll(NamedScenario scenario) {
     return new Trial(
         FaultPlan.ALL, scenario.clients(), scenario.chaosMillis(), CrashPoint.NONE, Set.of());
@@ -29,7 +29,7 @@ record Trial(
     return new Trial(faults, clients, chaosMillis, point, planted);
   }
 
-  Trial planting(Set<PlantedBug> bugs) {
+  Trial planting(Set<InjectedBug> bugs) {
     return new Trial(faults, clients, chaosMillis, crash, bugs);
   }
 
@@ -50,7 +50,7 @@ record Trial(
       text.append(" --crash ").append(crash.request()).append(crash.all() ? ",all," : ",one,");
       text.append(crash.again());
     }
-    for (PlantedBug bug : planted) {
+    for (InjectedBug bug : planted) {
       text.append(" --plant ").append(bug);
     }
     return text.toString();

@@ -2,7 +2,7 @@ package io.polarj.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.polarj.storage.raft.PlantedBug;
+import io.polarj.storage.raft.InjectedBug;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,14 +18,14 @@ class PlantedBugTest {
   private static final int MOST_RUNS = 200;
 
   /** By {@code RaftHistoryTest} and {@code ElectionHistoryTest}. */
-  private static final List<PlantedBug> PLAYED_STEP_BY_STEP =
+  private static final List<InjectedBug> PLAYED_STEP_BY_STEP =
       List.of(
-          PlantedBug.ACKNOWLEDGE_UNLOGGED_COPY,
-          PlantedBug.BLIND_BATCHES,
-          PlantedBug.COPY_BEFORE_DURABLE,
-          PlantedBug.FORGET_VOTE,
-          PlantedBug.VOTE_RIGHT_AFTER_START,
-          PlantedBug.LEASE_FROM_ANSWER);
+          InjectedBug.ACKNOWLEDGE_UNLOGGED_COPY,
+          InjectedBug.BLIND_BATCHES,
+          InjectedBug.COPY_BEFORE_DURABLE,
+          InjectedBug.FORGET_VOTE,
+          InjectedBug.VOTE_RIGHT_AFTER_START,
+          InjectedBug.LEASE_FROM_ANSWER);
 
   static Stream<PlantedRow> rows() {
     return PlantedRow.all().stream();
@@ -45,10 +45,10 @@ class PlantedBugTest {
   void everyPlantedBugIsInTheTableOrPlayedStepByStep() {
     List<String> tried =
         Stream.concat(
-                rows().map(PlantedRow::name), PLAYED_STEP_BY_STEP.stream().map(PlantedBug::name))
+                rows().map(PlantedRow::name), PLAYED_STEP_BY_STEP.stream().map(InjectedBug::name))
             .toList();
     assertThat(tried)
-        .containsAll(Arrays.stream(PlantedBug.values()).map(PlantedBug::name).toList())
+        .containsAll(Arrays.stream(InjectedBug.values()).map(InjectedBug::name).toList())
         .doesNotHaveDuplicates();
   }
 }

@@ -1,2 +1,2 @@
-/** The {@code storage} module of PolarJ; see the module's README for its place in the data path. */
+/** The ChunkServer and its replication protocol. The module's README describes the data path. */
 package io.polarj.storage;

@@ -173,8 +173,8 @@ final class DisturbedNetwork implements Network {
                     append.term(),
                     append.start(),
                     append.last(),
-                    append.decided(),
-                    append.decidedBits(),
+                    append.committed(),
+                    append.committedBits(),
                     new LogEntry[] {entry}));
           }
         }

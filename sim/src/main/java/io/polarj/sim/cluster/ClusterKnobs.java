@@ -114,7 +114,7 @@ final class ClusterKnobs {
           draft.trimBatch = 1 + dice.nextInt(16);
           draft.copyBytes = 4096 << dice.nextInt(5);
           draft.queueLimit = 64;
-          draft.brokenLaws = options.planted();
+          draft.injectedBugs = options.planted();
         });
     DiskOptions disk =
         new DiskOptions(dice.nextInt(128 << 10), dice.nextInt(256 << 10))

@@ -2,7 +2,7 @@ package io.polarj.sim.cluster;
 
 import io.polarj.sim.fault.CrashPoint;
 import io.polarj.sim.fault.FaultPlan;
-import io.polarj.storage.raft.PlantedBug;
+import io.polarj.storage.raft.InjectedBug;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -22,7 +22,7 @@ public record ClusterOptions(
     int mounts,
     FaultPlan plan,
     CrashPoint crash,
-    Set<PlantedBug> planted,
+    Set<InjectedBug> planted,
     boolean flushLies,
     Set<Trait> traits) {
   public static final ClusterOptions DEFAULT =
@@ -63,11 +63,11 @@ public record ClusterOptions(
     return new ClusterOptions(chaosMillis, mounts, plan, point, planted, flushLies, traits);
   }
 
-  public ClusterOptions planting(PlantedBug bug) {
+  public ClusterOptions planting(InjectedBug bug) {
     return planting(Set.of(bug));
   }
 
-  public ClusterOptions planting(Set<PlantedBug> bugs) {
+  public ClusterOptions planting(Set<InjectedBug> bugs) {
     return new ClusterOptions(chaosMillis, mounts, plan, crash, bugs, flushLies, traits);
   }
 

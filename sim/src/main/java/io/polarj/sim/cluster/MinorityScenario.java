@@ -21,7 +21,7 @@ import io.polarj.storage.chunkserver.PeerCodec;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.StorageCodec;
-import io.polarj.storage.raft.PlantedBug;
+import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.RaftReplica;
 import io.polarj.storage.store.DiskOptions;
 import java.util.ArrayList;
@@ -87,7 +87,7 @@ public final class MinorityScenario {
   private long longestWriteNanos;
   private long catchUpNanos;
 
-  private MinorityScenario(long seed, Set<PlantedBug> planted) {
+  private MinorityScenario(long seed, Set<InjectedBug> planted) {
     random = new RandomStream(seed);
     scheduler = new SimScheduler(seed);
     fabric =
@@ -117,7 +117,7 @@ public final class MinorityScenario {
   }
 
   /** Runs to the end; never throws for what the system under test does. */
-  public static Report run(long seed, int chaosMillis, Set<PlantedBug> planted) {
+  public static Report run(long seed, int chaosMillis, Set<InjectedBug> planted) {
     MinorityScenario scenario = new MinorityScenario(seed, planted);
     String violation = null;
     try {
@@ -131,7 +131,7 @@ public final class MinorityScenario {
     return scenario.report(seed, violation);
   }
 
-  private static ChunkServerConfig config(int id, Set<PlantedBug> planted) {
+  private static ChunkServerConfig config(int id, Set<InjectedBug> planted) {
     return ChunkServerConfig.of(
             ServerNode.CLUSTER, id, ServerNode.address(id), "host" + id, List.of(CtrlHost.ADDRESS))
         .with(draft -> {
@@ -139,7 +139,7 @@ public final class MinorityScenario {
           draft.mostDirtyBytes = 1 << 20;
           draft.copyBytesPerSecond = 1 << 20;
           draft.disk = new DiskOptions(WAL_BYTES, 256 << 10);
-          draft.raft = draft.raft.with(raft -> raft.brokenLaws = planted);
+          draft.raft = draft.raft.with(raft -> raft.injectedBugs = planted);
         });
   }
 
@@ -245,7 +245,7 @@ public final class MinorityScenario {
             for (ServerNode node : nodes) {
               RaftReplica replica = node.replica(chunk(chunk));
               if (replica != null) {
-                committed[chunk] = Math.max(committed[chunk], replica.status().decided());
+                committed[chunk] = Math.max(committed[chunk], replica.status().committed());
               }
             }
           }

@@ -60,9 +60,9 @@ final class ReplicaJudge {
           return false;
         }
         first = first == null ? status : first;
-        if (status.decided() != first.decided()
-            || status.applied() != status.decided()
-            || status.last() != status.decided()) {
+        if (status.committed() != first.committed()
+            || status.applied() != status.committed()
+            || status.last() != status.committed()) {
           return false;
         }
       }

@@ -209,7 +209,7 @@ final class DiskLog implements RaftLog {
     MessageWriter out = new MessageWriter();
     out.putLong(state.term()).putInt(state.votedFor());
     out.putLong(state.barrierTerm()).putLong(state.barrierStart());
-    out.putLong(state.closeBallot()).putLong(state.closeEnd()).putLong(state.decided());
+    out.putLong(state.closeBallot()).putLong(state.closeEnd()).putLong(state.committed());
     RaftCodec.putMembership(out, state.members());
     add(HARD_STATE, out, () -> {}, durable);
   }

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  */
 public final class GroupLaws {
   private final Map<Long, Integer> leaders = new HashMap<>();
-  private final Map<Long, EntryHeader> decided = new HashMap<>();
+  private final Map<Long, EntryHeader> committed = new HashMap<>();
   private final Map<Long, Membership> memberships = new HashMap<>();
   private final Map<Integer, Seen> seen = new HashMap<>();
   private final Consumer<EntryHeader> firstDecided;
@@ -62,19 +62,19 @@ public final class GroupLaws {
       before.members = members;
       learn(members);
     }
-    if (status.applied() > status.decided() || status.decided() > status.last()) {
+    if (status.applied() > status.committed() || status.committed() > status.last()) {
       throw new Violation("only decided entries are applied", "node " + node + " " + status);
     }
     if (status.trimmed() > before.checked && before.checked > 0) {
       copies++; // jumped over entries it never held as decided
     }
     for (long i = Math.max(before.checked, status.trimmed()) + 1; i <= status.last(); i++) {
-      EntryHeader header = replica.decidedEntry(i);
+      EntryHeader header = replica.committedEntry(i);
       if (header != null) {
         learn(node, header);
       }
     }
-    before.checked = Math.max(before.checked, status.decided());
+    before.checked = Math.max(before.checked, status.committed());
   }
 
   /** Looks at all that the replica has, also at what was found in order before. */
@@ -91,7 +91,7 @@ public final class GroupLaws {
   }
 
   private void learn(int node, EntryHeader header) {
-    EntryHeader known = decided.putIfAbsent(header.index(), header);
+    EntryHeader known = committed.putIfAbsent(header.index(), header);
     if (known == null) {
       firstDecided.accept(header);
     } else if (known != header

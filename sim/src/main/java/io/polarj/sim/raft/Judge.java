@@ -11,7 +11,7 @@ import java.util.Map;
 /** Checks the laws after every event, with the knowledge of all nodes and their disks at once. */
 final class Judge {
   private final List<DurableTruth> truths;
-  private final GroupLaws laws = new GroupLaws(this::decided);
+  private final GroupLaws laws = new GroupLaws(this::committed);
   private final Map<Long, Map<Long, Long>> indexOf = new HashMap<>();
 
   Judge(List<DurableTruth> truths) {
@@ -30,7 +30,7 @@ final class Judge {
     laws.observe(node, replica);
   }
 
-  private void decided(EntryHeader header) {
+  private void committed(EntryHeader header) {
     indexOf
         .computeIfAbsent(header.request().client(), c -> new HashMap<>())
         .putIfAbsent(header.request().sequence(), header.index());

@@ -2,7 +2,7 @@ package io.polarj.sim.raft;
 
 import io.polarj.sim.fault.CrashPoint;
 import io.polarj.sim.fault.FaultPlan;
-import io.polarj.storage.raft.PlantedBug;
+import io.polarj.storage.raft.InjectedBug;
 import java.util.Set;
 
 /**
@@ -25,7 +25,7 @@ public record Options(
     int blocks,
     FaultPlan plan,
     CrashPoint crash,
-    Set<PlantedBug> planted,
+    Set<InjectedBug> planted,
     boolean skipFlush,
     boolean reconfigures,
     boolean replacesDisks,
@@ -64,11 +64,11 @@ public record Options(
         ambushes);
   }
 
-  public Options planting(PlantedBug bug) {
+  public Options planting(InjectedBug bug) {
     return planting(Set.of(bug));
   }
 
-  public Options planting(Set<PlantedBug> bugs) {
+  public Options planting(Set<InjectedBug> bugs) {
     return new Options(
         chaosMillis,
         clients,

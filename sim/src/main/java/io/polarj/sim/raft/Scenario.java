@@ -175,7 +175,7 @@ public final class Scenario {
       draft.trimBatch = 1 + knobs.nextInt(16);
       draft.copyBytes = 4096 * (1 + knobs.nextInt(3));
       draft.queueLimit = 64;
-      draft.brokenLaws = options.planted();
+      draft.injectedBugs = options.planted();
     });
   }
 
@@ -269,9 +269,9 @@ public final class Scenario {
       ReplicaStatus first = members.getFirst().replica().status();
       ReplicaStatus status = node.replica().status();
       led |= status.serving();
-      if (status.decided() != first.decided()
-          || status.applied() != status.decided()
-          || status.last() != status.decided()) {
+      if (status.committed() != first.committed()
+          || status.applied() != status.committed()
+          || status.last() != status.committed()) {
         return false;
       }
     }

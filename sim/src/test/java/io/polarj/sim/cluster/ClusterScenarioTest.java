@@ -3,7 +3,7 @@ package io.polarj.sim.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.sim.cluster.ClusterOptions.Trait;
-import io.polarj.storage.raft.PlantedBug;
+import io.polarj.storage.raft.InjectedBug;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -155,7 +155,7 @@ class ClusterScenarioTest {
   void lawBrokenForOneEventIsNoticed() {
     for (long seed = 1; seed <= 12; seed++) {
       ClusterReport report =
-          ClusterScenario.run(seed, ClusterOptions.DEFAULT.planting(PlantedBug.LEAD_FOR_AN_EVENT));
+          ClusterScenario.run(seed, ClusterOptions.DEFAULT.planting(InjectedBug.LEAD_FOR_AN_EVENT));
       assertThat(report.violation()).as(report.toString()).startsWith("one leader per term");
     }
   }

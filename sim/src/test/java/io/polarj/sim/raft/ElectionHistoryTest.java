@@ -2,8 +2,8 @@ package io.polarj.sim.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.Outcome;
-import io.polarj.storage.raft.PlantedBug;
 import io.polarj.storage.raft.RaftMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,21 +32,21 @@ class ElectionHistoryTest {
 
   @Test
   void forgottenVoteMakesTwoLeadersOfOneTerm() {
-    RaftScript script = votesAndRestarts(Set.of(PlantedBug.FORGET_VOTE));
+    RaftScript script = votesAndRestarts(Set.of(InjectedBug.FORGET_VOTE));
     assertThat(script.replica(A).leads()).isTrue();
     assertThat(script.replica(C).leads()).isTrue();
     assertThat(script.replica(C).status().term()).isEqualTo(script.replica(A).status().term());
   }
 
   /** A and C stand in the same term; B votes for A, restarts, and is asked by C long after. */
-  private static RaftScript votesAndRestarts(Set<PlantedBug> planted) {
+  private static RaftScript votesAndRestarts(Set<InjectedBug> planted) {
     RaftScript script = new RaftScript(16, planted);
     List<RaftScript.Sent> late = new ArrayList<>();
     script.pass(700);
     script.fire(A);
     script.fire(C);
     script.exchange(sent -> {
-      boolean real = sent.message() instanceof RaftMessage.VoteRequest vote && !vote.trial();
+      boolean real = sent.message() instanceof RaftMessage.VoteRequest vote && !vote.preVote();
       if (real && sent.from() == C && sent.to() == B) {
         late.add(sent);
         return false;
@@ -75,14 +75,14 @@ class ElectionHistoryTest {
 
   @Test
   void voteRightAfterTheStartMakesTheLeaseWorthless() {
-    RaftScript script = restartUnderLease(Set.of(PlantedBug.VOTE_RIGHT_AFTER_START));
+    RaftScript script = restartUnderLease(Set.of(InjectedBug.VOTE_RIGHT_AFTER_START));
     assertThat(script.replica(C).status().serving()).isTrue();
     writeByC(script);
     assertThat(script.read(A, X, A)).as("stale").isEqualTo(1);
   }
 
   /** C has not heard A for long; B has just now, but restarts. */
-  private static RaftScript restartUnderLease(Set<PlantedBug> planted) {
+  private static RaftScript restartUnderLease(Set<InjectedBug> planted) {
     RaftScript script = ledByA(planted);
     for (int i = 0; i < 14; i++) {
       script.beat(A, A, B);
@@ -106,12 +106,12 @@ class ElectionHistoryTest {
 
   @Test
   void leaseFromTheAnswerOutlivesTheLeader() {
-    RaftScript script = answeredLate(Set.of(PlantedBug.LEASE_FROM_ANSWER));
+    RaftScript script = answeredLate(Set.of(InjectedBug.LEASE_FROM_ANSWER));
     assertThat(script.read(A, X, A)).as("stale").isEqualTo(1);
   }
 
   /** The answers to A's last heartbeat arrive when B and C may have another leader. */
-  private static RaftScript answeredLate(Set<PlantedBug> planted) {
+  private static RaftScript answeredLate(Set<InjectedBug> planted) {
     RaftScript script = ledByA(planted);
     List<RaftScript.Sent> late = new ArrayList<>();
     script.pass(50);
@@ -167,7 +167,7 @@ class ElectionHistoryTest {
     assertThat(script.replica(A).leads()).isFalse();
   }
 
-  private static RaftScript ledByA(Set<PlantedBug> planted) {
+  private static RaftScript ledByA(Set<InjectedBug> planted) {
     RaftScript script = new RaftScript(16, planted);
     List<Outcome> answers = new ArrayList<>();
     script.elect(A, B, C);

@@ -3,8 +3,8 @@ package io.polarj.sim.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.storage.protocol.ChunkId;
+import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.Outcome;
-import io.polarj.storage.raft.PlantedBug;
 import io.polarj.storage.raft.RaftMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,13 +34,13 @@ class RaftHistoryTest {
 
   @Test
   void ghostOfAFormerTermComesBackWithoutBarriers() {
-    RaftScript script = ghostHistory(Set.of(PlantedBug.REVIVE_GHOST));
+    RaftScript script = ghostHistory(Set.of(InjectedBug.REVIVE_GHOST));
     assertThat(script.read(C, X, A, C)).as("the ghost's value").isEqualTo(1);
     assertThat(script.stored(A, X)).as("A applied both in order").isEqualTo(2);
   }
 
   /** Index 1 = x:=1 on A alone; then x:=2 acknowledged at index 2 by B and C; then A helps C. */
-  private static RaftScript ghostHistory(Set<PlantedBug> planted) {
+  private static RaftScript ghostHistory(Set<InjectedBug> planted) {
     RaftScript script = new RaftScript(16, planted);
     List<Outcome> lost = new ArrayList<>();
     List<Outcome> answers = new ArrayList<>();
@@ -90,12 +90,12 @@ class RaftHistoryTest {
 
   @Test
   void cappedVoteReportLosesAcknowledgedEntries() {
-    RaftScript script = longLogHistory(Set.of(PlantedBug.CAP_VOTE_REPORT));
+    RaftScript script = longLogHistory(Set.of(InjectedBug.CAP_VOTE_REPORT));
     assertThat(script.read(C, 11, B, C)).isEqualTo(0);
   }
 
   /** Twelve entries acknowledged by A and B; nobody but A knows; C leads after A. */
-  private static RaftScript longLogHistory(Set<PlantedBug> planted) {
+  private static RaftScript longLogHistory(Set<InjectedBug> planted) {
     RaftScript script = new RaftScript(16, planted);
     List<Outcome> answers = new ArrayList<>();
     script.elect(A, B, C);
@@ -104,7 +104,7 @@ class RaftHistoryTest {
     }
     script.exchange(A, B);
     assertThat(answers).hasSize(12).containsOnly(Outcome.OK);
-    assertThat(script.replica(B).status().decided()).isZero();
+    assertThat(script.replica(B).status().committed()).isZero();
     script.restart(A);
     script.elect(C, B);
     return script;
@@ -123,13 +123,13 @@ class RaftHistoryTest {
   @Test
   void copyTakenForDoneIsAnAcknowledgedWriteLost() {
     List<Outcome> answers = new ArrayList<>();
-    RaftScript script = copyHistory(Set.of(PlantedBug.ACKNOWLEDGE_UNLOGGED_COPY), answers);
+    RaftScript script = copyHistory(Set.of(InjectedBug.ACKNOWLEDGE_UNLOGGED_COPY), answers);
     assertThat(answers).as("the copy's answer came at once").startsWith(Outcome.OK);
     assertThat(script.read(B, X, B, C)).as("acknowledged, but nobody has it").isEqualTo(0);
   }
 
   /** A write and its copy wait for the window; when it opens A is alone. */
-  private static RaftScript copyHistory(Set<PlantedBug> planted, List<Outcome> answers) {
+  private static RaftScript copyHistory(Set<InjectedBug> planted, List<Outcome> answers) {
     RaftScript script = new RaftScript(2, planted);
     List<Outcome> first = new ArrayList<>();
     script.elect(A, B, C);
@@ -162,13 +162,13 @@ class RaftHistoryTest {
 
   @Test
   void entriesThatDoNotSeeEachOtherAreAppliedInAnyOrder() {
-    RaftScript script = batchHistory(Set.of(PlantedBug.BLIND_BATCHES));
+    RaftScript script = batchHistory(Set.of(InjectedBug.BLIND_BATCHES));
     assertThat(script.stored(C, X)).as("the older entry over the newer").isEqualTo(1);
     assertThat(script.stored(A, X)).isEqualTo(2);
   }
 
   /** The window opens for x:=1 and x:=2 at once; C gets the second first. */
-  private static RaftScript batchHistory(Set<PlantedBug> planted) {
+  private static RaftScript batchHistory(Set<InjectedBug> planted) {
     RaftScript script = new RaftScript(2, planted);
     List<Outcome> answers = new ArrayList<>();
     script.elect(A, B, C);
@@ -223,7 +223,7 @@ class RaftHistoryTest {
 
   @Test
   void copyTakenOverBeforeItIsDurableIsLost() {
-    RaftScript script = powerCutAfterCopy(Set.of(PlantedBug.COPY_BEFORE_DURABLE));
+    RaftScript script = powerCutAfterCopy(Set.of(InjectedBug.COPY_BEFORE_DURABLE));
     for (int i = 0; i < 12; i++) {
       script.beat(A, A, B, C);
     }
@@ -232,7 +232,7 @@ class RaftHistoryTest {
   }
 
   /** C restarts as soon as it says that it has a full copy. */
-  private static RaftScript powerCutAfterCopy(Set<PlantedBug> planted) {
+  private static RaftScript powerCutAfterCopy(Set<InjectedBug> planted) {
     RaftScript script = trimmedWithoutC(planted);
     for (int i = 0; i < 40 && script.replica(C).status().trimmed() < 16; i++) {
       script.pass(50);
@@ -245,7 +245,7 @@ class RaftHistoryTest {
   }
 
   /** Sixteen blocks that A and B have written and no longer have in their logs. */
-  private static RaftScript trimmedWithoutC(Set<PlantedBug> planted) {
+  private static RaftScript trimmedWithoutC(Set<InjectedBug> planted) {
     RaftScript script = new RaftScript(16, planted);
     List<Outcome> answers = new ArrayList<>();
     script.elect(A, B);

@@ -13,10 +13,10 @@ import io.polarj.storage.raft.AppliedEntries;
 import io.polarj.storage.raft.ChunkStore;
 import io.polarj.storage.raft.EntryHeader;
 import io.polarj.storage.raft.HardState;
+import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.LogEntry;
 import io.polarj.storage.raft.Membership;
 import io.polarj.storage.raft.Outcome;
-import io.polarj.storage.raft.PlantedBug;
 import io.polarj.storage.raft.RaftCodec;
 import io.polarj.storage.raft.RaftListener;
 import io.polarj.storage.raft.RaftLog;
@@ -61,7 +61,7 @@ final class RaftScript {
 
   record Sent(int from, int to, RaftMessage message) {}
 
-  RaftScript(int window, Set<PlantedBug> planted) {
+  RaftScript(int window, Set<InjectedBug> planted) {
     this.settings =
         RaftSettings.DEFAULT.with(draft -> {
           draft.heartbeatMillis = 50;
@@ -73,7 +73,7 @@ final class RaftScript {
           draft.trimBatch = 64;
           draft.copyBytes = BLOCK;
           draft.queueLimit = 64;
-          draft.brokenLaws = planted;
+          draft.injectedBugs = planted;
         });
     for (int id : MEMBERS) {
       Node node = new Node(id);

@@ -10,7 +10,7 @@ import io.polarj.storage.raft.ChunkStore;
 import io.polarj.storage.raft.EntryHeader;
 import io.polarj.storage.raft.EntryKind;
 import io.polarj.storage.raft.Era;
-import io.polarj.storage.raft.PlantedBug;
+import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.SnapshotSet;
 import java.io.IOException;
 import java.util.BitSet;
@@ -36,7 +36,7 @@ public final class ChunkBlocks implements ChunkStore {
       BlockRoom room,
       DirtySectors dirty,
       Consumer<IoCallback> sync,
-      Set<PlantedBug> planted) {}
+      Set<InjectedBug> planted) {}
 
   /**
    * Told of sectors that could not be read; bit s of the mask is sector s of the chunk's block, as
@@ -231,7 +231,7 @@ public final class ChunkBlocks implements ChunkStore {
   }
 
   @Override
-  public void awaitRoom(Runnable step) {
+  public void awaitSpace(Runnable step) {
     disk.room().await(step);
   }
 

@@ -3,7 +3,7 @@ package io.polarj.storage.block;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.raft.Era;
-import io.polarj.storage.raft.PlantedBug;
+import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.SnapshotSet;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -41,8 +41,8 @@ final class ChunkMap {
     this.chunk = chunk;
     this.versions =
         new VersionMap(
-            disk.table(), blocks, disk.planted().contains(PlantedBug.SKIP_COPY_ON_WRITE));
-    this.copies = new BlockCopies(disk, this::tellDamage, this::awaitRoom);
+            disk.table(), blocks, disk.planted().contains(InjectedBug.SKIP_COPY_ON_WRITE));
+    this.copies = new BlockCopies(disk, this::tellDamage, this::awaitSpace);
   }
 
   static int logical(long offset) {
@@ -173,7 +173,7 @@ final class ChunkMap {
   }
 
   /** Runs the step again when the disk may have a free block. */
-  void awaitRoom(Runnable step) {
+  void awaitSpace(Runnable step) {
     sweep(); // a restore ends versions all the time
     disk.room()
         .await(() -> {

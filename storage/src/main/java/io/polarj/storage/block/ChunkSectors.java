@@ -4,7 +4,7 @@ import io.polarj.platform.disk.IoCallback;
 import io.polarj.storage.disk.Checksum;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.raft.ChunkStore.ReadCallback;
-import io.polarj.storage.raft.PlantedBug;
+import io.polarj.storage.raft.InjectedBug;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -175,7 +175,7 @@ public final class ChunkSectors {
     int block = versions.at(logicalBlock, VersionMap.era(snapshot));
     int crc = Checksum.of(bytes, 0, SECTOR_BYTES);
     if (crc != disk.table().crc(block, sector)) {
-      if (!disk.planted().contains(PlantedBug.REPAIR_FROM_STALE_PEER)) {
+      if (!disk.planted().contains(InjectedBug.REPAIR_FROM_STALE_PEER)) {
         return Repair.OTHER_BYTES;
       }
       disk.table().put(block, sector, crc);

@@ -81,7 +81,7 @@ final class EraWriter {
       return false;
     }
     if (map.place(block, logical, era.number()) < 0) {
-      map.awaitRoom(again);
+      map.awaitSpace(again);
       return false;
     }
     return true;

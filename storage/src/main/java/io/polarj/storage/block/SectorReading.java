@@ -2,7 +2,7 @@ package io.polarj.storage.block;
 
 import io.polarj.storage.disk.Checksum;
 import io.polarj.storage.disk.DiskGeometry;
-import io.polarj.storage.raft.PlantedBug;
+import io.polarj.storage.raft.InjectedBug;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -118,7 +118,7 @@ final class SectorReading {
   }
 
   private void arrived(Run run, ByteBuffer buffer, IOException failed) {
-    boolean trusting = disk.planted().contains(PlantedBug.TRUST_CORRUPT_BLOCK);
+    boolean trusting = disk.planted().contains(InjectedBug.TRUST_CORRUPT_BLOCK);
     for (int i = 0; i < run.count; i++) {
       boolean good =
           failed == null

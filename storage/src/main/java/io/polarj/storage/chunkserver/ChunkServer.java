@@ -20,7 +20,7 @@ import io.polarj.storage.protocol.NodeMetrics;
 import io.polarj.storage.protocol.ScrubDisk;
 import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.storage.protocol.StorageMessage;
-import io.polarj.storage.raft.CopyPace;
+import io.polarj.storage.raft.CopyRateLimiter;
 import io.polarj.storage.raft.Membership;
 import io.polarj.storage.raft.RaftMessage;
 import io.polarj.storage.raft.RaftReplica;
@@ -59,7 +59,7 @@ public final class ChunkServer {
   private final BlockDevice wal;
   private final DiskMeter meter;
   private final RandomStream random;
-  private final CopyPace pace;
+  private final CopyRateLimiter pace;
   private final TreeMap<ChunkId, Group> groups = new TreeMap<>();
   private final List<Link> controllers = new ArrayList<>();
   private Disk disk;
@@ -105,7 +105,7 @@ public final class ChunkServer {
     this.device = new MeteredDevice(device, meter);
     this.wal = wal == null ? null : new MeteredDevice(wal, meter);
     this.random = random;
-    this.pace = new CopyPace(config.copyBytesPerSecond());
+    this.pace = new CopyRateLimiter(config.copyBytesPerSecond());
   }
 
   /** Recovers the disk and begins to serve; the outcome comes when it listens. */

@@ -75,7 +75,7 @@ final class ControlCalls {
       case DetachChunk request ->
           detach(answerer(from, request.requestId(), request.chunk()), request);
       case AcceptLoss request ->
-          goOnAlone(answerer(from, request.requestId(), request.chunk()), request);
+          forceSingleMember(answerer(from, request.requestId(), request.chunk()), request);
       case ChangeSnapshots request ->
           changeSnapshots(answerer(from, request.requestId(), request.chunk()), request);
       case NameSnapshots request ->
@@ -292,7 +292,7 @@ final class ControlCalls {
                     ""));
   }
 
-  private void goOnAlone(Answer answer, AcceptLoss request) {
+  private void forceSingleMember(Answer answer, AcceptLoss request) {
     Group group = group(answer, request.chunk());
     if (group == null) {
       return;
@@ -300,7 +300,7 @@ final class ControlCalls {
     LOG.warn("node {} chunk {}: is to continue without the other voters", node, request.chunk());
     group
         .replica()
-        .goOnAlone(outcome ->
+        .forceSingleMember(outcome ->
             answer.end(
                 ClientCalls.status(outcome),
                 0,

@@ -75,7 +75,7 @@ final class Group implements RaftListener {
         status.leaderHint(),
         Math.max(status.epoch(), stored.info().epoch()),
         status.last(),
-        status.decided(),
+        status.committed(),
         status.applied(),
         stored.blocks().allocatedBlocks(),
         health,

@@ -3,9 +3,10 @@ package io.polarj.storage.protocol;
 import java.util.Objects;
 
 /**
- * An operator says that every other voter is gone for good: the receiver's replica goes on alone
- * with what it has. What only the others had acknowledged is lost. Answered by {@link
- * ControlReply}: OK when it serves, BUSY while it still hears of a leader, INVALID when it can not.
+ * Forces the receiver's replica into a single-member configuration, after an operator has declared
+ * all other voters permanently lost. Writes that only they had are lost. Answered by {@link
+ * ControlReply}: OK once the replica serves, BUSY while it hears from a leader, and INVALID if it
+ * is not eligible.
  */
 public record AcceptLoss(long requestId, ChunkId chunk) implements StorageMessage {
   public AcceptLoss {

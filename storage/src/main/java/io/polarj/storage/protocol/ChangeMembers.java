@@ -4,14 +4,12 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Asks the leader to make these the group's voters and learners. Answered by {@link ControlReply}:
- * OK once the change is committed, and also when these are the members already; CONFLICT when the
- * group's newest configuration is not the one this was decided on, and nothing was done; BUSY while
- * an earlier change is not committed, or a learner that is to vote has not caught up.
+ * Asks the leader to set the group's voters and learners. Answered by {@link ControlReply}: OK once
+ * this membership is committed; CONFLICT, without effect, if the newest configuration is not {@code
+ * basis}; BUSY while an earlier change is uncommitted or the new voter has not caught up.
  *
- * @param basis the {@link ChunkReport#configIndex} of the configuration that the asker saw; a
- *     request that was delayed on its way can so not undo a later change. {@link #ANY_BASIS} for no
- *     such check
+ * @param basis the {@link ChunkReport#configIndex} that the sender saw, so that a delayed request
+ *     cannot undo a later change; {@link #ANY_BASIS} disables the check
  */
 public record ChangeMembers(
     long requestId, ChunkId chunk, List<GroupMember> voters, List<GroupMember> learners, long basis)

@@ -3,21 +3,21 @@ package io.polarj.storage.protocol;
 import java.util.Objects;
 
 /**
- * Takes, deletes or restores a snapshot of one chunk. Goes to the leader, which replicates it like
- * a write; may be repeated. Answered by {@link ControlReply}: OK when it is done, durably.
+ * Takes, deletes or restores a snapshot of one chunk. The leader replicates it like a write.
+ * Idempotent. Answered by {@link ControlReply}: OK once the change is durable.
  *
- * @param snapshot the volume's number of it; later ones are higher, and none is used twice
- * @param number of a restore: above that of every snapshot taken before; the restore is done once
- *     under a number. Otherwise the snapshot's
+ * @param snapshot the snapshot's number in the volume; numbers increase and are never reused
+ * @param number for a restore, a number above all earlier snapshots that identifies it; otherwise
+ *     equal to {@code snapshot}
  */
 public record ChangeSnapshots(
     long requestId, ChunkId chunk, Action action, int snapshot, int number)
     implements StorageMessage {
-  /** What is to be done. */
+  /** The snapshot operation. */
   public enum Action {
     TAKE(0),
     DELETE(1),
-    /** Makes what it shows the chunk's content; nobody may be writing. */
+    /** Replaces the chunk's content with the snapshot's. No write may be in flight. */
     RESTORE(2);
 
     private static final Action[] BY_CODE = values();
@@ -31,7 +31,7 @@ public record ChangeSnapshots(
       return code;
     }
 
-    /** Null when there is no such code. */
+    /** Returns null for an unknown code. */
     static Action ofCode(int code) {
       return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;
     }

@@ -1,8 +1,8 @@
 package io.polarj.storage.protocol;
 
 /**
- * Names a chunk for ever: the volume and the chunk's number in it. Bytes {@code [index × chunk
- * size, (index + 1) × chunk size)} of the volume live there.
+ * Identifies a chunk permanently by its volume and its index. The chunk holds the bytes {@code
+ * [index × chunk size, (index + 1) × chunk size)} of the volume.
  */
 public record ChunkId(long volume, int index) implements Comparable<ChunkId> {
   /** Bytes of an encoded chunk id. */

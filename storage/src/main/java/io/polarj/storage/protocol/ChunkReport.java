@@ -4,17 +4,16 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * One replica as its node sees it.
+ * The state of one replica, as its node reports it.
  *
- * @param leaderHint 0 when unknown
- * @param appliedIndex everything up to it is applied; a replica that is being copied applies
- *     nothing before the copy is whole
+ * @param leaderHint 0 if unknown
+ * @param appliedIndex the applied prefix, which does not advance until a full copy is complete
  * @param allocatedBlocks 64 KiB blocks in use
- * @param voters node numbers, in the newest configuration that the replica knows to be committed: a
- *     leader never reports one that a later leader could undo, since replicas are deleted on its
- *     word
- * @param configIndex index of the entry that made this configuration, 0 for the first one
- * @param generation the {@link CreateChunk#generation} it was made with
+ * @param voters the node numbers in the newest configuration known to be committed. A configuration
+ *     that a later leader could undo is never reported, because PolarCtrl deletes replicas based on
+ *     it
+ * @param configIndex identifies that configuration; 0 for the initial one
+ * @param generation the replica's {@link CreateChunk#generation}
  */
 public record ChunkReport(
     ChunkId chunk,
@@ -36,17 +35,16 @@ public record ChunkReport(
     IoCounters io,
     SnapshotReport snapshots) {
   /**
-   * How right the replica's bytes are, as far as it is known.
+   * The known integrity of the replica's data. Counters start at the node's start.
    *
-   * @param damaged 4 KiB sectors found damaged since the start of the node
-   * @param repaired those replaced from another member since then
-   * @param open those damaged now
-   * @param scrubbed blocks that background verification has read since then
-   * @param passes how often it has gone through the whole replica since then
-   * @param divergent blocks that are not the same on all members although each is intact (leader
-   *     only)
-   * @param odd the voter that alone differs in all these blocks, while all others agree; 0 when
-   *     there is none, or not all could be compared
+   * @param damaged 4 KiB sectors found damaged
+   * @param repaired sectors repaired from another member
+   * @param open sectors that are currently damaged
+   * @param scrubbed blocks read by the scrubber
+   * @param passes complete scrub passes over the replica
+   * @param divergent blocks that are intact but differ between members (leader only)
+   * @param odd the only voter that differs in all of these blocks; 0 if there is none or some
+   *     members could not be compared
    */
   public record Health(
       long damaged, long repaired, int open, long scrubbed, long passes, int divergent, int odd) {
@@ -64,7 +62,7 @@ public record ChunkReport(
     Objects.requireNonNull(snapshots, "snapshots");
   }
 
-  /** A first replica in the first configuration, without label and counters. */
+  /** Reports an original replica in the initial configuration, without a label or counters. */
   public ChunkReport(
       ChunkId chunk,
       long chunkBytes,
@@ -100,7 +98,7 @@ public record ChunkReport(
         SnapshotReport.NONE);
   }
 
-  /** A replica of a chunk of which no snapshot was taken. */
+  /** Reports a replica without snapshots. */
   public ChunkReport(
       ChunkId chunk,
       long chunkBytes,

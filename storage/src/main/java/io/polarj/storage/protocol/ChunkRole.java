@@ -1,12 +1,12 @@
 package io.polarj.storage.protocol;
 
-/** What a replica is to its group at this moment, as reported to PolarCtrl. */
+/** A replica's current role in its group, as reported to PolarCtrl. */
 public enum ChunkRole {
   FOLLOWER(0),
   CANDIDATE(1),
   LEADER(2),
   LEARNER(3),
-  /** Refuses service: its data could not be read, or its disk failed. */
+  /** Out of service, because its data is unreadable or its disk has failed. */
   FAILED(4);
 
   private static final ChunkRole[] BY_CODE = values();

@@ -2,7 +2,7 @@ package io.polarj.storage.protocol;
 
 import java.util.Objects;
 
-/** The end of a control request. {@code leaderHint} is 0 when unknown. */
+/** The reply to a control request. {@code leaderHint} is 0 if unknown. */
 public record ControlReply(
     long requestId, int node, ChunkId chunk, Status status, int leaderHint, String message)
     implements StorageMessage {

@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Makes the receiver hold a replica of the chunk. PolarCtrl sends it to every member; repeated, it
- * answers OK. Answered by {@link ControlReply}.
+ * Creates a replica of the chunk on the receiver. PolarCtrl sends it to every member. Idempotent.
+ * Answered by {@link ControlReply}.
  *
  * @param chunkBytes a multiple of 64 KiB
  * @param epoch the volume's epoch at creation
- * @param members the group's first voters, the same list for all of them; when a replica is added
- *     to a living group, the list is empty: the newcomer then waits for the leader to feed it
- * @param volume kept with the replica and reported back
- * @param generation 0 for a volume's first replicas; one that is added later has a number above
- *     that of every earlier replica of the chunk, so that a late {@link DeleteChunk} for the
- *     earlier one does not hit it. A replica of another generation is answered ALREADY_EXISTS
- * @param origin answered BUSY until the node's replica of that chunk has the snapshot
+ * @param members the initial voters, the same list for all of them; empty for a replica added to an
+ *     existing group, which waits to hear from the leader
+ * @param volume stored with the replica and included in its reports
+ * @param generation 0 for a volume's original replicas. A later replica has a higher number than
+ *     all earlier ones of the chunk, so that a late {@link DeleteChunk} cannot remove it. If a
+ *     replica of another generation exists, the reply is ALREADY_EXISTS
+ * @param origin the base of a clone; the reply is BUSY until the local parent has the snapshot
  */
 public record CreateChunk(
     long requestId,
@@ -28,10 +28,9 @@ public record CreateChunk(
     Origin origin)
     implements StorageMessage {
   /**
-   * What a clone's replica begins as: what a snapshot of another chunk shows that has a replica on
-   * the same node.
+   * The initial content of a clone: a snapshot of another chunk with a replica on the same node.
    *
-   * @param chunk null for none
+   * @param chunk null if the replica is not a clone
    */
   public record Origin(ChunkId chunk, int snapshot) {
     public static final Origin NONE = new Origin(null, 0);
@@ -54,7 +53,7 @@ public record CreateChunk(
     members = List.copyOf(members);
   }
 
-  /** A replica that begins empty. */
+  /** Creates an empty replica. */
   public CreateChunk(
       long requestId,
       ChunkId chunk,
@@ -66,7 +65,7 @@ public record CreateChunk(
     this(requestId, chunk, chunkBytes, epoch, members, volume, generation, Origin.NONE);
   }
 
-  /** A first replica of a volume that nobody needs the name of. */
+  /** Creates an original replica without a volume label. */
   public CreateChunk(
       long requestId, ChunkId chunk, long chunkBytes, long epoch, List<GroupMember> members) {
     this(requestId, chunk, chunkBytes, epoch, members, VolumeLabel.UNKNOWN, 0);

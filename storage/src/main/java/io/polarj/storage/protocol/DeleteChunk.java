@@ -3,10 +3,10 @@ package io.polarj.storage.protocol;
 import java.util.Objects;
 
 /**
- * Drops the receiver's replica and frees its blocks. OK also when there is none, or only one of a
- * newer generation, which stays.
+ * Deletes the receiver's replica and frees its blocks. Replies OK also if there is no replica, or
+ * if it has a newer generation and is kept.
  *
- * @param upToGeneration the newest generation that is to go
+ * @param upToGeneration the newest generation to delete
  */
 public record DeleteChunk(long requestId, ChunkId chunk, long upToGeneration)
     implements StorageMessage {
@@ -14,7 +14,7 @@ public record DeleteChunk(long requestId, ChunkId chunk, long upToGeneration)
     Objects.requireNonNull(chunk, "chunk");
   }
 
-  /** Drops the replica whatever its generation. */
+  /** Deletes the replica of any generation. */
   public DeleteChunk(long requestId, ChunkId chunk) {
     this(requestId, chunk, Long.MAX_VALUE);
   }

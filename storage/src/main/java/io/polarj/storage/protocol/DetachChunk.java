@@ -3,9 +3,8 @@ package io.polarj.storage.protocol;
 import java.util.Objects;
 
 /**
- * Asks for the receiver's replica, which began as what a snapshot of another chunk shows, to have
- * everything itself. Answered by {@link ControlReply}: OK when it reads nothing of the other one
- * any more, also when it never did; BUSY while blocks are being copied.
+ * Makes a clone's replica independent of its parent by copying the shared blocks. Answered by
+ * {@link ControlReply}: OK if it shares no blocks, BUSY while they are being copied.
  */
 public record DetachChunk(long requestId, ChunkId chunk) implements StorageMessage {
   public DetachChunk {

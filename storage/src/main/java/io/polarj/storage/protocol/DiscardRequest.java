@@ -3,10 +3,9 @@ package io.polarj.storage.protocol;
 import java.util.Objects;
 
 /**
- * Gives the blocks of a range back: it reads as zeros afterwards, like one that was never written.
- * Offset and length are multiples of {@link StorageLimits#BLOCK_BYTES}. Numbered, fenced and
- * ordered like a {@link WriteRequest}, of which it takes the place, and answered by {@link
- * WriteReply}.
+ * Frees the blocks of a range, which then reads as zeros. Offset and length are multiples of {@link
+ * StorageLimits#BLOCK_BYTES}. It is numbered, fenced and ordered like a {@link WriteRequest}, and
+ * answered by {@link WriteReply}.
  *
  * @param snapshot as in {@link WriteRequest}
  */
@@ -20,7 +19,7 @@ public record DiscardRequest(
     int length,
     int snapshot)
     implements StorageMessage {
-  /** By a client that has heard of no snapshot. */
+  /** Creates a discard by a client that knows of no snapshot. */
   public DiscardRequest(
       ChunkId chunk,
       long epoch,

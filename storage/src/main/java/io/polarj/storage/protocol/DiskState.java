@@ -1,20 +1,20 @@
 package io.polarj.storage.protocol;
 
-/** Health of a ChunkServer's one disk. */
+/** The health of a ChunkServer's disk. */
 public enum DiskState {
   /** Replaying after a start; no requests are served yet. */
   RECOVERING(0),
   HEALTHY(1),
   /**
-   * No free block, or no room for one on the file system that holds the disk: reads and writes to
-   * blocks that exist go on.
+   * The disk, or the host file system under it, is out of space. Reads and writes of allocated
+   * blocks continue.
    */
   FULL(2),
-  /** An I/O failed: nothing is acknowledged any more. */
+  /** An I/O has failed, and no more requests are acknowledged. */
   FAILED(3),
-  /** It serves, but its requests take longer than they should. */
+  /** In service, but with excessive latency. */
   SLOW(4),
-  /** It serves, but some reads failed lately; what they wanted came from other members. */
+  /** In service, but recent reads have failed and were repaired from other members. */
   FAILING(5);
 
   private static final DiskState[] BY_CODE = values();

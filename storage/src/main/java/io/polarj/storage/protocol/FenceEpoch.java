@@ -3,8 +3,8 @@ package io.polarj.storage.protocol;
 import java.util.Objects;
 
 /**
- * From the OK on, the chunk refuses every write of an epoch older than this one, whoever leads it
- * (S6). Goes to the leader, which replicates it like a write. Answered by {@link ControlReply}.
+ * Fences the chunk: after the OK, every leader rejects writes of older epochs (S6). The leader
+ * replicates it like a write. Answered by {@link ControlReply}.
  */
 public record FenceEpoch(long requestId, ChunkId chunk, long epoch) implements StorageMessage {
   public FenceEpoch {

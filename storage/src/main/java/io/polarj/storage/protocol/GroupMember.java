@@ -7,7 +7,7 @@ import java.util.Objects;
 public record GroupMember(int node, Address address) {
   public GroupMember {
     if (node <= 0) {
-      throw new IllegalArgumentException("node number " + node + " is not above 0");
+      throw new IllegalArgumentException("node number " + node + " is not positive");
     }
     Objects.requireNonNull(address, "address");
   }

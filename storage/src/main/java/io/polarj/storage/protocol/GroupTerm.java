@@ -1,16 +1,16 @@
 package io.polarj.storage.protocol;
 
 /**
- * The term of a chunk's group: its upper bits count the losses that were accepted, the lower ones
- * elections. So those given up, who can only hold elections, never reach the terms of the replica
- * that went on, nor of the group that has grown from it.
+ * The layout of a group's term: the upper bits count accepted losses, and the lower bits count
+ * elections. Abandoned replicas can only hold elections, so they never reach the terms of the group
+ * that continued without them.
  */
 public final class GroupTerm {
   private static final int LOSS_SHIFT = 40;
 
   private GroupTerm() {}
 
-  /** How often a replica of the group went on without the others. */
+  /** The number of times that the group was forced into a single-member configuration. */
   public static long losses(long term) {
     return term >>> LOSS_SHIFT;
   }

@@ -20,7 +20,7 @@ import io.polarj.platform.net.MessageWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Bytes of {@link NodeHeartbeat} and of the reports on chunks in it: fields in record order. */
+/** Encodes {@link NodeHeartbeat} and its chunk reports, with fields in record order. */
 final class HeartbeatCodec {
   private static final int REPORT_MIN_BYTES =
       12 + 8 + 1 + 8 + 4 + 5 * 8 + 44 + 2 * 4 + 2 * 8 + 2 * 4 + 6 * 8 + 4;
@@ -138,8 +138,8 @@ final class HeartbeatCodec {
         SnapshotNameCodec.names(in));
   }
 
-  private static List<Integer> numbers(MessageReader in, int most) {
-    int count = limited(in.getCount(Integer.BYTES), most, "numbers");
+  private static List<Integer> numbers(MessageReader in, int max) {
+    int count = limited(in.getCount(Integer.BYTES), max, "numbers");
     List<Integer> numbers = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       numbers.add(in.getInt());

@@ -1,9 +1,8 @@
 package io.polarj.storage.protocol;
 
 /**
- * What clients did with one replica since its server started: requests that ended well, their
- * bytes, and the sum of the times from arrival to answer. Only ever growing; a smaller number than
- * before means a restart.
+ * Client I/O on one replica since its server started: successful requests, their bytes, and their
+ * total latency from arrival to reply. A decrease indicates a restart.
  */
 public record IoCounters(
     long reads, long readBytes, long readMicros, long writes, long writtenBytes, long writeMicros) {

@@ -5,9 +5,9 @@ import io.polarj.platform.net.MessageWriter;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Bytes of {@link NodeMetrics}: fields in record order, 8 bytes each but for ints and events. */
+/** Encodes {@link NodeMetrics} in record order. Fields take 8 bytes, except ints and events. */
 final class MetricsCodec {
-  private static final int LEAST_EVENT_BYTES = 4 + 8;
+  private static final int MIN_EVENT_BYTES = 4 + 8;
 
   private MetricsCodec() {}
 
@@ -56,7 +56,7 @@ final class MetricsCodec {
 
   private static Map<String, Long> events(MessageReader in) {
     Map<String, Long> events = new HashMap<>();
-    for (int left = in.getCount(LEAST_EVENT_BYTES); left > 0; left--) {
+    for (int left = in.getCount(MIN_EVENT_BYTES); left > 0; left--) {
       events.put(in.getString(), in.getLong());
     }
     return events;

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Has the receiver's replica remember names of snapshots that it has, beside those it remembers
- * already. Each replica is told by itself, for its group does without them. Answered by {@link
- * ControlReply}: OK when it is durable, NO_SNAPSHOT when the replica does not have one of them yet.
+ * Adds snapshot names to those that the receiver's replica stores. Names are not replicated, so
+ * each replica gets its own request. Answered by {@link ControlReply}: OK once they are durable, or
+ * NO_SNAPSHOT if the replica does not have one of the snapshots yet.
  */
 public record NameSnapshots(long requestId, ChunkId chunk, List<SnapshotName> names)
     implements StorageMessage {

@@ -5,16 +5,15 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A ChunkServer's sign of life to PolarCtrl, sent each heartbeat interval. A node with many chunks
- * reports them in several beats: each beat names at most {@link StorageLimits#MAX_REPORTS} chunks,
- * going round in chunk order.
+ * A ChunkServer's periodic heartbeat to PolarCtrl. Each one reports at most {@link
+ * StorageLimits#MAX_REPORTS} chunks, so a node with more rotates through them in chunk order.
  *
  * @param incarnation differs between starts of the same node
  * @param beat counts from 1 within an incarnation
- * @param failureDomain where the node is, from the widest place to its host, separated by slashes:
- *     {@code rack-7/host-12}; one name alone is the host
- * @param chunkCount all chunks of the node, of which {@code reports} may be a part
- * @param mostChunks as many as its disk can hold, however small they are
+ * @param failureDomain the node's location as a path that ends with its host, such as {@code
+ *     rack-7/host-12}
+ * @param chunkCount the total number of chunks on the node
+ * @param mostChunks the maximum number of chunks on its disk, regardless of their size
  */
 public record NodeHeartbeat(
     long clusterId,
@@ -32,7 +31,7 @@ public record NodeHeartbeat(
     List<ChunkReport> reports,
     NodeMetrics metrics)
     implements StorageMessage {
-  /** Without metrics, and with room for any number of chunks. */
+  /** Creates a heartbeat without metrics or a chunk limit. */
   public NodeHeartbeat(
       long clusterId,
       int node,

@@ -3,9 +3,10 @@ package io.polarj.storage.protocol;
 import java.util.List;
 
 /**
- * PolarCtrl's answer.
+ * PolarCtrl's reply to a heartbeat.
  *
- * @param nodes where the ChunkServers of the cluster listen now, so that a moved peer is found
+ * @param nodes the current addresses of all ChunkServers, so that a node finds peers that have
+ *     moved
  */
 public record NodeHeartbeatReply(long clusterId, long beat, List<GroupMember> nodes)
     implements StorageMessage {

@@ -5,22 +5,22 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Counters and gauges of a ChunkServer and its disk since the server's start, for whoever shows
- * them. Counters only ever grow; a smaller number than before means a restart.
+ * The counters and gauges of a ChunkServer and its disk. Counters start with the server, so a
+ * decrease indicates a restart.
  *
- * @param reads I/Os to the disk, its log included; likewise writes and flushes
- * @param readErrors I/Os that failed; a failed write or flush stops the disk
- * @param inFlight I/Os under way now
- * @param walUsedBytes of the log's {@code walBytes}
- * @param dirtyBytes applied and not yet in their blocks
- * @param scrubbedBlocks read by background verification
- * @param scrubPasses how often it went through the whole disk
- * @param scrubPermille how far it is with the present pass
- * @param damagedSectors found damaged; {@code repairedSectors} of them came back
- * @param openDamage sectors and log entries damaged now
- * @param divergentBlocks that differ from a member's although both are intact
- * @param events how often what is rare has happened, by name: elections, copies, refusals and the
- *     like (the names of the {@link io.polarj.platform.loop.Probe}s of this module, in lower case)
+ * @param reads disk reads, including the WAL's; likewise {@code writes} and {@code flushes}
+ * @param readErrors failed reads; a failed write or flush stops the disk
+ * @param inFlight I/Os in flight
+ * @param walUsedBytes the used part of {@code walBytes}
+ * @param dirtyBytes bytes applied but not yet written to their blocks
+ * @param scrubbedBlocks blocks read by the scrubber
+ * @param scrubPasses complete scrub passes over the disk
+ * @param scrubPermille the progress of the current pass
+ * @param damagedSectors sectors found damaged, of which {@code repairedSectors} were repaired
+ * @param openDamage sectors and log entries that are currently damaged
+ * @param divergentBlocks blocks that differ from another member's although both are intact
+ * @param events counts of rare events, such as elections and full copies, keyed by the lower-case
+ *     names of this module's {@link io.polarj.platform.loop.Probe}s
  */
 public record NodeMetrics(
     long reads,
@@ -78,7 +78,7 @@ public record NodeMetrics(
     events = Collections.unmodifiableMap(new TreeMap<>(events));
   }
 
-  /** How long the I/Os of the last one to two minutes took, in microseconds; 0 without any. */
+  /** I/O latency over the last one to two minutes, in microseconds; 0 without I/O. */
   public record Latency(long p50Micros, long p99Micros, long p999Micros, long maxMicros) {
     public static final Latency NONE = new Latency(0, 0, 0, 0);
   }

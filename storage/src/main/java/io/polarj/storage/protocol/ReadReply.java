@@ -3,10 +3,10 @@ package io.polarj.storage.protocol;
 import java.util.Objects;
 
 /**
- * The bytes, all of them or (for any status but OK) none.
+ * The reply to a read. The payload is complete if the status is OK, and empty otherwise.
  *
- * @param snapshot the newest one, or restore, before what was read: none that comes later has
- *     touched it. To be remembered as that of a {@link WriteReply}
+ * @param snapshot the newest snapshot or restore that precedes the data read. The client records it
+ *     as it does for a {@link WriteReply}
  */
 public record ReadReply(
     ChunkId chunk,

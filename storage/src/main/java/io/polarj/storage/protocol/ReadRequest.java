@@ -3,15 +3,15 @@ package io.polarj.storage.protocol;
 import java.util.Objects;
 
 /**
- * Reads a 4096-aligned range of a chunk, at most {@link StorageLimits#MAX_READ_BYTES}. Answered by
- * {@link ReadReply}, by the leader only: the answer has every write acknowledged before the request
- * was sent (S2).
+ * Reads a 4096-aligned range of a chunk, at most {@link StorageLimits#MAX_READ_BYTES}. Only the
+ * leader answers, with a {@link ReadReply} that reflects every write acknowledged before the
+ * request was sent (S2).
  *
- * @param snapshot whose view is wanted, 0 for what the chunk holds now
+ * @param snapshot the snapshot to read, or 0 for the current content
  */
 public record ReadRequest(ChunkId chunk, long requestId, long offset, int length, int snapshot)
     implements StorageMessage {
-  /** Of what the chunk holds now. */
+  /** Reads the current content. */
   public ReadRequest(ChunkId chunk, long requestId, long offset, int length) {
     this(chunk, requestId, offset, length, 0);
   }

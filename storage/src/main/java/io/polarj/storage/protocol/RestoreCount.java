@@ -1,14 +1,14 @@
 package io.polarj.storage.protocol;
 
 /**
- * How often a volume was restored before a number was given to a snapshot of it, or to a restore:
- * the number tells. A restore takes the next multiple of {@link #STEP}, a snapshot the next number.
+ * Derives the number of restores of a volume from a snapshot number. A restore takes the next
+ * multiple of {@link #STEP}, and a snapshot takes the next integer.
  *
- * <p>A chunk keeps the newest number it knows of, so it also keeps how many restores it has been
- * through, and chunks that tell different counts do not belong to one content. The one that tells
- * less is still to be restored, unless it knows of no snapshot at all: then it was made later.
- * After 99,999 snapshots without a restore the next one counts as one, and readers load again for
- * nothing.
+ * <p>A chunk stores the newest number that it knows, and hence its restore count. Chunks with
+ * different counts do not form a consistent volume. The one with the lower count has yet to be
+ * restored, unless it knows of no snapshot, in which case it was created later. After 99,999
+ * snapshots without a restore, the next one counts as a restore and causes a needless reload in
+ * readers.
  */
 public final class RestoreCount {
   private static final int STEP = 100_000;
@@ -19,13 +19,13 @@ public final class RestoreCount {
     return number / STEP;
   }
 
-  /** The number of a restore when {@code newest} is the last that was given. */
+  /** The number for a restore, given the newest number assigned so far. */
   public static int next(int newest) {
     long next = (before(newest) + 1L) * STEP;
     return (int) Math.min(next, StorageLimits.MAX_SNAPSHOT);
   }
 
-  /** Whether what a chunk shows is older than the last restore among those up to {@code heard}. */
+  /** Whether a chunk at number {@code shown} predates the last restore up to {@code heard}. */
   public static boolean isBehind(int shown, int heard) {
     return shown != 0 && before(shown) < before(heard);
   }

@@ -1,9 +1,10 @@
 package io.polarj.storage.protocol;
 
 /**
- * Has the receiver verify all its replicas now, as fast as its limit allows; nothing while it is
- * doing so already. Not answered: {@link NodeMetrics} tells how far it is.
+ * Starts a scrub of all the receiver's replicas at the full scrub rate, unless one is running.
+ * There is no reply; {@link NodeMetrics} reports the progress.
  *
- * @param node who is meant; another one that has taken over its address leaves it
+ * @param node the intended receiver; another node that has taken over its address ignores the
+ *     request
  */
 public record ScrubDisk(int node) implements StorageMessage {}

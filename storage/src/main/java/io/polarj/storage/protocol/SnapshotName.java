@@ -3,13 +3,13 @@ package io.polarj.storage.protocol;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What the replicas of a volume's first chunk remember of one of its snapshots for PolarCtrl,
- * beside the {@link VolumeLabel}. It never changes, for no number is used twice.
+ * The name of a volume snapshot, which the replicas of the volume's first chunk store for PolarCtrl
+ * along with the {@link VolumeLabel}. It never changes, because snapshot numbers are not reused.
  *
- * @param createdMillis since 1970
+ * @param createdMillis milliseconds since the Unix epoch
  */
 public record SnapshotName(int number, String name, long createdMillis) {
-  /** Two hundred characters of any kind. */
+  /** Enough for 200 UTF-16 characters. */
   public static final int MAX_NAME_BYTES = 600;
 
   private static final int FIXED_BYTES = 2 * Integer.BYTES + Long.BYTES;
@@ -23,7 +23,7 @@ public record SnapshotName(int number, String name, long createdMillis) {
     }
   }
 
-  /** How much it takes on a disk. */
+  /** The size on disk. */
   public int bytes() {
     return FIXED_BYTES + name.getBytes(StandardCharsets.UTF_8).length;
   }

@@ -6,7 +6,9 @@ import io.polarj.platform.net.MessageWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Bytes of {@link SnapshotName}s, in messages and on disks: how many, then the fields of each. */
+/**
+ * Encodes lists of {@link SnapshotName} for messages and disks: a count, then each one's fields.
+ */
 public final class SnapshotNameCodec {
   private static final int MIN_BYTES = 4 + 4 + 8;
 
@@ -19,11 +21,11 @@ public final class SnapshotNameCodec {
     }
   }
 
-  /** Throws MalformedMessageException or IllegalArgumentException for what can not be. */
+  /** Throws MalformedMessageException or IllegalArgumentException if the input is invalid. */
   public static List<SnapshotName> names(MessageReader in) {
     int count = in.getCount(MIN_BYTES);
     if (count > StorageLimits.MAX_SNAPSHOTS) {
-      throw new MalformedMessageException(count + " names of snapshots");
+      throw new MalformedMessageException(count + " snapshot names");
     }
     List<SnapshotName> names = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {

@@ -4,17 +4,16 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a replica knows of snapshots; from it PolarCtrl finds them again when its database is lost.
+ * A replica's snapshots, from which PolarCtrl can rebuild a lost database.
  *
- * @param newest the newest number that the replica has heard of
- * @param oldest the lowest that can be read, 0 when there is none: a chunk that was made later
- *     lacks the ones before
- * @param restored the one that the last restore brought back, 0 before the first restore and while
- *     what {@code newest} stands for is not applied
- * @param live those that can be read; only chunk 0 of a volume tells them, for all have the same
- * @param origin what it is a clone of
- * @param unnamed those of {@code live} whose names the replica does not know
- * @param names some of those it knows; the reports that follow tell the others in turn
+ * @param newest the newest snapshot number that the replica knows
+ * @param oldest the oldest readable snapshot, or 0; a chunk lacks the snapshots that predate it
+ * @param restored the snapshot restored last; 0 if there is none, or while the entry for {@code
+ *     newest} is not applied
+ * @param live the readable snapshots; reported only by chunk 0, since all chunks have the same
+ * @param origin the base, if the chunk is a clone
+ * @param unnamed the members of {@code live} whose names the replica does not know
+ * @param names some of the known names; successive reports rotate through them
  */
 public record SnapshotReport(
     int newest,
@@ -26,7 +25,7 @@ public record SnapshotReport(
     List<SnapshotName> names) {
   public static final SnapshotReport NONE = newest(0);
 
-  /** So many names are told at once, so that heartbeats stay small. */
+  /** Names per report, which keeps heartbeats small. */
   public static final int MOST_NAMES = 8;
 
   public SnapshotReport {
@@ -36,7 +35,7 @@ public record SnapshotReport(
     Objects.requireNonNull(origin, "origin");
   }
 
-  /** One that tells nothing but the newest number. */
+  /** A report that carries only the newest number. */
   public static SnapshotReport newest(int number) {
     return new SnapshotReport(
         number, 0, 0, List.of(), CreateChunk.Origin.NONE, List.of(), List.of());

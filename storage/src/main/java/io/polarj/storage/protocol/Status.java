@@ -1,28 +1,24 @@
 package io.polarj.storage.protocol;
 
-/** How a request ended. The code on the wire is stable; the names tell what the asker should do. */
+/** The result of a request. The wire codes are stable. */
 public enum Status {
   /** Done. For a write: durable on a majority and visible to every later read. */
   OK(0),
-  /** Ask the node of the hint, or the other members when the hint is unknown. */
+  /** Retry on the hinted node, or on the other members if there is no hint. */
   NOT_LEADER(1),
-  /** The request's epoch is older than the newest the chunk was told: the sender is deposed. */
+  /** The request's epoch is older than the chunk's, so the sender is fenced. */
   STALE_EPOCH(2),
   /** No free block on a disk of the group. Nothing was written. */
   NO_SPACE(3),
-  /**
-   * Too much is in flight, or leadership is changing; nothing was accepted; retry after a pause.
-   */
+  /** Overloaded, or leadership is changing. Nothing was accepted; retry after a pause. */
   BUSY(4),
   /** This node holds no replica of the chunk. */
   NO_SUCH_CHUNK(5),
-  /** A retry of a write that its client has already called finished; it was not applied (again). */
+  /** A retry of a write that its client has declared finished. It was ignored. */
   STALE_SEQUENCE(6),
-  /** The request makes no sense (bounds, alignment, size); the message says which. */
+  /** The request has invalid bounds, alignment or size. The message gives details. */
   INVALID(7),
-  /**
-   * The outcome is unknown, because leadership was lost in between: retry with the same sequence.
-   */
+  /** Leadership was lost and the outcome is unknown. Retry with the same sequence number. */
   IN_DOUBT(8),
   /** The bytes on this node's disk fail their checksum and were not returned; repair is needed. */
   CORRUPT(9),
@@ -30,9 +26,9 @@ public enum Status {
   DISK_FAILED(10),
   /** A chunk of that id exists with other parameters. */
   ALREADY_EXISTS(11),
-  /** Anything else; the message tells. */
+  /** Any other error. The message gives details. */
   ERROR(12),
-  /** The group's configuration is not the one the request was decided on; nothing was done. */
+  /** The group's configuration differs from the request's basis. Nothing was done. */
   CONFLICT(13),
   /** The chunk has no such snapshot; nothing was done. */
   NO_SNAPSHOT(14);
@@ -48,7 +44,7 @@ public enum Status {
     return code;
   }
 
-  /** Null when there is no such code. */
+  /** Returns null for an unknown code. */
   static Status ofCode(int code) {
     return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;
   }

@@ -22,9 +22,9 @@ import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
 
 /**
- * Bytes of the ChunkServer's client and control protocol, type ids from 0x0100. Fields stand in
- * record order, little-endian; texts and arrays behind an int length. Every bound of {@link
- * StorageLimits} is checked when decoding, and bytes behind the last field are an error. Stateless,
+ * Encodes the ChunkServer's client and control protocol, with type IDs from 0x0100. Fields are
+ * little-endian and in record order, and texts and arrays have an int length prefix. Decoding
+ * checks every bound in {@link StorageLimits} and rejects trailing bytes. Stateless and
  * thread-safe.
  */
 public final class StorageCodec implements MessageCodec {
@@ -194,7 +194,7 @@ public final class StorageCodec implements MessageCodec {
     }
     if (in.remaining() != 0) {
       throw new MalformedMessageException(
-          "message type " + typeId + ": " + in.remaining() + " bytes too many");
+          "message type " + typeId + ": " + in.remaining() + " trailing bytes");
     }
     return message;
   }

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Bytes of the parts that several messages have: chunks, members, texts, volumes. What is read is
- * within the bounds of {@link StorageLimits} or a MalformedMessageException.
+ * Encodes the fields that several messages share. Decoding throws MalformedMessageException for a
+ * value outside {@link StorageLimits}.
  */
 final class StorageFields {
   private static final int MEMBER_MIN_BYTES = 12;
@@ -78,8 +78,8 @@ final class StorageFields {
     }
   }
 
-  static List<GroupMember> members(MessageReader in, int most) {
-    int count = limited(in.getCount(MEMBER_MIN_BYTES), most, "members");
+  static List<GroupMember> members(MessageReader in, int max) {
+    int count = limited(in.getCount(MEMBER_MIN_BYTES), max, "members");
     List<GroupMember> members = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       members.add(new GroupMember(in.getInt(), address(in)));
@@ -88,7 +88,7 @@ final class StorageFields {
   }
 
   /**
-   * A message longer than the limit is cut, at a character's edge, not refused: it is for people.
+   * Truncates a text that exceeds the limit, at a character boundary, since it is informational.
    */
   static void putText(MessageWriter out, String text) {
     String cut = text;
@@ -103,13 +103,13 @@ final class StorageFields {
     return new String(bytes, StandardCharsets.UTF_8);
   }
 
-  static byte[] payload(MessageReader in, int most) {
-    return in.getRaw(limited(in.getInt(), most, "bytes"));
+  static byte[] payload(MessageReader in, int max) {
+    return in.getRaw(limited(in.getInt(), max, "bytes"));
   }
 
-  static int limited(int count, int most, String what) {
-    if (count < 0 || count > most) {
-      throw new MalformedMessageException(count + " " + what + ", at most " + most + " allowed");
+  static int limited(int count, int max, String what) {
+    if (count < 0 || count > max) {
+      throw new MalformedMessageException(count + " " + what + ", at most " + max + " allowed");
     }
     return count;
   }

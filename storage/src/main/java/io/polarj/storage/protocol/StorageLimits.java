@@ -1,6 +1,6 @@
 package io.polarj.storage.protocol;
 
-/** The bounds both sides of the protocol keep. */
+/** The limits that both sides of the protocol observe. */
 public final class StorageLimits {
   /** Unit of alignment of every read and write, and of checksums. */
   public static final int SECTOR_BYTES = 4096;

@@ -3,11 +3,11 @@ package io.polarj.storage.protocol;
 import java.util.Objects;
 
 /**
- * What a chunk's replicas remember of their volume for PolarCtrl, so that it can rebuild a lost
- * database from their reports; a ChunkServer itself has no use for it.
+ * Volume metadata that replicas store and report, so that PolarCtrl can rebuild a lost database.
+ * The ChunkServer does not use it.
  *
- * @param name of the volume; empty for a replica made before labels were kept
- * @param replicas how many the volume is to have of each chunk, 0 when unknown
+ * @param name the volume's name; empty for a replica that predates labels
+ * @param replicas the volume's replication factor, or 0 if unknown
  */
 public record VolumeLabel(String name, int replicas) {
   public static final VolumeLabel UNKNOWN = new VolumeLabel("", 0);

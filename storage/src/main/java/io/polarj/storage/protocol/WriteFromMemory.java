@@ -3,10 +3,10 @@ package io.polarj.storage.protocol;
 import java.nio.ByteBuffer;
 
 /**
- * A {@link WriteRequest} to be encoded at once, from the memory that its payload stands in; it
- * arrives as a {@link WriteRequest}. Only for networks that say {@code encodesAtOnce}.
+ * A {@link WriteRequest} that is encoded directly from the caller's buffer, and is decoded as a
+ * {@link WriteRequest}. Only for networks whose {@code encodesAtOnce} is true.
  *
- * @param payload direct; its position stays
+ * @param payload a direct buffer, whose position is left unchanged
  */
 public record WriteFromMemory(
     ChunkId chunk,

@@ -3,12 +3,12 @@ package io.polarj.storage.protocol;
 import java.util.Objects;
 
 /**
- * The end of a write. {@code clientId} and {@code sequence} repeat the request's.
+ * The reply to a write. {@code clientId} and {@code sequence} repeat the request's.
  *
- * @param leaderHint node number of the presumed leader, 0 when unknown
- * @param newestEpoch the newest epoch the chunk knows, for STALE_EPOCH; else 0
- * @param snapshot the newest snapshot begun at the chunk. Before the client tells anybody of the
- *     write it remembers the number: whatever is issued from then on is in no snapshot up to it
+ * @param leaderHint the node number of the presumed leader, or 0 if unknown
+ * @param newestEpoch the chunk's newest epoch if the status is STALE_EPOCH, otherwise 0
+ * @param snapshot the newest snapshot begun at the chunk. The client records it before it completes
+ *     the write, so that later requests are ordered after that snapshot
  */
 public record WriteReply(
     ChunkId chunk,

@@ -3,17 +3,16 @@ package io.polarj.storage.protocol;
 import java.util.Objects;
 
 /**
- * Writes the payload at an offset of a chunk; offset and length are multiples of 4096 and at most
- * {@link StorageLimits#MAX_WRITE_BYTES} are written. Answered by {@link WriteReply}.
+ * Writes the payload at an offset of a chunk. Offset and length are multiples of 4096, and the
+ * length is at most {@link StorageLimits#MAX_WRITE_BYTES}. Answered by {@link WriteReply}.
  *
- * @param epoch the volume's fencing epoch under which the sender writes (S6)
- * @param clientId names the sending PolarSwitch incarnation: never reused after a restart
- * @param sequence counts this client's writes to this chunk from 1; a retry keeps its sequence (S7)
- * @param oldestPending the lowest sequence of this client on this chunk that has had no final
- *     answer when this was sent, so {@code <= sequence}; the chunk forgets and refuses everything
- *     below it. A client does not send a write that overlaps one of its own which has no answer yet
- * @param snapshot the newest snapshot number this client has heard of: the write is in none up to
- *     it
+ * @param epoch the sender's fencing epoch for the volume (S6)
+ * @param clientId identifies the sending PolarSwitch incarnation; never reused after a restart
+ * @param sequence counts this client's writes to this chunk from 1; a retry keeps its number (S7)
+ * @param oldestPending this client's lowest unanswered sequence on this chunk, at most {@code
+ *     sequence}. The chunk forgets and rejects all lower ones. A client never sends a write that
+ *     overlaps one of its unanswered writes
+ * @param snapshot the newest snapshot that the client knows of; the write is ordered after it
  */
 public record WriteRequest(
     ChunkId chunk,
@@ -25,7 +24,7 @@ public record WriteRequest(
     byte[] payload,
     int snapshot)
     implements StorageMessage {
-  /** By a client that has heard of no snapshot. */
+  /** Creates a write by a client that knows of no snapshot. */
   public WriteRequest(
       ChunkId chunk,
       long epoch,

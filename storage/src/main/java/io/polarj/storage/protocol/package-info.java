@@ -1,10 +1,11 @@
 /**
- * What clients (PolarSwitch) and PolarCtrl say to a ChunkServer and hear from it: immutable message
- * records and their codec. Every request carries an id that its answer repeats; a lost message is
- * retried by whoever asked, so every request here is safe to repeat.
+ * The messages that PolarSwitch and PolarCtrl exchange with a ChunkServer, and their codec. Every
+ * request carries an ID that its reply repeats. The sender retries after a lost message, so all
+ * requests are idempotent.
  *
- * <p>Place in the data path: PolarSwitch → {@link io.polarj.storage.protocol.WriteRequest} → leader
- * ChunkServer → {@link io.polarj.storage.protocol.WriteReply}. Consensus messages between
- * ChunkServers are not here: they belong to {@code io.polarj.storage.raft}.
+ * <p>A write goes from PolarSwitch to the leader as a {@link
+ * io.polarj.storage.protocol.WriteRequest}, and is answered by a {@link
+ * io.polarj.storage.protocol.WriteReply}. Consensus messages between ChunkServers are in {@code
+ * io.polarj.storage.raft.message}.
  */
 package io.polarj.storage.protocol;

@@ -5,23 +5,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tells the leader of one term which of its entries are durable here, in whatever order they become
- * so (or in order, if the settings say so). What becomes durable in one turn of the loop is told
- * together, and with it earlier ones that are not decided as far as is known: their message may be
- * late, or lost.
+ * Tells the leader of one term which of its entries are durable on this replica. Entries are
+ * acknowledged in any order, unless the settings require index order.
+ *
+ * <p>All entries that become durable in one loop iteration share a message. It also repeats earlier
+ * acknowledgements of entries not known to be committed, whose message may be late or lost.
  */
 final class Acknowledgements {
-  private static final int MOST_REPEATED = 64;
+  private static final int MAX_REPEATED = 64;
 
   private final Core core;
   private final int leader;
   private final long term;
   private final List<Long> fresh = new ArrayList<>();
 
-  /** Told already, the oldest first. */
-  private final ArrayDeque<Long> told = new ArrayDeque<>();
+  /** Indexes already acknowledged, oldest first. */
+  private final ArrayDeque<Long> sent = new ArrayDeque<>();
 
-  private long toldInOrder;
+  private long acknowledgedInOrder;
 
   Acknowledgements(Core core, int leader) {
     this.core = core;
@@ -29,29 +30,29 @@ final class Acknowledgements {
     this.term = core.term();
   }
 
-  /** The entry is durable, or its acknowledgement was asked for again. */
+  /** Acknowledges an entry that has become durable, or that the leader has sent again. */
   void add(long index) {
     if (core.term() != term) {
       return;
     }
     if (!core.settings.inOrder()) {
-      tell(index);
+      enqueue(index);
       return;
     }
-    toldInOrder = Math.max(toldInOrder, core.journal.decided());
-    if (index <= toldInOrder) {
-      tell(index);
+    acknowledgedInOrder = Math.max(acknowledgedInOrder, core.journal.committed());
+    if (index <= acknowledgedInOrder) {
+      enqueue(index);
     }
-    Slot next = core.journal.slot(toldInOrder + 1);
+    Slot next = core.journal.slot(acknowledgedInOrder + 1);
     while (next != null && next.durable) {
-      tell(++toldInOrder);
-      next = core.journal.slot(toldInOrder + 1);
+      enqueue(++acknowledgedInOrder);
+      next = core.journal.slot(acknowledgedInOrder + 1);
     }
   }
 
-  /** All above the leader's decided prefix, for it still waits for them. */
-  void repeat(long decidedByLeader) {
-    long from = Math.max(decidedByLeader, core.journal.hard().barrierStart() - 1) + 1;
+  /** Acknowledges again every durable entry above the leader's committed prefix. */
+  void repeat(long leaderCommitted) {
+    long from = Math.max(leaderCommitted, core.journal.hard().barrierStart() - 1) + 1;
     for (long i = from; i <= core.journal.last(); i++) {
       Slot slot = core.journal.slot(i);
       if (slot != null && slot.durable && slot.header.segment() == term) {
@@ -60,7 +61,7 @@ final class Acknowledgements {
     }
   }
 
-  private void tell(long index) {
+  private void enqueue(long index) {
     if (fresh.isEmpty()) {
       core.loop.execute(this::send);
     }
@@ -69,12 +70,12 @@ final class Acknowledgements {
 
   private void send() {
     if (core.term() == term && core.roles.alive()) {
-      told.removeIf(this::settled);
-      told.addAll(fresh);
-      while (told.size() > Math.max(MOST_REPEATED, fresh.size())) {
-        told.removeFirst();
+      sent.removeIf(this::settled);
+      sent.addAll(fresh);
+      while (sent.size() > Math.max(MAX_REPEATED, fresh.size())) {
+        sent.removeFirst();
       }
-      long[] indices = told.stream().mapToLong(Long::longValue).toArray();
+      long[] indices = sent.stream().mapToLong(Long::longValue).toArray();
       core.send(leader, new RaftMessage.AppendAck(core.group, core.self, term, indices));
     }
     fresh.clear();
@@ -82,6 +83,6 @@ final class Acknowledgements {
 
   private boolean settled(long index) {
     Slot slot = core.journal.slot(index);
-    return slot == null || slot.decided;
+    return slot == null || slot.committed;
   }
 }

@@ -3,22 +3,22 @@ package io.polarj.storage.raft;
 import java.util.Arrays;
 
 /**
- * Which entries of a log the blocks hold: everything up to an index, and single ones above it.
+ * The log entries that have been applied to the blocks: a prefix, and single entries above it.
  *
- * <p>Closed downwards where order matters: with an entry it names every earlier one that overlaps
- * it (INV-RAFT-7 brings that about). So what it does not name may be applied after what it names.
+ * <p>If the set contains an entry, it contains every earlier entry that overlaps it (INV-RAFT-7).
+ * Entries outside the set can therefore be applied after those inside.
  *
- * @param through every entry up to here
+ * @param through the last index of the prefix
  * @param above bit b of word w is the entry at {@code through + 1 + 64 w + b}
  */
 public record AppliedEntries(long through, long[] above) {
   public static final AppliedEntries NONE = new AppliedEntries(0, new long[0]);
 
-  /** What is further above is left out, which only means that it is applied again. */
-  public static final int MOST_WORDS = 32;
+  /** Entries beyond this range are omitted, and are applied again after a restart. */
+  public static final int MAX_WORDS = 32;
 
   public AppliedEntries {
-    if (through < 0 || above.length > MOST_WORDS) {
+    if (through < 0 || above.length > MAX_WORDS) {
       throw new IllegalArgumentException(
           "applied through " + through + " and " + above.length + " words above");
     }

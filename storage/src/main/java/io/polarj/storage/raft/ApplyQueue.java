@@ -12,18 +12,18 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Applies decided entries to the blocks, out of order where nothing overlaps, and lets reads see
- * the blocks only when no overlapping decided entry waits.
+ * Applies committed entries to the blocks, and orders reads against them.
  *
- * <p>An entry is applied when it conflicts with no earlier entry that is not applied ({@link
- * Unapplied}).
+ * <p>An entry is applied once it conflicts with no earlier unapplied entry ({@link
+ * UnappliedEntries}), so entries that do not overlap are applied out of order. A read waits for all
+ * overlapping committed entries.
  */
 final class ApplyQueue {
   private static final int PARALLEL_APPLIES = 64;
 
   /**
-   * Payloads read from the log at a time. Without a bound a start would read everything that the
-   * log retains at once, and look at all of it again whenever one of them arrives.
+   * Maximum concurrent payload reads from the log. Without it, a restart would read the whole
+   * retained log at once, and rescan it whenever a payload arrives.
    */
   private static final int PARALLEL_LOADS = 64;
 
@@ -34,33 +34,33 @@ final class ApplyQueue {
   private final Runnable progressed;
   private final List<PendingRead> waitingReads = new ArrayList<>();
   private final List<PendingRead> activeReads = new ArrayList<>();
-  private final Unapplied unapplied;
+  private final UnappliedEntries unapplied;
   private final LastChanges changes;
 
-  /** An entry may start for no other reason than that another one is applied. */
-  private boolean held;
+  /** Whether applying an entry may unblock another one, which requires a new scan. */
+  private boolean rescan;
 
   private final long recoveredLast;
   private long applied;
   private int applying;
 
   /** Entries whose payloads are being read from the log. */
-  private final Set<Long> loading = new HashSet<>(); // never iterated in order to do something
+  private final Set<Long> loading = new HashSet<>(); // iteration order must not affect behaviour
 
-  /** The last look found an entry that could start if there were a block for it. */
-  private boolean lacksRoom;
+  /** Whether the last scan found an entry that waits only for a free block. */
+  private boolean outOfSpace;
 
-  private boolean awaitsRoom;
+  private boolean awaitingSpace;
   private int suspensions;
   private boolean closed;
 
   /**
-   * After the entries applied. At a start it is as after all that are known to be decided, but
-   * still has what a restore among them needs.
+   * The volume snapshots as of the applied entries. After a restart it reflects all entries known
+   * to be committed, plus any deleted snapshot that a pending restore needs.
    */
   private SnapshotSet snapshots;
 
-  /** Of the present content, or of a snapshot unless that is 0. */
+  /** A read of a snapshot, or of the current content if {@code snapshot} is 0. */
   private record PendingRead(
       int snapshot, long upTo, long offset, int length, ReadReplyCallback done) {}
 
@@ -77,16 +77,16 @@ final class ApplyQueue {
     this.progressed = progressed;
     this.applied = journal.snapshot().index();
     this.recoveredLast = journal.last();
-    this.unapplied = new Unapplied(journal);
+    this.unapplied = new UnappliedEntries(journal);
     this.changes = new LastChanges(store.size(), journal);
-    journal.onDecidedDurable(this::poke);
+    journal.onCommittedDurable(this::process);
     this.snapshots = withRecovered(journal.clients().snapshots());
     store.snapshots(snapshots);
-    reserveAgain();
+    reserveForReplay();
   }
 
-  /** What is to be applied again has its room before anything new. */
-  private void reserveAgain() {
+  /** Reserves space for entries that must be reapplied, before new entries can take it. */
+  private void reserveForReplay() {
     for (long i = applied + 1; i <= journal.last(); i++) {
       Slot slot = journal.slot(i);
       if (slot != null && !slot.applied) {
@@ -95,10 +95,10 @@ final class ApplyQueue {
     }
   }
 
-  /** Entries above the decided prefix that the blocks hold already have told of snapshots too. */
-  private SnapshotSet withRecovered(SnapshotSet decided) {
-    SnapshotSet known = decided;
-    for (long i = journal.decided() + 1; i <= journal.last(); i++) {
+  /** Adds the effect of entries above the committed prefix that were applied before the restart. */
+  private SnapshotSet withRecovered(SnapshotSet committed) {
+    SnapshotSet known = committed;
+    for (long i = journal.committed() + 1; i <= journal.last(); i++) {
       Slot slot = journal.slot(i);
       if (slot != null && slot.applied) {
         known = known.after(slot.header);
@@ -107,28 +107,26 @@ final class ApplyQueue {
     for (long i = applied + 1; i <= journal.last(); i++) {
       Slot slot = journal.slot(i);
       if (slot != null && !slot.applied && slot.header.kind() == EntryKind.RESTORE) {
-        known = known.stillWith(slot.header.snapshot());
+        known = known.withDeleted(slot.header.snapshot());
       }
     }
     return known;
   }
 
-  /** Which snapshots there are. */
   SnapshotSet snapshots() {
     return snapshots;
   }
 
-  /** Which blocks were changed since when. */
   LastChanges changes() {
     return changes;
   }
 
-  /** The lowest era of which entries may be lacking in the blocks. */
-  int eraLacking() {
+  /** The lowest era whose entries may be missing from the blocks. */
+  int firstIncompleteEra() {
     return replayed() ? snapshots.era() : Era.FIRST.number();
   }
 
-  private void know(SnapshotSet newer) {
+  private void updateSnapshots(SnapshotSet newer) {
     if (!newer.equals(snapshots)) {
       snapshots = newer;
       store.snapshots(newer);
@@ -136,17 +134,17 @@ final class ApplyQueue {
   }
 
   /**
-   * Which entries the blocks hold now; durable once what was written so far is. Nothing above the
-   * prefix is vouched for while a copy comes in, for a piece may put back an older state there.
+   * Returns the entries applied so far, which are durable after the next sync. During a full copy
+   * it returns only the prefix, because a piece may overwrite the effect of later entries.
    */
   AppliedEntries appliedEntries() {
     long through = Math.max(applied, journal.snapshot().index());
     long last = suspensions > 0 ? through : journal.last();
-    long[] above = new long[AppliedEntries.MOST_WORDS];
+    long[] above = new long[AppliedEntries.MAX_WORDS];
     int words = 0;
     for (long i = through + 1; i <= Math.min(last, through + 64L * above.length); i++) {
       Slot slot = journal.slot(i);
-      if (slot != null && slot.decided && slot.applied) {
+      if (slot != null && slot.committed && slot.applied) {
         int bit = (int) (i - through - 1);
         above[bit >> 6] |= 1L << (bit & 63);
         words = (bit >> 6) + 1;
@@ -155,12 +153,12 @@ final class ApplyQueue {
     return new AppliedEntries(through, Arrays.copyOf(above, words));
   }
 
-  /** Everything up to here is applied. */
+  /** The last index of the applied prefix. */
   long applied() {
     return applied;
   }
 
-  /** At or above the index of every entry applied so far that touches the range. */
+  /** Returns an upper bound on the indexes of the applied entries that overlap the range. */
   long appliedThrough(long offset, int length) {
     long newest = applied;
     for (long i = applied + 1; i <= journal.last(); i++) {
@@ -172,7 +170,7 @@ final class ApplyQueue {
     return newest;
   }
 
-  /** Whether the log holds every index above that one, and none of them touches the range. */
+  /** Whether the log holds every entry above the index, and none of them overlaps the range. */
   boolean untouchedAbove(long index, long offset, int length) {
     for (long i = index + 1; i <= journal.last(); i++) {
       Slot slot = journal.slot(i);
@@ -184,27 +182,27 @@ final class ApplyQueue {
   }
 
   /**
-   * Whether the next entry to be applied is decided, and its bytes are lost here. They may come
-   * back from another member's log; where that is trimmed, only a full copy brings what follows.
+   * Whether the next entry to apply is committed but its payload is lost. It can be repaired from
+   * another member's log. If the others have trimmed it, this replica needs a full copy.
    */
   boolean stuck() {
-    return applied < journal.decided() && !journal.readable(applied + 1);
+    return applied < journal.committed() && !journal.readable(applied + 1);
   }
 
   /**
-   * Whether a decided entry waits for a block of the disk. What would give it one may stand behind
-   * it in the log: then only a full copy, which has no need of it, brings what follows.
+   * Whether a committed entry is waiting for a free block. The discard that would free one may come
+   * later in the log. In that case only a full copy lets this replica advance.
    */
-  boolean lacksRoom() {
-    return applied < journal.decided() && lacksRoom;
+  boolean outOfSpace() {
+    return applied < journal.committed() && outOfSpace;
   }
 
   boolean idle() {
     return applying == 0 && activeReads.isEmpty();
   }
 
-  /** The blocks of 64 KiB that are being changed or read. */
-  BitSet blocksUnderWay() {
+  /** The 64 KiB blocks with a write or read in flight. */
+  BitSet blocksInFlight() {
     BitSet blocks = new BitSet();
     for (long i = applied + 1; i <= journal.last() && applying > 0; i++) {
       Slot slot = journal.slot(i);
@@ -223,24 +221,26 @@ final class ApplyQueue {
     blocks.set((int) (offset / StorageLimits.BLOCK_BYTES), last + 1);
   }
 
-  /** While a full copy comes in nothing is applied: the copy may already be newer. */
+  /** Stops applying entries during a full copy, whose data may be newer than they are. */
   void suspend() {
     suspensions++;
   }
 
   /**
-   * A piece of the copy may have been read before an entry was decided that was then applied here,
-   * and have come after it: whatever is above the applied prefix is applied again. Not when an
-   * entry is still being applied: pieces wait for that, so none has come, and an older entry that
-   * was applied again now could end after it.
+   * Resumes after a full copy, and reapplies all entries above the applied prefix. A piece may have
+   * been read before such an entry was committed, and written here after it was applied.
+   *
+   * <p>Nothing is reapplied while an entry is still being applied. Pieces wait for that entry, so
+   * none has been written, and an older entry that started again now could finish after it.
    */
   void resume() {
     suspensions--;
     if (journal.snapshot().index() > applied) {
       applied = journal.snapshot().index();
       changes.copied(applied);
-      know(ClientTable.decode(journal.snapshot().state()).snapshots());
-      loading.removeIf(index -> index <= applied); // the log may have dropped them unread
+      updateSnapshots(ClientTable.decode(journal.snapshot().state()).snapshots());
+      loading.removeIf(
+          index -> index <= applied); // the log may have dropped them before they were read
     }
     for (long i = applied + 1; applying == 0 && i <= journal.last(); i++) {
       Slot slot = journal.slot(i);
@@ -248,44 +248,46 @@ final class ApplyQueue {
         slot.applied = false;
       }
     }
-    reserveAgain();
-    poke();
+    reserveForReplay();
+    process();
   }
 
-  /** Reads once every overlapping decided entry up to the index is applied. */
+  /** Reads the range once every overlapping committed entry up to {@code upTo} is applied. */
   void read(long upTo, long offset, int length, ReadReplyCallback done) {
     read(0, upTo, offset, length, done);
   }
 
-  /** Reads what a snapshot shows, or the present content when that is 0. */
+  /** Reads a snapshot, or the current content if {@code snapshot} is 0. */
   void read(int snapshot, long upTo, long offset, int length, ReadReplyCallback done) {
     waitingReads.add(new PendingRead(snapshot, upTo, offset, length, done));
     startReads();
   }
 
-  /** Starts whatever may start now. An entry that changes no bytes is applied at once. */
-  void poke() {
+  /**
+   * Starts every entry and read that is ready. An entry that changes no data is applied at once.
+   */
+  void process() {
     long before = applied;
-    held = true;
-    moveOn();
+    rescan = true;
+    advance();
     if (applied != before) {
       progressed.run();
     }
   }
 
-  private void moveOn() {
+  private void advance() {
     if (closed) {
       return;
     }
     if (suspensions == 0) {
       long before;
-      do { // a scan reaches only so far above applied
+      do { // a scan covers a limited range above the applied prefix
         before = applied;
-        held = held && scan();
+        rescan = rescan && scan();
         while (finished(applied + 1)) {
           applied++;
         }
-      } while (held && applied != before);
+      } while (rescan && applied != before);
     }
     startReads();
   }
@@ -298,7 +300,7 @@ final class ApplyQueue {
     waitingReads.clear();
   }
 
-  /** Answers the reads that wait; the ones on disk finish. */
+  /** Fails the waiting reads. Reads in flight complete normally. */
   void refuseReads() {
     List<PendingRead> refused = new ArrayList<>(waitingReads);
     waitingReads.clear();
@@ -309,13 +311,13 @@ final class ApplyQueue {
 
   private boolean finished(long index) {
     Slot slot = journal.slot(index);
-    return slot != null && slot.decided && slot.applied;
+    return slot != null && slot.committed && slot.applied;
   }
 
-  /** Whether more may start once what is being applied now is. */
+  /** Starts the entries that are ready. Returns whether finishing them may unblock others. */
   private boolean scan() {
     unapplied.clear();
-    lacksRoom = false;
+    outOfSpace = false;
     boolean waits = false;
     long end = Math.min(journal.last(), applied + settings.acceptWindow() * 2L);
     for (long i = applied + 1; i <= end; i++) {
@@ -331,7 +333,7 @@ final class ApplyQueue {
       boolean blocked = ready && blocked(slot);
       waits |= blocked;
       if (!ready || blocked || !start(i, slot)) {
-        if (settings.inOrder() && !settings.plants(PlantedBug.APPLY_OVERLAPPING_OUT_OF_ORDER)) {
+        if (settings.inOrder() && !settings.injects(InjectedBug.APPLY_OVERLAPPING_OUT_OF_ORDER)) {
           return true;
         }
         unapplied.add(i, slot);
@@ -346,15 +348,15 @@ final class ApplyQueue {
   }
 
   /**
-   * Not before the entry is durable here: a block that is newer than its checksum says after a
-   * crash is then always covered by an entry that the log holds.
+   * An entry must be durable here before it is applied. After a crash, the log then covers every
+   * block that is newer than its checksum.
    */
   private boolean mayStart(Slot slot) {
-    return slot != null && slot.decided && slot.durable && !slot.applying;
+    return slot != null && slot.committed && slot.durable && !slot.applying;
   }
 
   private boolean blocked(Slot slot) {
-    if (settings.plants(PlantedBug.APPLY_OVERLAPPING_OUT_OF_ORDER)) {
+    if (settings.injects(InjectedBug.APPLY_OVERLAPPING_OUT_OF_ORDER)) {
       return false;
     }
     if (unapplied.blocks(slot.header)) {
@@ -368,24 +370,24 @@ final class ApplyQueue {
     return false;
   }
 
-  /** What a snapshot shows is changed by nothing but entries about snapshots. */
+  /** Only snapshot entries can change the content of a snapshot. */
   private static boolean touches(Slot slot, PendingRead read) {
     return slot.header.overlaps(read.offset, read.length)
-        && (read.snapshot == 0 || slot.header.kind().ofSnapshots());
+        && (read.snapshot == 0 || slot.header.kind().isSnapshotOperation());
   }
 
-  /** Whether the slot is applied at once; otherwise it is under way. */
+  /** Starts to apply the entry. Returns true if it is already finished. */
   private boolean start(long index, Slot slot) {
     EntryKind kind = slot.header.kind();
     if (!kind.changesBytes()) {
-      know(snapshots.after(slot.header));
+      updateSnapshots(snapshots.after(slot.header));
       if (kind != EntryKind.RESTORE) {
         slot.applied = true;
         return true;
       }
     }
     if (!store.reserve(slot.header)) {
-      awaitRoom();
+      awaitSpace();
       return false;
     }
     if (slot.payload == null) {
@@ -395,7 +397,7 @@ final class ApplyQueue {
             entry -> {
               loading.remove(index);
               slot.payload = entry.payload();
-              poke();
+              process();
             });
       }
       return false;
@@ -403,7 +405,7 @@ final class ApplyQueue {
     slot.applying = true;
     applying++;
     changes.changing(slot.header);
-    know(snapshots.after(slot.header));
+    updateSnapshots(snapshots.after(slot.header));
     Era era = Era.of(slot.header.era());
     switch (kind) {
       case RESTORE -> store.restore(slot.header.snapshot(), era, error -> ended(slot, error));
@@ -415,14 +417,14 @@ final class ApplyQueue {
     return false;
   }
 
-  /** Nothing has begun that waits for a block: a copy may come in, and make room, at any time. */
-  private void awaitRoom() {
-    lacksRoom = true;
-    if (!awaitsRoom) {
-      awaitsRoom = true;
-      store.awaitRoom(() -> {
-        awaitsRoom = false;
-        poke();
+  /** No I/O is started for an entry without a block, so a full copy can free space at any time. */
+  private void awaitSpace() {
+    outOfSpace = true;
+    if (!awaitingSpace) {
+      awaitingSpace = true;
+      store.awaitSpace(() -> {
+        awaitingSpace = false;
+        process();
       });
     }
   }
@@ -439,7 +441,7 @@ final class ApplyQueue {
     }
     slot.applied = true;
     slot.payload = slot.header.payloadBytes() == 0 ? LogEntry.EMPTY : null;
-    moveOn();
+    advance();
     progressed.run();
   }
 
@@ -486,13 +488,13 @@ final class ApplyQueue {
         failed.accept(error);
       }
     }
-    poke();
+    process();
   }
 
   /**
-   * Whether everything found in the log after a start is applied again. Until then a block may be
-   * newer than its checksum says, for it was written after the last checkpoint: that a read (for a
-   * copy; clients are not served yet) fails says nothing against the disk.
+   * Whether all entries found in the log at startup have been reapplied. Until then a block written
+   * after the last checkpoint may be newer than its checksum, so a failed read does not indicate a
+   * disk fault. Only full copies read at that time.
    */
   boolean replayed() {
     return applied >= Math.min(recoveredLast, journal.last());
@@ -505,7 +507,7 @@ final class ApplyQueue {
         continue;
       }
       boolean mustSee =
-          slot.decided && i <= read.upTo && !settings.plants(PlantedBug.READ_AROUND_UNAPPLIED);
+          slot.committed && i <= read.upTo && !settings.injects(InjectedBug.READ_AROUND_UNAPPLIED);
       if (slot.applying || mustSee) {
         return true;
       }

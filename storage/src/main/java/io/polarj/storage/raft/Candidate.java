@@ -5,33 +5,36 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Collects votes: first on trial, without touching its term, then for a new term. Without trial
- * where nobody is disturbed: a leader that goes into a new term to change the members, and a
- * replica that the leader asked to take over.
+ * Runs an election: a pre-vote that leaves the term unchanged, then a vote in a new term.
+ *
+ * <p>The pre-vote is skipped if the election cannot disrupt a leader: when the leader itself starts
+ * a term to change the membership, and in a leadership transfer.
  */
 final class Candidate {
   private final Core core;
   private final Voter voter;
   private final Membership next;
-  private final boolean sanctioned;
+  private final boolean transferred;
   private final List<RaftMessage.VoteReply> granted = new ArrayList<>();
   private RaftMessage.VoteRequest request;
 
   /**
-   * @param next the members it will bring, null for no change
+   * Creates a candidate.
+   *
+   * @param next the membership of the new term, or null to keep the current one
    */
-  Candidate(Core core, Voter voter, Membership next, boolean sanctioned) {
+  Candidate(Core core, Voter voter, Membership next, boolean transferred) {
     this.core = core;
     this.voter = voter;
     this.next = next;
-    this.sanctioned = sanctioned;
+    this.transferred = transferred;
   }
 
   void start() {
-    ask(core.term() + 1, next == null && !sanctioned);
+    ask(core.term() + 1, next == null && !transferred);
   }
 
-  private void ask(long term, boolean trial) {
+  private void ask(long term, boolean preVote) {
     HardState hard = core.journal.hard();
     granted.clear();
     request =
@@ -39,12 +42,12 @@ final class Candidate {
             core.group,
             core.self,
             term,
-            trial,
+            preVote,
             hard.barrierTerm(),
-            core.journal.decided(),
-            sanctioned);
+            core.journal.committed(),
+            transferred);
     RaftMessage.VoteRequest asked = request;
-    if (trial) {
+    if (preVote) {
       broadcast(asked);
       count(voter.reply(asked, true));
     } else {
@@ -63,7 +66,7 @@ final class Candidate {
     if (reply.granted()
         && core.members().votes(reply.from())
         && reply.forTerm() == request.term()
-        && reply.trial() == request.trial()) {
+        && reply.preVote() == request.preVote()) {
       count(reply);
     }
   }
@@ -78,10 +81,10 @@ final class Candidate {
     if (!core.members().majority(this::hasGranted)) {
       return;
     }
-    if (request.trial()) {
+    if (request.preVote()) {
       ask(core.term() + 1, false);
     } else {
-      core.roles.lead(new ArrayList<>(granted), request.decided(), next);
+      core.roles.lead(new ArrayList<>(granted), request.committed(), next);
     }
   }
 

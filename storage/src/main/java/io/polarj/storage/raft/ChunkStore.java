@@ -5,39 +5,38 @@ import java.io.IOException;
 import java.util.BitSet;
 
 /**
- * The data blocks of one chunk replica: what decided entries are applied to. Offsets and lengths
- * are multiples of 4096. Never-written bytes read as zero. Callbacks run later on the replica's
- * loop. Overlapping requests are never in flight together; the replica sees to that.
+ * The data blocks of one chunk replica, to which committed entries are applied.
+ *
+ * <p>Offsets and lengths are multiples of 4096. Bytes that were never written read as zeros.
+ * Callbacks run later on the replica's loop. The replica never has overlapping requests in flight.
  */
 public interface ChunkStore {
-  /** In place of an era: the present content. */
+  /** An era argument that selects the current content. */
   int PRESENT = Integer.MAX_VALUE;
 
   /** The chunk's size in bytes. */
   long size();
 
   /**
-   * Sets aside what the entry will need when it is applied; false when there is no room for it.
-   * What was set aside and is never written is used by the next write there.
+   * Reserves the blocks that the entry needs, or returns false if the disk is out of space. An
+   * unused reservation goes to the next write of the same block.
    */
   default boolean reserve(EntryHeader entry) {
     return true;
   }
 
-  /**
-   * As {@link #reserve}, for a follower's new entry: false also when the host has long been full.
-   */
+  /** Like {@link #reserve}, for a follower's new entry. Also fails if the host stays full. */
   default boolean admit(EntryHeader entry) {
     return reserve(entry);
   }
 
-  /** Gives back what was set aside in other blocks of 64 KiB than these, and is not written. */
+  /** Releases the unused reservations of all 64 KiB blocks except those in {@code kept}. */
   default void unreserve(BitSet kept) {}
 
-  /** Runs the step when there may be room again. */
-  default void awaitRoom(Runnable step) {}
+  /** Runs the step when space may have become available. */
+  default void awaitSpace(Runnable step) {}
 
-  /** Whether these blocks of 64 KiB can have something written in them in that era now. */
+  /** Whether there is space to write these 64 KiB blocks in the given era. */
   default boolean fits(BitSet blocks, int era) {
     return true;
   }
@@ -45,50 +44,50 @@ public interface ChunkStore {
   /** Writes the bytes; readable when done, durable only after {@link #sync}. */
   void write(long offset, byte[] payload, IoCallback done);
 
-  /** Forgets the range, which then reads as zeros; durable only after {@link #sync}. */
+  /** Discards the range, which then reads as zeros. Durable only after {@link #sync}. */
   default void discard(long offset, long length, IoCallback done) {
     write(offset, new byte[Math.toIntExact(length)], done);
   }
 
-  /** Writes what belongs to an era: what earlier snapshots show does not change. */
+  /** Writes in the given era, without changing the content of earlier snapshots. */
   default void write(long offset, byte[] payload, Era era, IoCallback done) {
     write(offset, payload, done);
   }
 
-  /** Forgets a range from that era on. */
+  /** Discards the range from the given era on. */
   default void discard(long offset, long length, Era era, IoCallback done) {
     discard(offset, length, done);
   }
 
-  /** Which snapshots there are after what was applied so far. */
+  /** Sets the snapshots that exist after the entries applied so far. */
   default void snapshots(SnapshotSet known) {}
 
-  /** Makes what a snapshot shows the content from that era on, of which it is the first entry. */
+  /** Starts the given era with the content of a snapshot. */
   default void restore(int snapshot, Era era, IoCallback done) {
-    done.completed(new java.io.IOException("these blocks have no snapshots"));
+    done.completed(new java.io.IOException("this chunk store does not support snapshots"));
   }
 
-  /** Reads and verifies what a snapshot shows. */
+  /** Reads and verifies a range of a snapshot. */
   default void read(int snapshot, long offset, int length, ReadCallback done) {
-    done.completed(null, new java.io.IOException("these blocks have no snapshots"));
+    done.completed(null, new java.io.IOException("this chunk store does not support snapshots"));
   }
 
   /**
-   * Reads what was the content in that era, as far as it is known here. That it can not be read is
-   * no damage to be repaired: a copy writes it anew.
+   * Reads the local content as of an era. A failure does not start a repair, because the full copy
+   * that is reading overwrites the range.
    */
   default void readEra(int era, long offset, int length, ReadCallback done) {
     read(offset, length, done);
   }
 
-  /** As {@link #nextWritten}, of what was the content in that era. */
+  /** Like {@link #nextWritten(long)}, for the content as of an era. */
   default long nextWritten(int era, long offset) {
     return nextWritten(offset);
   }
 
   /**
-   * The first offset at or after this one, a multiple of 64 KiB or the given one, where the content
-   * of two eras may differ, or {@link #size()}.
+   * Returns the first offset from {@code offset} on at which two eras may differ, or {@link
+   * #size()}. The result is {@code offset} itself or a multiple of 64 KiB.
    */
   default long nextDifferent(int era, int other, long offset) {
     return size();
@@ -101,8 +100,8 @@ public interface ChunkStore {
   void sync(IoCallback done);
 
   /**
-   * The first offset at or after this one, a multiple of 4096, whose bytes were ever written, or
-   * {@link #size()}: a full copy skips what is not there.
+   * Returns the first 4 KiB-aligned offset from {@code offset} on that holds data, or {@link
+   * #size()}. A full copy uses it to skip unwritten ranges.
    */
   long nextWritten(long offset);
 

@@ -10,24 +10,23 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 /**
- * Which requests are decided, the highest fencing epoch, and which snapshots there are: folded from
- * decided entries in index order by every replica, and kept in snapshots (laws S6, S7). Folding an
- * entry again changes nothing. Clients of an older epoch than the newest are forgotten: they can
- * not write any more.
+ * Tracks the committed requests, the highest fencing epoch and the volume snapshots (guarantees S6
+ * and S7). Every replica folds committed entries into it in index order, and stores it in Raft
+ * snapshots. Folding is idempotent. Clients of older epochs are dropped, since they are fenced.
  *
- * <p>It goes into every checkpoint, whose room is fixed: of a client's requests only {@link
- * #MOST_AHEAD} are told apart, a bit for each.
+ * <p>The table is part of every checkpoint, whose size is fixed. It therefore tracks at most {@link
+ * #MAX_AHEAD} requests per client, with one bit each.
  */
 final class ClientTable {
-  /** How far a client may get ahead of its oldest request that has not ended. */
-  static final int MOST_AHEAD = 16_384;
+  /** How far a client's sequence number may run ahead of its oldest pending request. */
+  static final int MAX_AHEAD = 16_384;
 
   private static final int FORMAT = 4;
 
-  /** From here on the snapshots tell which was restored. */
+  /** The first format that records the last restored snapshot. */
   private static final int WITH_RESTORED = 4;
 
-  /** Had eight bytes for each decided request, and format 1 no snapshots besides. */
+  /** The last format with eight bytes per committed request. Format 1 also lacks snapshots. */
   private static final int WITH_NUMBERS = 2;
 
   private final TreeMap<Long, Client> clients = new TreeMap<>();
@@ -37,7 +36,7 @@ final class ClientTable {
   private static final class Client {
     long epoch;
     long settledBelow;
-    final TreeSet<Long> decided = new TreeSet<>();
+    final TreeSet<Long> committed = new TreeSet<>();
   }
 
   enum Seen {
@@ -54,9 +53,9 @@ final class ClientTable {
     return snapshots;
   }
 
-  /** Whether it has to wait until the client's oldest request has ended. */
+  /** Whether the request must wait until the client's oldest pending request has finished. */
   static boolean tooFarAhead(RequestId request) {
-    return request.sequence() - Math.max(0, request.settledBelow()) >= MOST_AHEAD;
+    return request.sequence() - Math.max(0, request.settledBelow()) >= MAX_AHEAD;
   }
 
   Seen seen(RequestId request) {
@@ -67,7 +66,7 @@ final class ClientTable {
     if (request.sequence() < client.settledBelow) {
       return Seen.STALE;
     }
-    return client.decided.contains(request.sequence()) ? Seen.DONE : Seen.NEW;
+    return client.committed.contains(request.sequence()) ? Seen.DONE : Seen.NEW;
   }
 
   void fold(EntryHeader entry) {
@@ -84,9 +83,9 @@ final class ClientTable {
       client.epoch = Math.max(client.epoch, entry.epoch());
       client.settledBelow = Math.max(client.settledBelow, entry.request().settledBelow());
       if (entry.request().sequence() >= client.settledBelow) {
-        client.decided.add(entry.request().sequence());
+        client.committed.add(entry.request().sequence());
       }
-      client.decided.headSet(client.settledBelow).clear();
+      client.committed.headSet(client.settledBelow).clear();
     }
   }
 
@@ -94,16 +93,16 @@ final class ClientTable {
     return encode(snapshots);
   }
 
-  /** With other snapshots: those there were after an entry before the newest one. */
+  /** Encodes the table with the snapshot set of an earlier index. */
   byte[] encode(SnapshotSet known) {
     MessageWriter out = new MessageWriter(64);
     out.putInt(0).putByte(FORMAT).putLong(epoch).putInt(clients.size());
     for (Map.Entry<Long, Client> entry : clients.entrySet()) {
       Client client = entry.getValue();
       out.putLong(entry.getKey()).putLong(client.epoch).putLong(client.settledBelow);
-      BitSet decided = new BitSet();
-      client.decided.forEach(number -> decided.set((int) (number - client.settledBelow)));
-      long[] words = decided.toLongArray();
+      BitSet committed = new BitSet();
+      client.committed.forEach(number -> committed.set((int) (number - client.settledBelow)));
+      long[] words = committed.toLongArray();
       out.putInt(words.length);
       for (long word : words) {
         out.putLong(word);
@@ -117,7 +116,7 @@ final class ClientTable {
     return bytes;
   }
 
-  /** An empty array is an empty table; anything else must be what {@link #encode} made. */
+  /** Decodes the result of {@link #encode}. An empty array is an empty table. */
   static ClientTable decode(byte[] bytes) {
     ClientTable table = new ClientTable();
     if (bytes.length == 0) {
@@ -139,15 +138,15 @@ final class ClientTable {
       table.clients.put(in.getLong(), client);
       client.epoch = in.getLong();
       client.settledBelow = in.getLong();
-      long[] decided = new long[in.getCount(8)];
-      for (int k = 0; k < decided.length; k++) {
-        decided[k] = in.getLong();
+      long[] committed = new long[in.getCount(8)];
+      for (int k = 0; k < committed.length; k++) {
+        committed[k] = in.getLong();
       }
       if (format <= WITH_NUMBERS) {
-        LongStream.of(decided).forEach(client.decided::add);
+        LongStream.of(committed).forEach(client.committed::add);
       } else {
-        BitSet.valueOf(decided).stream()
-            .forEach(bit -> client.decided.add(client.settledBelow + bit));
+        BitSet.valueOf(committed).stream()
+            .forEach(bit -> client.committed.add(client.settledBelow + bit));
       }
     }
     if (format >= WITH_NUMBERS) {

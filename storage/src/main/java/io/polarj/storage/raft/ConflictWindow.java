@@ -1,16 +1,18 @@
 package io.polarj.storage.raft;
 
 /**
- * The leader's look-behind window: computes for a new entry which of its N predecessors in the same
- * segment it overlaps. Entries of older segments are closed before the segment opens, so they are
- * not the window's business (rule 7).
+ * The leader's look-behind window. Computes which of its N predecessors in the same segment a new
+ * entry overlaps. Older segments are closed before this one opens, so they are not considered
+ * (INV-RAFT-7).
  */
 final class ConflictWindow {
   private final int lookBehind;
   private final boolean blind;
 
   /**
-   * @param blind plants {@link PlantedBug#BLIND_BATCHES}
+   * Creates a window.
+   *
+   * @param blind injects {@link InjectedBug#BLIND_BATCHES}
    */
   ConflictWindow(int lookBehind, boolean blind) {
     this.lookBehind = lookBehind;
@@ -30,7 +32,7 @@ final class ConflictWindow {
         continue;
       }
       if (slot == null) {
-        reach = k; // trimmed: applied here, but a follower must not take our word for it
+        reach = k; // trimmed: applied here, but maybe not on the followers
         break;
       }
       if (slot.header.conflictsWith(entry)) {

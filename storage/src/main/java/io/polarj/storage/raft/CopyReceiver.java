@@ -7,35 +7,37 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Takes a full copy. Every byte of it is the effect of decided entries, so a copy that breaks off
- * leaves nothing wrong behind: those entries are applied again, in order, when they come. Only the
- * end of a copy changes what this replica claims to hold, in one durable step. So that a start
- * applies them again too, the first piece waits until it is durable that the blocks vouch for the
- * applied prefix alone (a piece may put back an older state of what was applied above it). What
- * lies between two pieces was never written at the leader, or discarded: it is discarded here too,
- * whole blocks before anything else of their era. What belongs to a snapshot or to the era after it
- * is written as of that era, so that a log which goes on from where this replica was finds the eras
- * before as it left them.
+ * The follower's side of a full copy.
  *
- * <p>A copy comes in rounds: one that builds on the round before is taken only when all of that is
- * here. Where something is written already, the sender is asked for its checksum first, and what is
- * the same counts as received. So that a restart finds most of it, blocks are made durable now and
- * then. Between pieces, a {@link CopyReplay} applies the entries that the leader commits meanwhile.
+ * <p>Every copied byte is the effect of committed entries, so an interrupted copy is harmless:
+ * those entries are applied again, in order, when they arrive. Only the end of a copy changes what
+ * the replica claims to hold, in one durable step. A piece may overwrite the effect of entries
+ * above the applied prefix. The first piece therefore waits for a checkpoint that lists only that
+ * prefix, so that a restart reapplies them too.
+ *
+ * <p>The gap between two pieces is unwritten or discarded on the leader, and is discarded here.
+ * Whole blocks are discarded before any data of their era is written. Each piece is written in its
+ * own era, which leaves earlier eras intact in case the replica continues from its log.
+ *
+ * <p>A copy proceeds in rounds. A round that builds on the previous one is accepted only if that
+ * one is complete. Where the replica already has data, it asks for a digest first and skips
+ * identical pieces. It syncs periodically, so that most of the data survives a restart. Between
+ * pieces, a {@link CopyReplay} applies the entries that the leader commits meanwhile.
  */
 final class CopyReceiver {
   private static final int BLOCK_BYTES = StorageLimits.BLOCK_BYTES;
 
-  /** A sender repeats its piece with every heartbeat; one that is silent for so many is gone. */
-  private static final int PATIENCE = 20;
+  /** The sender repeats its piece with every heartbeat. After this many without one, it is gone. */
+  private static final int MAX_SILENT_BEATS = 20;
 
-  /** An entry that is being applied for so many pieces waits for room. */
-  private static final int STALLED = 10;
+  /** An entry that is still being applied after this many pieces is assumed to wait for space. */
+  private static final int MAX_STALLED_PIECES = 10;
 
-  /** For so long no copy is taken after one for which the disk had no room. */
-  private static final long REST_NANOS = 10_000_000_000L;
+  /** How long copies are rejected after one has run out of space. */
+  private static final long BACKOFF_NANOS = 10_000_000_000L;
 
-  /** So many bytes of a copy may be lost by a restart. */
-  private static final long DURABLE_EVERY = 64L << 20;
+  /** The most copied bytes that a restart can lose. */
+  private static final long SYNC_INTERVAL_BYTES = 64L << 20;
 
   private final Core core;
   private final int leader;
@@ -48,33 +50,33 @@ final class CopyReceiver {
 
   private boolean active;
   private boolean busy;
-  private boolean holding;
+  private boolean applySuspended;
   private int silentBeats;
   private long snapshot;
 
   /**
-   * What this round builds on: the index that the round before stood for, or up to which everything
-   * was applied here when the copy began; 0 when it brings everything.
+   * The index that this round builds on: that of the previous round, or the applied prefix at the
+   * start of the copy. 0 if the round sends everything.
    */
   private long since;
 
-  /** The lowest era of which something lacks, and where in it the next piece begins. */
+  /** The lowest incomplete era. {@code next} is the offset of its next piece. */
   private int era;
 
   private long next;
 
-  /** The era of this round that has nothing any more where the sender has nothing; 0 for none. */
+  /** The era whose surplus blocks have been freed in this round, or 0. */
   private int cleared;
 
-  /** What is here at {@code next} was compared, and is not what the sender has. */
+  /** Whether the local data at {@code next} is known to differ from the sender's. */
   private boolean differs;
 
-  /** The first byte written from {@code next} on in an era, as found last. */
+  /** Cached offset of the first data at or after {@code next} in {@code filledEra}. */
   private long filled = -1;
 
   private int filledEra;
   private long unsynced;
-  private long restsUntil = Long.MIN_VALUE;
+  private long backoffUntil = Long.MIN_VALUE;
   private int stalled;
 
   CopyReceiver(Core core, int leader, Runnable installed) {
@@ -90,16 +92,16 @@ final class CopyReceiver {
 
   void onPiece(RaftMessage.CopyPiece piece) {
     silentBeats = 0;
-    if (needless(piece.snapshot())) {
+    if (unnecessary(piece.snapshot())) {
       stop();
       acknowledge(piece.snapshot(), true);
       return;
     }
-    if (core.now() < restsUntil || active && piece.snapshot() < snapshot) {
-      return; // a late piece of a copy that was given up
+    if (core.now() < backoffUntil || active && piece.snapshot() < snapshot) {
+      return; // backing off, or a late piece of an abandoned copy
     }
     if (busy && active) {
-      deferred = replaying ? piece : null; // otherwise it is sent again
+      deferred = replaying ? piece : null; // a dropped piece is sent again
       return;
     }
     if (active && piece.snapshot() > snapshot && piece.since() == snapshot && roundEnded(piece)) {
@@ -115,7 +117,7 @@ final class CopyReceiver {
       begin(piece);
     }
     stalled = core.applies.idle() ? 0 : stalled + 1;
-    if (busy || stalled > 0 && stalled < STALLED) {
+    if (busy || stalled > 0 && stalled < MAX_STALLED_PIECES) {
       return;
     }
     if (piece.asks()) {
@@ -126,9 +128,9 @@ final class CopyReceiver {
     } else if (fits(piece) && LogEntry.crcOf(piece.bytes()) == piece.crc()) {
       if (piece.written().length > 0 && cleared != piece.era()) {
         busy = true;
-        BitSet stays = BitSet.valueOf(piece.written());
-        stays.or(core.applies.blocksUnderWay());
-        makeRoom(piece, stays, 0);
+        BitSet kept = BitSet.valueOf(piece.written());
+        kept.or(core.applies.blocksInFlight());
+        freeSurplusBlocks(piece, kept, 0);
       } else if (stalled == 0) {
         take(piece);
       }
@@ -139,11 +141,11 @@ final class CopyReceiver {
   void onEntries(RaftMessage.Append append) {
     if (active) {
       for (LogEntry entry : append.entries()) {
-        if (entry.header().segment() == append.term() || entry.index() <= append.decided()) {
+        if (entry.header().segment() == append.term() || entry.index() <= append.committed()) {
           replay.offer(entry);
         }
       }
-      replay.committed(append.decided());
+      replay.committed(append.committed());
       replayNext();
     }
   }
@@ -183,32 +185,35 @@ final class CopyReceiver {
   }
 
   /**
-   * What the sender has nothing of in an era goes before anything of it is brought: so a copy fits
-   * where the chunk does, in whatever order blocks were discarded and written there. It also finds
-   * what is the same as before at the sender, but was written here in the era and discarded since.
-   * An entry that is being applied may wait for just that room; nothing is taken before it has it.
+   * Frees the blocks that the sender does not have in this era, before any of its data is written.
+   * A copy thus fits whenever the chunk does, regardless of the order of the sender's writes and
+   * discards. This also removes blocks that were written here in the era and that the sender has
+   * discarded since.
+   *
+   * <p>An entry that is being applied may be waiting for this space. No piece is accepted until it
+   * has finished.
    */
-  private void makeRoom(RaftMessage.CopyPiece piece, BitSet stays, long from) {
+  private void freeSurplusBlocks(RaftMessage.CopyPiece piece, BitSet kept, long from) {
     long size = core.store.size();
     long at = core.store.nextWritten(piece.era(), from);
-    while (at < size && stays.get(block(at))) {
+    while (at < size && kept.get(block(at))) {
       at = core.store.nextWritten(piece.era(), (block(at) + 1L) * BLOCK_BYTES);
     }
     if (at >= size) {
-      core.store.unreserve(stays);
+      core.store.unreserve(kept);
       if (!core.applies.idle()) {
         ended(null, () -> {});
-      } else if (core.store.fits(stays, piece.era())) {
+      } else if (core.store.fits(kept, piece.era())) {
         cleared = piece.era();
         replay.open(eraOf(piece));
         take(piece);
       } else {
-        rest();
+        backOff();
       }
       return;
     }
     long begin = (long) block(at) * BLOCK_BYTES;
-    int next = stays.nextSetBit(block(at));
+    int next = kept.nextSetBit(block(at));
     long end = next < 0 ? size : Math.min(size, (long) next * BLOCK_BYTES);
     core.store.discard(
         begin,
@@ -218,18 +223,18 @@ final class CopyReceiver {
           if (error != null || !active || piece.snapshot() != snapshot || !core.roles.alive()) {
             ended(error, () -> {});
           } else {
-            makeRoom(piece, stays, end);
+            freeSurplusBlocks(piece, kept, end);
           }
         });
   }
 
   /**
-   * To wait with a piece would be to wait for ever: the sender may give blocks back meanwhile, and
-   * only another beginning brings that here.
+   * Abandons a copy that does not fit. Holding the piece could block forever: the sender may free
+   * blocks meanwhile, and only a new copy frees them here.
    */
-  private void rest() {
+  private void backOff() {
     core.loop.reached(RaftProbe.COPY_WITHOUT_ROOM);
-    restsUntil = core.now() + REST_NANOS;
+    backoffUntil = core.now() + BACKOFF_NANOS;
     busy = false;
     stop();
   }
@@ -238,13 +243,13 @@ final class CopyReceiver {
     return (int) (at / BLOCK_BYTES);
   }
 
-  /** Whether the blocks have all up to there, or the log has it and can give it to them. */
-  private boolean needless(long ofSnapshot) {
-    boolean useless = core.applies.stuck() || core.applies.lacksRoom();
-    return ofSnapshot <= (useless ? core.applies.applied() : core.journal.decided());
+  /** Whether the replica has applied everything up to the index, or can do so from its log. */
+  private boolean unnecessary(long ofSnapshot) {
+    boolean logUnusable = core.applies.stuck() || core.applies.outOfSpace();
+    return ofSnapshot <= (logUnusable ? core.applies.applied() : core.journal.committed());
   }
 
-  /** Whether all of the round is here on which the piece's own builds. */
+  /** Whether the round that the piece builds on is complete. */
   private boolean roundEnded(RaftMessage.CopyPiece piece) {
     return era > piece.era() && next == 0;
   }
@@ -255,7 +260,7 @@ final class CopyReceiver {
     differs = false;
   }
 
-  /** Whether all that comes before it is here, and what it builds on too. */
+  /** Whether the piece is next in sequence, and everything that it builds on has arrived. */
   private boolean expected(RaftMessage.CopyPiece piece) {
     if (piece.last() || piece.era() == era) {
       return piece.era() == era && piece.start() == next && piece.before() < era;
@@ -275,10 +280,10 @@ final class CopyReceiver {
         && piece.before() < Math.max(1, piece.era());
   }
 
-  /** Called with every heartbeat: once the log has overtaken the copy, the leader sends no more. */
+  /** Called with every heartbeat. The leader stops sending once the log overtakes the copy. */
   void tick(long committed) {
-    boolean overtaken = needless(snapshot);
-    if (active && !busy && (overtaken || ++silentBeats > PATIENCE)) {
+    boolean overtaken = unnecessary(snapshot);
+    if (active && !busy && (overtaken || ++silentBeats > MAX_SILENT_BEATS)) {
       core.loop.reached(overtaken ? RaftProbe.COPY_OVERTAKEN : RaftProbe.COPY_ABANDONED);
       stop();
     }
@@ -294,13 +299,13 @@ final class CopyReceiver {
   private void begin(RaftMessage.CopyPiece piece) {
     active = true;
     snapshot = piece.snapshot();
-    since = piece.since() == 0 ? 0 : core.applies.applied(); // stays, for nothing is applied now
+    since = piece.since() == 0 ? 0 : core.applies.applied(); // constant while applying is suspended
     replay.restart(snapshot);
     filled = -1;
     cleared = 0;
-    place(core.applies.eraLacking(), 0);
-    if (!holding) {
-      holding = true;
+    place(core.applies.firstIncompleteEra(), 0);
+    if (!applySuspended) {
+      applySuspended = true;
       core.applies.suspend();
       busy = true;
       core.store.sync(error -> ended(error, () -> {}));
@@ -314,15 +319,15 @@ final class CopyReceiver {
     release();
   }
 
-  /** Entries may be applied again, unless a piece under way could cross one of them. */
+  /** Resumes applying entries, unless a piece is still in flight and could race with them. */
   private void release() {
-    if (holding && !active && !busy) {
-      holding = false;
+    if (applySuspended && !active && !busy) {
+      applySuspended = false;
       core.applies.resume();
     }
   }
 
-  /** What is here already need not come. What can not be read is as good as different. */
+  /** Skips the piece if the local data matches its digest. Unreadable data counts as different. */
   private void compare(RaftMessage.CopyPiece piece) {
     busy = true;
     core.store.readEra(
@@ -370,14 +375,14 @@ final class CopyReceiver {
     if (!core.roles.alive()) {
       return;
     }
-    if (piece.last() && core.plants(PlantedBug.COPY_BEFORE_DURABLE)) {
+    if (piece.last() && core.injects(InjectedBug.COPY_BEFORE_DURABLE)) {
       ended(null, () -> install(piece));
     } else if (piece.last()) {
       core.store.sync(error -> ended(error, () -> install(piece)));
     } else if (piece.bytes().length == 0) {
       ended(null, () -> advance(piece));
     } else if (!core.store.fits(blocksOf(piece), piece.era())) {
-      rest();
+      backOff();
     } else {
       replay.write(
           piece.offset(), piece.bytes(), eraOf(piece), error -> ended(error, () -> advance(piece)));
@@ -413,7 +418,7 @@ final class CopyReceiver {
       boolean whole = end == core.store.size();
       place(whole ? piece.era() + 1 : piece.era(), whole ? 0 : end);
       unsynced += piece.bytes().length;
-      if (unsynced >= DURABLE_EVERY) {
+      if (unsynced >= SYNC_INTERVAL_BYTES) {
         unsynced = 0;
         core.store.sync(error -> {
           if (error != null && core.roles.alive()) {
@@ -426,10 +431,10 @@ final class CopyReceiver {
     }
   }
 
-  /** Whether something is written where the next piece goes, so that it is worth comparing. */
+  /** Whether there is local data at the next piece's offset that is worth comparing. */
   private boolean held() {
     if (differs || since > core.applies.applied()) {
-      return false; // or it was changed since the round before
+      return false; // or it has changed since the previous round
     }
     if (filledEra != era || filled < next) {
       filledEra = era;
@@ -440,7 +445,7 @@ final class CopyReceiver {
 
   private void install(RaftMessage.CopyPiece piece) {
     core.loop.reached(RaftProbe.COPY_INSTALLED);
-    if (core.applies.lacksRoom()) {
+    if (core.applies.outOfSpace()) {
       core.loop.reached(RaftProbe.COPY_IN_PLACE_OF_LOG);
     }
     busy = true;

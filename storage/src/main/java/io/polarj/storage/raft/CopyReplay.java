@@ -198,7 +198,7 @@ final class CopyReplay {
   private boolean replayable(EntryHeader header) {
     return header.kind().changesBytes()
         ? header.era() == era.number()
-        : !header.kind().ofSnapshots();
+        : !header.kind().isSnapshotOperation();
   }
 
   private void apply(LogEntry entry, IoCallback done) {

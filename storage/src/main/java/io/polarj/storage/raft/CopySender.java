@@ -7,33 +7,31 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Sends the chunk to a follower whose missing entries are trimmed, piece by piece, the next only
- * when the one before is written there and the pace allows it: slow on purpose, clients come first,
- * unless they are waiting for this follower to complete a majority. The copy stands for the index
- * applied when it began; pieces read later may be newer, which the replay of the log above that
- * index evens out.
+ * The leader's side of a full copy, for a follower whose missing entries are trimmed.
  *
- * <p>The log need not be kept for as long as all that takes. If it was trimmed above that index
- * meanwhile, another round follows, which stands for the index applied then. It brings only the
- * blocks changed by entries that the follower has not replayed ({@link CopyReplay}). Such a round
- * is short, so it is not paced, and the log is kept for it while there is space.
+ * <p>It sends one piece at a time. The rate is limited in favour of client requests, unless the
+ * group needs this follower for a majority. The copy represents the index that was applied when it
+ * began. Pieces read later may be newer, which replaying the log above that index reconciles.
  *
- * <p>The follower says first up to which index it has applied everything. Blocks that were not
- * changed since are passed over, if {@link LastChanges} knows them here; else all are gone through.
- * Where it has something already, from a copy that broke off or from before, it is told the
- * checksum first, and only what differs is sent: so a copy goes on where it was, whoever restarted.
+ * <p>The log is not retained for the whole copy. If it has been trimmed past that index, another
+ * round follows for the index applied by then. It sends only the blocks changed by entries that the
+ * follower has not replayed ({@link CopyReplay}). A short round is not rate limited, and the log is
+ * retained for it while there is space.
  *
- * <p>What the snapshots show comes first, the oldest first, then what was the present era when the
- * copy began: of each only what differs from the one before, and nothing of those that the follower
- * has taken itself. A snapshot taken meanwhile ends that era, whose content is then what the
- * snapshot shows; when a snapshot of the copy is deleted meanwhile, the copy is given up and begins
- * anew.
+ * <p>The follower first reports its applied prefix. Blocks unchanged since then are skipped if
+ * {@link LastChanges} reaches back that far. Where the follower already has data, it gets a digest
+ * first and the bytes only if they differ. A copy thus resumes after a restart of either side.
+ *
+ * <p>Snapshots are sent oldest first, followed by the era that was current when the copy began.
+ * Each is sent as the difference from its predecessor, and those that the follower has taken itself
+ * are skipped. A snapshot taken meanwhile ends the last era, which is then read from that snapshot.
+ * If a snapshot of the copy is deleted, the copy starts again.
  */
 final class CopySender {
   private static final int BLOCK_BYTES = StorageLimits.BLOCK_BYTES;
   private static final byte[] NOTHING = new byte[0];
 
-  /** A round of no more blocks (16 MiB) has the log kept for it. */
+  /** The log is retained for a round of at most this many blocks (16 MiB). */
   private static final int SHORT_ROUND = 256;
 
   private final Core core;
@@ -43,12 +41,12 @@ final class CopySender {
   private SnapshotSet snapshots;
   private List<Integer> eras;
 
-  /** What this round builds on: see {@link RaftMessage.CopyPiece}. */
+  /** The index that this round builds on. See {@link RaftMessage.CopyPiece}. */
   private long since = RaftMessage.CopyPiece.ASKS;
 
   private int round;
 
-  /** What is to be sent of the era in which the follower was by then; null for all. */
+  /** The blocks to send from {@code wantedEra} on, or null for all. */
   private BitSet wanted;
 
   private int wantedBlocks;
@@ -57,13 +55,13 @@ final class CopySender {
   private long offset;
   private RaftMessage.CopyPiece outstanding;
 
-  /** The bytes of which the outstanding piece tells only the checksum. */
+  /** The data of the outstanding piece, if only its digest was sent. */
   private byte[] withheld = NOTHING;
 
   private long sentNanos;
   private boolean held;
   private boolean reading;
-  private boolean resting;
+  private boolean pausing;
   private boolean finished;
   private boolean broken;
 
@@ -81,12 +79,12 @@ final class CopySender {
     eras.add(snapshots.era());
   }
 
-  /** The index the copy stands for now. */
+  /** The index that the current round represents. */
   long snapshot() {
     return snapshot;
   }
 
-  /** The log above this index must stay for now. */
+  /** The index above which the log must be retained for this copy. */
   long keepsLogAbove() {
     return isShort() || layer == eras.size() ? snapshot : Long.MAX_VALUE;
   }
@@ -104,18 +102,18 @@ final class CopySender {
     return finished;
   }
 
-  /** Sends nothing any more: what it still reads must not go out under a later term. */
+  /** Stops the copy. A read still in flight must not be sent in a later term. */
   void end() {
     finished = true;
     outstanding = null;
   }
 
-  /** Whether another copy has to take its place. */
+  /** Whether the copy must be replaced by a new one. */
   boolean broken() {
     return broken;
   }
 
-  /** Sends the outstanding piece again, or starts; a sign of life while it rests. */
+  /** Starts the copy or resends the outstanding piece. Sends a keep-alive during a pause. */
   void tick() {
     if (finished || broken) {
       return;
@@ -125,7 +123,7 @@ final class CopySender {
     }
     if (outstanding != null) {
       core.send(to, outstanding);
-    } else if (resting) {
+    } else if (pausing) {
       core.send(to, piece(offset, false, false, offset, 0, NOTHING, NOTHING, NOTHING));
     } else if (!reading) {
       next();
@@ -133,8 +131,8 @@ final class CopySender {
   }
 
   /**
-   * The follower may wait for room with the first piece of an era: blocks that were given back
-   * since then make it there too, and must not be brought.
+   * Whether the block list in the outstanding piece is stale. The follower may be waiting for
+   * space, and blocks freed here since then can be freed there too.
    */
   private boolean outdated() {
     SnapshotSet known = core.applies.snapshots();
@@ -144,7 +142,7 @@ final class CopySender {
         && !Arrays.equals(outstanding.written(), writtenBlocks(view(era)));
   }
 
-  /** Goes on wherever the follower is, which may be further back after a repeated message. */
+  /** Continues from the follower's position, which a duplicate message may move backwards. */
   void onAck(RaftMessage.CopyAck ack) {
     if (ack.snapshot() != snapshot || finished || broken) {
       return;
@@ -156,12 +154,12 @@ final class CopySender {
     if (outstanding == null || ack.next() > core.store.size()) {
       return;
     }
-    boolean there = ack.era() == outstanding.era() && ack.next() == outstanding.start();
+    boolean atOutstanding = ack.era() == outstanding.era() && ack.next() == outstanding.start();
     if (ack.since() != since) {
       buildOn(ack);
-      goOn(ack);
-    } else if (!there) {
-      goOn(ack);
+      continueFrom(ack);
+    } else if (!atOutstanding) {
+      continueFrom(ack);
     } else if (outstanding.compares() && !ack.held()) {
       core.loop.reached(RaftProbe.COPY_DIFFERS);
       send(
@@ -177,7 +175,7 @@ final class CopySender {
     }
   }
 
-  /** Brings what was changed since what the follower has, or everything if that is not known. */
+  /** Selects the blocks changed since the follower's index, or all blocks if they are unknown. */
   private void buildOn(RaftMessage.CopyAck ack) {
     want(ack.since() == 0 ? null : core.applies.changes().above(ack.since()));
     since = wanted == null ? 0 : ack.since();
@@ -188,10 +186,11 @@ final class CopySender {
     }
   }
 
-  private void goOn(RaftMessage.CopyAck ack) {
+  private void continueFrom(RaftMessage.CopyAck ack) {
     boolean compared = outstanding.compares();
     boolean paced = (round == 0 || !isShort()) && quorum.majority(quorum::active);
-    long rest = !paced ? 0 : core.pace.rest(core.now(), sentNanos, outstanding.length(), compared);
+    long pauseNanos =
+        !paced ? 0 : core.pace.pauseNanos(core.now(), sentNanos, outstanding.length(), compared);
     if (compared) {
       core.loop.reached(RaftProbe.COPY_FOUND_THE_SAME);
     }
@@ -199,14 +198,14 @@ final class CopySender {
     withheld = NOTHING;
     held = ack.held();
     seek(ack.era(), ack.next());
-    if (rest == 0 || layer == eras.size()) {
+    if (pauseNanos == 0 || layer == eras.size()) {
       next();
     } else {
-      resting = true;
+      pausing = true;
       core.loop.schedule(
-          rest,
+          pauseNanos,
           () -> {
-            resting = false;
+            pausing = false;
             if (!finished && !broken) {
               next();
             }
@@ -214,7 +213,7 @@ final class CopySender {
     }
   }
 
-  /** Goes to the first era that is not below the one asked for. */
+  /** Moves to the first era at or above the given one. */
   private void seek(int era, long at) {
     layer = 0;
     while (layer < eras.size() && eras.get(layer) < era) {
@@ -230,7 +229,7 @@ final class CopySender {
     }
     if (layer == eras.size()) {
       if (core.journal.snapshot().index() > snapshot) {
-        again();
+        startNextRound();
       } else {
         byte[] state = core.journal.clients().encode(snapshots);
         send(piece(0, false, true, core.store.size(), 0, NOTHING, NOTHING, state));
@@ -242,7 +241,7 @@ final class CopySender {
     int before = before();
     boolean present = era == known.era();
     if (!present && !known.has(era) || before != 0 && !known.has(before)) {
-      broken = true; // what it shows is being forgotten
+      broken = true; // a snapshot of this copy was deleted
       return;
     }
     int view = view(era);
@@ -251,7 +250,7 @@ final class CopySender {
     if (limited()) {
       long changed = nextWanted(offset);
       if (changed > offset) {
-        passOver(changed);
+        skipTo(changed);
         return;
       }
       end = blockEnd(offset);
@@ -259,25 +258,25 @@ final class CopySender {
     if (before != 0 && (wanted == null || era != wantedEra)) {
       long different = core.store.nextDifferent(before, view, offset);
       if (different > offset) {
-        passOver(limited() ? Math.min(different, nextUnwanted(offset)) : different);
+        skipTo(limited() ? Math.min(different, nextUnwanted(offset)) : different);
         return;
       }
       end = blockEnd(offset);
     }
     long at = Math.min(end, core.store.nextWritten(view, offset));
-    bring(at, end - at, present, era);
+    sendData(at, end - at, present, era);
   }
 
-  /** The log does not reach back to where this round began: what was changed since follows. */
-  private void again() {
+  /** Starts another round, because the log no longer reaches back to the start of this one. */
+  private void startNextRound() {
     core.loop.reached(RaftProbe.COPY_ROUND_AGAIN);
     wantedEra = eras.getLast();
     since = snapshot;
     want(core.applies.changes().above(since));
-    held = false; // what was changed just now is hardly there
+    held = false; // recently changed blocks are unlikely to match
     begin();
     if (!eras.contains(wantedEra)) {
-      broken = true; // what was the present era then is shown by nothing now
+      broken = true; // no snapshot preserves the era that was current in the last round
       return;
     }
     round++;
@@ -291,14 +290,14 @@ final class CopySender {
   }
 
   /**
-   * Whether the follower has this era and those after it, but for the blocks wanted: no entry that
-   * it lacks has touched others.
+   * Whether only the wanted blocks must be sent in this era, because the entries that the follower
+   * lacks have changed no others.
    */
   private boolean limited() {
     return wanted != null && layer < eras.size() && eras.get(layer) >= wantedEra;
   }
 
-  private void passOver(long to) {
+  private void skipTo(long to) {
     send(piece(offset, true, false, to, 0, NOTHING, NOTHING, NOTHING));
   }
 
@@ -316,7 +315,7 @@ final class CopySender {
     return Math.min(core.store.size(), (block(at) + 1L) * BLOCK_BYTES);
   }
 
-  /** For the receiver to make room first: see {@link RaftMessage.CopyPiece}. */
+  /** The bitmap with which the receiver frees space. See {@link RaftMessage.CopyPiece}. */
   private byte[] writtenBlocks(int view) {
     BitSet written = new BitSet();
     long size = core.store.size();
@@ -337,9 +336,9 @@ final class CopySender {
     return layer == 0 || layer == eras.size() ? 0 : eras.get(layer - 1);
   }
 
-  /** Nothing is written from where the copy is to the offset; then bytes follow, if any. */
-  private void bring(long at, long most, boolean present, int era) {
-    if (most == 0) {
+  /** Sends a piece: a gap from the current offset to {@code at}, then any data. */
+  private void sendData(long at, long max, boolean present, int era) {
+    if (max == 0) {
       send(piece(offset, false, false, at, 0, NOTHING, NOTHING, NOTHING));
       return;
     }
@@ -348,11 +347,11 @@ final class CopySender {
         present ? 0 : era,
         Long.MAX_VALUE,
         at,
-        (int) Math.min(core.settings.copyBytes(), most),
+        (int) Math.min(core.settings.copyBytes(), max),
         (outcome, bytes) -> {
-          reading = false; // what could not be read is tried again with the next tick
-          boolean still = !present || core.applies.snapshots().era() == era;
-          if (outcome != Outcome.OK || !still || finished) {
+          reading = false; // A failed read is retried on the next tick.
+          boolean eraUnchanged = !present || core.applies.snapshots().era() == era;
+          if (outcome != Outcome.OK || !eraUnchanged || finished) {
             return;
           }
           if (held) {

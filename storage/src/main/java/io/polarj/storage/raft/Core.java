@@ -4,7 +4,7 @@ import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.storage.protocol.ChunkId;
 
-/** What the roles of one replica share. Lives on the replica's loop. */
+/** The state shared by the roles of one replica. Confined to the replica's loop. */
 final class Core {
   final ChunkId group;
   final int self;
@@ -16,7 +16,7 @@ final class Core {
   final Journal journal;
   final ApplyQueue applies;
   final Roles roles;
-  final CopyPace pace;
+  final CopyRateLimiter pace;
   final TimerDelays delays;
 
   Core(Roles roles, ReplicaSetup setup, Journal journal, ApplyQueue applies) {
@@ -50,19 +50,19 @@ final class Core {
     transport.send(to, message);
   }
 
-  boolean plants(PlantedBug bug) {
-    return settings.plants(bug);
+  boolean injects(InjectedBug bug) {
+    return settings.injects(bug);
   }
 
-  /** Which indices above the decided prefix are decided too, as messages carry it. */
-  long[] decidedBits() {
-    long from = journal.decided() + 1;
+  /** The bitmap of committed entries above the committed prefix, in message format. */
+  long[] committedBits() {
+    long from = journal.committed() + 1;
     long span = Math.min(journal.last() - from + 1, settings.acceptWindow());
     long[] bits = new long[span <= 0 ? 0 : (int) ((span + 63) / 64)];
     int used = 0;
     for (int b = 0; b < span; b++) {
       Slot slot = journal.slot(from + b);
-      if (slot != null && slot.decided) {
+      if (slot != null && slot.committed) {
         bits[b >> 6] |= 1L << (b & 63);
         used = (b >> 6) + 1;
       }

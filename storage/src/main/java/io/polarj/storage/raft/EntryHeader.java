@@ -1,20 +1,20 @@
 package io.polarj.storage.raft;
 
 /**
- * All of a log entry but its payload.
+ * A log entry without its payload.
  *
- * @param index its place in the log, from 1
- * @param segment the term whose leader opened the part of the log it stands in
- * @param ballot the term of the leader that last wrote it here; at least the segment
- * @param epoch the fencing epoch its writer held
- * @param offset first byte written in the chunk
- * @param length bytes written or discarded; 0 for entries that touch none
- * @param conflicts bit k is set when the entry overlaps the one at index - 1 - k of its segment;
- *     the leader fills it for as many predecessors as its look-behind window holds
- * @param lookBehind how many predecessors {@code conflicts} speaks of, 0 to 64
+ * @param index the position in the log, from 1
+ * @param segment the term of the leader that created the entry
+ * @param ballot the term of the leader that last wrote it to this replica; at least {@code segment}
+ * @param epoch the writer's fencing epoch
+ * @param offset the first byte written in the chunk
+ * @param length the bytes written or discarded; 0 for other kinds
+ * @param conflicts bit k is set if the entry overlaps the one at {@code index - 1 - k} in its
+ *     segment
+ * @param lookBehind the number of predecessors that {@code conflicts} covers, 0 to 64
  * @param crc CRC32C of the payload
- * @param era one above the newest snapshot taken before it; 0 for entries that know of none
- * @param snapshot the snapshot that is deleted or restored, else 0
+ * @param era the number of the newest earlier snapshot plus one; 0 for entries without an era
+ * @param snapshot the snapshot that is deleted or restored, otherwise 0
  */
 public record EntryHeader(
     long index,
@@ -88,12 +88,11 @@ public record EntryHeader(
         snapshot);
   }
 
-  /** Bytes of the entry's payload. */
   public int payloadBytes() {
     return kind == EntryKind.DISCARD ? 0 : length;
   }
 
-  /** Whether applying the two in the wrong order would be seen. */
+  /** Whether the result depends on the order in which the two entries are applied. */
   boolean conflictsWith(EntryHeader other) {
     if (kind == EntryKind.NOOP || other.kind == EntryKind.NOOP) {
       return false;
@@ -101,14 +100,14 @@ public record EntryHeader(
     if (kind == EntryKind.FENCE || other.kind == EntryKind.FENCE) {
       return true;
     }
-    if (era != other.era || kind.ofSnapshots() || other.kind.ofSnapshots()) {
-      return true; // a snapshot lies between the two
+    if (era != other.era || kind.isSnapshotOperation() || other.kind.isSnapshotOperation()) {
+      return true; // a snapshot separates them
     }
     return overlaps(other.offset, other.length);
   }
 
   boolean overlaps(long otherOffset, long otherLength) {
-    return kind.ofSnapshots()
+    return kind.isSnapshotOperation()
         || kind.changesBytes()
             && offset < otherOffset + otherLength
             && otherOffset < offset + length;

@@ -1,23 +1,20 @@
 package io.polarj.storage.raft;
 
-/** What an entry does when it is applied. The code is stored and sent; it never changes. */
+/** What an entry does when it is applied. The codes are stored and sent, and must not change. */
 public enum EntryKind {
-  /** Nothing: a hole that a merge decided to leave empty. */
+  /** Does nothing. A merge fills holes with it. */
   NOOP(0),
   /** Writes the payload at the range. */
   WRITE(1),
   /** Raises the chunk's fencing epoch; ordered against every other entry. */
   FENCE(2),
-  /** Forgets the range, which then reads as zeros; has no payload. */
+  /** Discards the range, which then reads as zeros. Has no payload. */
   DISCARD(3),
   /** Begins the next era; ordered against every other entry. */
   SNAPSHOT(4),
-  /** Forgets a snapshot; ordered against every other entry. */
+  /** Deletes a snapshot; ordered against every other entry. */
   DELETE_SNAPSHOT(5),
-  /**
-   * Begins an era in which a snapshot's content is the present one; ordered against every other
-   * entry.
-   */
+  /** Begins an era with the content of a snapshot; ordered against every other entry. */
   RESTORE(6);
 
   private final int code;
@@ -30,13 +27,13 @@ public enum EntryKind {
     return code;
   }
 
-  /** Whether a client asked for it under a request id, and it changes a range of bytes. */
+  /** Whether this is a client request, with a request ID, that changes a byte range. */
   boolean changesBytes() {
     return this == WRITE || this == DISCARD;
   }
 
-  /** Whether it concerns the chunk as a whole and what its snapshots show. */
-  boolean ofSnapshots() {
+  /** Whether this is a snapshot operation, which affects the whole chunk. */
+  boolean isSnapshotOperation() {
     return this == SNAPSHOT || this == DELETE_SNAPSHOT || this == RESTORE;
   }
 

@@ -1,11 +1,11 @@
 package io.polarj.storage.raft;
 
 /**
- * When something was written, as snapshots count time: after snapshot {@code number - 1} and before
- * snapshot {@code number}.
+ * A snapshot generation: the writes after snapshot {@code number - 1} and before snapshot {@code
+ * number}.
  *
- * @param keep a full copy tells that what snapshots up to this one see must stay, whether this
- *     replica knows of them yet or not; 0 for what comes from the log
+ * @param keep in a full copy, the newest snapshot whose content must be preserved, even if this
+ *     replica does not know of it yet; 0 for log entries
  */
 public record Era(int number, int keep) {
   /** Before the first snapshot. */

@@ -5,26 +5,21 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Follows one leader of one term: takes its entries, and pulls from it whatever it lacks.
+ * Follows the leader of one term: accepts its entries and requests missing ones.
  *
- * <p>INV-RAFT-2: entries of the leader's own segment are taken only once this replica holds
- * everything below the segment's start, has dropped everything older at or above it, and has stored
- * the barrier. Before that it only takes decided entries and what it needs to close the older
+ * <p>INV-RAFT-2: the follower accepts entries of the leader's segment only after it holds
+ * everything below the segment's start, has dropped all older entries from there on, and has stored
+ * the barrier. Until then it accepts only committed entries and those needed to close the previous
  * segment.
  */
 final class Follower {
   private static final int NEED_LIMIT = 64;
   private static final int STATUS_EVERY = 32;
 
-  /**
-   * For so many heartbeats a lost entry is looked for in the logs of others, and a block on the
-   * disk.
-   */
+  /** Heartbeats to wait for a lost entry's repair or a free block before requesting a full copy. */
   private static final int STUCK_BEATS = 10;
 
-  /**
-   * For so many heartbeats after the leader has missed its acknowledgement, a copy logs entries.
-   */
+  /** Heartbeats for which entries are logged during a copy, once the leader needs this replica. */
   private static final int NEEDED_BEATS = 20;
 
   private final Core core;
@@ -42,16 +37,13 @@ final class Follower {
   private long reported;
   private boolean refused;
 
-  /**
-   * An entry found no room on the disk since the last heartbeat: until the next one none is asked
-   * for.
-   */
-  private boolean full;
+  /** Whether an entry got no free block since the last heartbeat. Suppresses entry requests. */
+  private boolean diskFull;
 
-  /** The same for the log, which had none for the very entry that all others wait for. */
-  private boolean crowded;
+  /** Whether the log had no space even for the lowest missing entry since the last heartbeat. */
+  private boolean logFull;
 
-  /** The highest entry that came too early, so far above the decided prefix that it was dropped. */
+  /** The highest index that was dropped for being beyond the accept window. */
   private long dropped;
 
   private int stuckBeats;
@@ -75,17 +67,17 @@ final class Follower {
       start = beat.start();
       members = beat.members();
     }
-    learn(beat.decided(), beat.decidedBits());
+    learn(beat.committed(), beat.committedBits());
     asked.clear();
-    copies.tick(beat.decided());
+    copies.tick(beat.committed());
     helpIfNeeded(beat);
     askForCopyIfStuck();
     sync();
     if (synced()) {
-      requestHoles(previousLast, full || crowded ? 1 : NEED_LIMIT);
-      full = false;
-      crowded = false;
-      acknowledgements.repeat(beat.decided());
+      requestHoles(previousLast, diskFull || logFull ? 1 : NEED_LIMIT);
+      diskFull = false;
+      logFull = false;
+      acknowledgements.repeat(beat.committed());
     }
     previousLast = beat.last();
     knownLast = Math.max(knownLast, beat.last());
@@ -102,10 +94,10 @@ final class Follower {
   }
 
   private void helpIfNeeded(RaftMessage.Heartbeat beat) {
-    boolean needed = copies.active() && synced() && beat.decided() < previousLast;
+    boolean needed = copies.active() && synced() && beat.committed() < previousLast;
     neededBeats = needed ? NEEDED_BEATS : Math.max(0, neededBeats - 1);
     if (needed) {
-      copies.uncommitted().forEach(entry -> take(entry, beat.decided()));
+      copies.uncommitted().forEach(entry -> take(entry, beat.committed()));
     }
   }
 
@@ -122,36 +114,37 @@ final class Follower {
   }
 
   /**
-   * For an entry that can not be read here the leader sends one when it has trimmed that. Where the
-   * disk has no room for one, whatever the log holds, a copy may need less.
+   * Requests an unreadable entry, which starts a full copy if the leader has trimmed it. If the
+   * disk is out of space, requests a full copy directly, since it may need fewer blocks than the
+   * log.
    */
   private void askForCopyIfStuck() {
-    boolean lacksRoom = full || core.applies.lacksRoom();
-    boolean waits = (lacksRoom || core.applies.stuck()) && !copies.active();
+    boolean outOfSpace = diskFull || core.applies.outOfSpace();
+    boolean waits = (outOfSpace || core.applies.stuck()) && !copies.active();
     stuckBeats = waits ? stuckBeats + 1 : 0;
     if (stuckBeats > STUCK_BEATS && synced()) {
-      long[] lost = lacksRoom ? new long[0] : new long[] {core.applies.applied() + 1};
+      long[] lost = outOfSpace ? new long[0] : new long[] {core.applies.applied() + 1};
       core.send(leader, new RaftMessage.Need(core.group, core.self, term, lost));
     }
   }
 
   void onAppend(RaftMessage.Append append) {
     knownLast = Math.max(knownLast, append.last());
-    boolean waited = !asked.isEmpty() || refused || core.journal.decided() < dropped;
+    boolean waited = !asked.isEmpty() || refused || core.journal.committed() < dropped;
     refused = false;
     sync();
     for (LogEntry entry : append.entries()) {
-      take(entry, append.decided());
+      take(entry, append.committed());
     }
     copies.onEntries(append);
-    learn(append.decided(), append.decidedBits());
+    learn(append.committed(), append.committedBits());
     core.journal.record(Leader.RECORD_EVERY);
-    if (core.journal.decided() - reported >= STATUS_EVERY) {
-      sendStatus(false); // a leader short of log space waits to hear how far this one is
+    if (core.journal.committed() - reported >= STATUS_EVERY) {
+      sendStatus(false); // a leader that is short of log space waits for this status
     }
     if (waited) {
       sync();
-      if (asked.isEmpty() && synced() && !full && !crowded) {
+      if (asked.isEmpty() && synced() && !diskFull && !logFull) {
         requestHoles(knownLast, refused ? 1 : NEED_LIMIT);
       }
     }
@@ -166,7 +159,7 @@ final class Follower {
     copies.onPiece(piece);
   }
 
-  /** The leader is followed no longer. */
+  /** Called when the replica stops following this leader. */
   void abandon() {
     copies.abandon();
   }
@@ -175,7 +168,7 @@ final class Follower {
     return core.journal.hard().barrierTerm() == term;
   }
 
-  private void take(LogEntry entry, long decidedByLeader) {
+  private void take(LogEntry entry, long leaderCommitted) {
     EntryHeader header = entry.header();
     Journal journal = core.journal;
     long index = header.index();
@@ -187,12 +180,12 @@ final class Follower {
       takeNew(entry);
     } else if (synced()
         || header.segment() == term
-        || index <= journal.decided()
+        || index <= journal.committed()
         || !journal.admits(header, true)) {
       return;
-    } else if (index == journal.decided() + 1 && index <= decidedByLeader) {
+    } else if (index == journal.committed() + 1 && index <= leaderCommitted) {
       journal.append(entry, () -> {});
-      journal.decide(index);
+      journal.commit(index);
       journal.advance();
     } else if (wantedToClose(header)) {
       journal.append(new LogEntry(header.withBallot(term), entry.payload()), () -> {});
@@ -207,7 +200,7 @@ final class Follower {
         && header.index() > close.base()
         && header.index() <= close.end()
         && header.kind() != EntryKind.NOOP
-        && (held == null || !held.decided);
+        && (held == null || !held.committed);
   }
 
   private void takeNew(LogEntry entry) {
@@ -222,31 +215,31 @@ final class Follower {
       if (slot.durable) {
         acknowledgements.add(index);
       }
-    } else if (index > journal.decided() + core.settings.acceptWindow()) {
+    } else if (index > journal.committed() + core.settings.acceptWindow()) {
       core.loop.reached(RaftProbe.ENTRY_TOO_EARLY);
       dropped = Math.max(dropped, index);
-    } else if (index > journal.decided() && !bypassesLog()) {
+    } else if (index > journal.committed() && !bypassesLog()) {
       boolean lowest = lacking(index);
       if (!journal.admits(entry.header(), lowest)) {
         core.loop.reached(RaftProbe.ENTRY_REFUSED);
         refused = true;
-        crowded |= lowest;
+        logFull |= lowest;
       } else if (!core.store.admit(entry.header())) {
         core.loop.reached(RaftProbe.NO_ROOM_FOR_ENTRY);
-        full = true;
+        diskFull = true;
       } else {
         journal.append(entry, () -> acknowledgements.add(index));
-        if (core.plants(PlantedBug.ACKNOWLEDGE_BEFORE_DURABLE)) {
+        if (core.injects(InjectedBug.ACKNOWLEDGE_BEFORE_DURABLE)) {
           acknowledgements.add(index);
         }
       }
     }
   }
 
-  /** Whether it is the lowest one missing while higher ones are held. */
+  /** Whether all entries between the committed prefix and the index are present. */
   private boolean lacking(long index) {
     Journal journal = core.journal;
-    for (long i = journal.decided() + 1; i < index; i++) {
+    for (long i = journal.committed() + 1; i < index; i++) {
       if (journal.slot(i) == null) {
         return false;
       }
@@ -254,34 +247,34 @@ final class Follower {
     return true;
   }
 
-  private void learn(long decided, long[] bits) {
+  private void learn(long committed, long[] bits) {
     Journal journal = core.journal;
     if (!synced()) {
-      core.applies.poke();
+      core.applies.process();
       return;
     }
-    boolean news = false;
-    for (long i = journal.decided() + 1; i <= Math.min(decided, journal.last()); i++) {
-      news |= decidesHeld(i);
+    boolean changed = false;
+    for (long i = journal.committed() + 1; i <= Math.min(committed, journal.last()); i++) {
+      changed |= commitIfHeld(i);
     }
     for (int b = 0; b < bits.length * 64; b++) {
       if ((bits[b >> 6] >>> (b & 63) & 1) != 0) {
-        news |= decidesHeld(decided + 1 + b);
+        changed |= commitIfHeld(committed + 1 + b);
       }
     }
-    if (news) {
+    if (changed) {
       journal.advance();
-      core.applies.poke();
+      core.applies.process();
     }
   }
 
-  /** Whether that is news. */
-  private boolean decidesHeld(long index) {
+  /** Marks an entry of this term as committed. Returns false if it is absent or already marked. */
+  private boolean commitIfHeld(long index) {
     Slot slot = core.journal.slot(index);
-    if (slot == null || slot.decided || slot.header.segment() != term) {
+    if (slot == null || slot.committed || slot.header.segment() != term) {
       return false;
     }
-    slot.decided = true;
+    slot.committed = true;
     return true;
   }
 
@@ -300,39 +293,39 @@ final class Follower {
     Journal journal = core.journal;
     HardState hard = journal.hard();
     if (hard.closeBallot() == term && hard.closeEnd() == start - 1) {
-      for (long i = journal.decided() + 1; i < start; i++) {
+      for (long i = journal.committed() + 1; i < start; i++) {
         Slot slot = journal.slot(i);
         if (slot != null && closes(slot.header, hard.barrierTerm())) {
-          journal.decide(i);
+          journal.commit(i);
         }
       }
       journal.advance();
     }
-    if (journal.decided() < start - 1) {
-      requestRange(journal.decided() + 1, start - 1);
+    if (journal.committed() < start - 1) {
+      requestRange(journal.committed() + 1, start - 1);
       return;
     }
-    if (!core.plants(PlantedBug.REVIVE_GHOST)) {
-      journal.truncateFrom(journal.decided() + 1);
+    if (!core.injects(InjectedBug.REVIVE_GHOST)) {
+      journal.truncateFrom(journal.committed() + 1);
     }
     journal.save(journal.hard().withBarrier(term, start, members), this::report);
-    core.applies.poke();
+    core.applies.process();
   }
 
   private void closeSegment() {
     Journal journal = core.journal;
     HardState hard = journal.hard();
-    recogniseServed();
-    if (journal.decided() < close.base() && !agreesBeforeCopy()) {
-      requestRange(journal.decided() + 1, close.base());
+    commitServed();
+    if (journal.committed() < close.base() && !agreesBeforeCopy()) {
+      requestRange(journal.committed() + 1, close.base());
       return;
     }
-    if (journal.decided() < close.base()) {
+    if (journal.committed() < close.base()) {
       core.loop.reached(RaftProbe.CLOSED_WITH_HOLES);
     }
     HardState next = hard;
     if (hard.barrierTerm() < close.segment()) {
-      journal.truncateFrom(Math.max(journal.decided() + 1, close.segmentStart()));
+      journal.truncateFrom(Math.max(journal.committed() + 1, close.segmentStart()));
       next = hard.withBarrier(close.segment(), close.segmentStart(), close.segmentMembers());
       journal.save(next, () -> {});
     }
@@ -341,7 +334,7 @@ final class Follower {
       empty.add(index);
     }
     List<Long> missing = new ArrayList<>();
-    for (long i = Math.max(journal.decided(), close.base()) + 1; i <= close.end(); i++) {
+    for (long i = Math.max(journal.committed(), close.base()) + 1; i <= close.end(); i++) {
       Slot slot = journal.slot(i);
       boolean noop = slot != null && slot.header.kind() == EntryKind.NOOP;
       boolean fits = slot != null && ofClosedSegment(slot.header);
@@ -357,41 +350,44 @@ final class Follower {
       request(missing);
       return;
     }
-    journal.truncateFrom(Math.max(close.end(), journal.decided()) + 1);
+    journal.truncateFrom(Math.max(close.end(), journal.committed()) + 1);
     journal.save(next.withClose(term, close.end()), this::report);
   }
 
-  /** What it holds of the segment that its leader had decided in service needs no asking. */
-  private void recogniseServed() {
+  /**
+   * Commits the local entries that the segment's own leader committed, to avoid refetching them.
+   */
+  private void commitServed() {
     Journal journal = core.journal;
     if (journal.hard().barrierTerm() != close.segment()) {
       return;
     }
-    for (long i = journal.decided() + 1; i <= close.served(); i++) {
+    for (long i = journal.committed() + 1; i <= close.served(); i++) {
       if (servedEntry(journal.slot(i))) {
-        journal.decide(i);
+        journal.commit(i);
       }
     }
     journal.advance();
   }
 
   /**
-   * Whether the segment's end may be agreed upon though decided entries below it are missing here:
-   * the leader has trimmed them, and can send a copy only once the segment is closed. They are held
-   * by the majority that decided them, to which this replica does not belong; so nothing is lost by
-   * its agreement, as long as it claims to hold nothing there that it can not vouch for. Who agrees
-   * vouches for its entries of the segment, so an undecided one below the base is in the way. What
-   * it has of older segments stays, and counts for nothing until the copy, or the leader's log,
-   * says what it is: it may be the only other copy of a decided entry.
+   * Whether this replica may agree to the segment's end although it lacks committed entries below
+   * it. The leader has trimmed those entries, and can send a copy only after the segment is closed.
+   *
+   * <p>The majority that committed them does not include this replica, so its agreement loses
+   * nothing, provided that it claims no entry that it cannot verify. Agreeing is a claim to all of
+   * its entries in the segment, so an uncommitted one below the base prevents it. Entries of older
+   * segments are kept, since they may be the only other copy of a committed entry. They are ignored
+   * until the copy or the leader's log resolves them.
    */
   private boolean agreesBeforeCopy() {
     Journal journal = core.journal;
-    if (journal.decided() >= close.trimmed()) {
+    if (journal.committed() >= close.trimmed()) {
       return false;
     }
-    for (long i = journal.decided() + 1; i <= close.base(); i++) {
+    for (long i = journal.committed() + 1; i <= close.base(); i++) {
       Slot slot = journal.slot(i);
-      if (slot != null && !slot.decided && slot.header.segment() == close.segment()) {
+      if (slot != null && !slot.committed && slot.header.segment() == close.segment()) {
         return false;
       }
     }
@@ -409,7 +405,7 @@ final class Follower {
   }
 
   private boolean closes(EntryHeader header, long segment) {
-    return header.segment() == segment || core.plants(PlantedBug.REVIVE_GHOST);
+    return header.segment() == segment || core.injects(InjectedBug.REVIVE_GHOST);
   }
 
   private void requestHoles(long upTo, int count) {
@@ -417,8 +413,8 @@ final class Follower {
       return;
     }
     List<Long> missing = new ArrayList<>();
-    long most = Math.min(upTo, core.journal.decided() + core.settings.acceptWindow());
-    for (long i = core.journal.decided() + 1; i <= most && missing.size() < count; i++) {
+    long max = Math.min(upTo, core.journal.committed() + core.settings.acceptWindow());
+    for (long i = core.journal.committed() + 1; i <= max && missing.size() < count; i++) {
       if (core.journal.slot(i) == null) {
         missing.add(i);
       }
@@ -439,14 +435,14 @@ final class Follower {
 
   private void request(List<Long> missing) {
     if (missing.isEmpty() || !asked.isEmpty()) {
-      return; // one request at a time; the next heartbeat clears what never came
+      return; // one request at a time; the next heartbeat clears an unanswered one
     }
     asked.addAll(missing.subList(0, Math.min(NEED_LIMIT, missing.size())));
     long[] indices = asked.stream().mapToLong(Long::longValue).toArray();
     core.send(leader, new RaftMessage.Need(core.group, core.self, term, indices));
   }
 
-  /** Something is durable that the leader waits for. */
+  /** Reports a durable state change that the leader is waiting for. */
   private void report() {
     sendStatus(true);
   }
@@ -455,7 +451,7 @@ final class Follower {
     if (core.term() != term || !core.roles.alive()) {
       return;
     }
-    reported = core.journal.decided();
+    reported = core.journal.committed();
     HardState durable = core.journal.durableHard();
     core.send(
         leader,
@@ -466,7 +462,7 @@ final class Follower {
             round,
             durable.barrierTerm(),
             durable.closeBallot(),
-            core.journal.decided(),
+            core.journal.committed(),
             core.applies.applied(),
             awaited));
   }

@@ -3,17 +3,17 @@ package io.polarj.storage.raft;
 import io.polarj.storage.protocol.GroupTerm;
 
 /**
- * What a replica must not forget besides its entries.
+ * The durable state of a replica, apart from its entries.
  *
- * @param term the highest term (ballot) it has promised; a {@link GroupTerm}
- * @param votedFor the replica it voted for in that term, 0 for none
- * @param barrierTerm the term whose segment it takes part in
- * @param barrierStart first index of that segment; everything below is decided and held
- * @param closeBallot the ballot under which it last agreed to close the segment, 0 for none
- * @param closeEnd the last index of the segment so closed
- * @param decided everything up to here was decided, held, and no index of the segment empty; a
- *     hint, recorded with every barrier and from time to time while the segment's leader serves
- * @param members the group's members since that barrier; {@link Membership#NONE} before the first
+ * @param term the highest term (ballot) that it has promised; a {@link GroupTerm}
+ * @param votedFor the replica that it voted for in that term, or 0
+ * @param barrierTerm the term of its current segment
+ * @param barrierStart the first index of that segment; all lower entries are committed and held
+ * @param closeBallot the ballot under which it last agreed to close the segment, or 0
+ * @param closeEnd the last index of the segment in that agreement
+ * @param committed a lower bound on the prefix that is committed, held, and free of no-ops in the
+ *     segment; recorded with every barrier, and periodically while the segment's leader serves
+ * @param members the membership since that barrier; {@link Membership#NONE} before the first
  */
 public record HardState(
     long term,
@@ -22,44 +22,46 @@ public record HardState(
     long barrierStart,
     long closeBallot,
     long closeEnd,
-    long decided,
+    long committed,
     Membership members) {
   public static final HardState INITIAL = new HardState(0, 0, 0, 1, 0, 0, 0, Membership.NONE);
 
-  /** Of the replica that goes on alone. */
+  /** The state after forcing a single-member configuration. */
   HardState afterLoss(Membership alone) {
     return withTerm(GroupTerm.afterLoss(term), 0).withMembers(alone);
   }
 
   /**
-   * Whether the group of that term has gone on without this replica, which may hold what was given
-   * up. A newcomer belongs where the members are from that it was told first.
+   * Whether the given term belongs to a group that accepted a loss and continued without this
+   * replica, which may hold abandoned writes. A new replica is judged by the first membership that
+   * it received.
    */
-  boolean givenUpBefore(long otherTerm) {
+  boolean abandonedBy(long otherTerm) {
     long known = GroupTerm.losses(Math.max(term, members.number()));
     return !members.unknown() && GroupTerm.losses(otherTerm) > known;
   }
 
   HardState withTerm(long newTerm, int newVote) {
     return new HardState(
-        newTerm, newVote, barrierTerm, barrierStart, closeBallot, closeEnd, decided, members);
+        newTerm, newVote, barrierTerm, barrierStart, closeBallot, closeEnd, committed, members);
   }
 
   HardState withBarrier(long newTerm, long newStart, Membership newMembers) {
-    return new HardState(term, votedFor, newTerm, newStart, 0, 0, decided, newMembers);
+    return new HardState(term, votedFor, newTerm, newStart, 0, 0, committed, newMembers);
   }
 
   HardState withClose(long ballot, long end) {
-    return new HardState(term, votedFor, barrierTerm, barrierStart, ballot, end, decided, members);
+    return new HardState(
+        term, votedFor, barrierTerm, barrierStart, ballot, end, committed, members);
   }
 
-  HardState withDecided(long newDecided) {
+  HardState withCommitted(long newDecided) {
     return new HardState(
         term, votedFor, barrierTerm, barrierStart, closeBallot, closeEnd, newDecided, members);
   }
 
   HardState withMembers(Membership newMembers) {
     return new HardState(
-        term, votedFor, barrierTerm, barrierStart, closeBallot, closeEnd, decided, newMembers);
+        term, votedFor, barrierTerm, barrierStart, closeBallot, closeEnd, committed, newMembers);
   }
 }

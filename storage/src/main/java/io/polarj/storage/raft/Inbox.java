@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Takes the other members' messages: leaves out those that this replica must not listen to, follows
- * whoever leads a newer term, and gives the rest to the role that it has.
+ * Dispatches messages from other members. Drops those that this replica must ignore, follows the
+ * leader of a newer term, and passes the rest to the current role.
  */
 final class Inbox {
   private final Core core;
@@ -30,14 +30,15 @@ final class Inbox {
         roles.trimmer().trimIfLong();
       }
     } catch (IllegalStateException broken) {
-      roles.fail(new IOException("replica " + core.self + " of " + core.group + " stops", broken));
+      roles.fail(
+          new IOException("replica " + core.self + " of " + core.group + " has stopped", broken));
     }
   }
 
   private void dispatch(RaftMessage message) {
     switch (message) {
       case RaftMessage.VoteRequest m ->
-          roles.voter().onRequest(m, !m.sanctioned() && roles.leaderAlive(m));
+          roles.voter().onRequest(m, !m.transferred() && roles.leaderAlive(m));
       case RaftMessage.VoteReply m -> onVote(m);
       case RaftMessage.TakeOver m -> roles.onTakeOver(m);
       case RaftMessage.Need m -> onNeed(m);
@@ -84,15 +85,15 @@ final class Inbox {
     }
   }
 
-  // ---- who is heard
+  // ---- admission
 
   /**
-   * A newcomer must first be told that it is a learner. One that is already counted as a voter has
-   * lost its disk and was made again: it has forgotten what it promised, and stays out. One that
-   * was given up learns it from whoever went on, and ends.
+   * Whether the replica may process the message. A new replica must first be named as a learner. If
+   * it is listed as a voter, it was recreated after losing its disk and has forgotten its promises,
+   * so it stays out. A replica that was abandoned by an accepted loss stops.
    */
   private boolean admitted(RaftMessage message) {
-    if (core.journal.hard().givenUpBefore(message.term())) {
+    if (core.journal.hard().abandonedBy(message.term())) {
       roles.fail(
           new IOException("a loss was accepted, and the chunk continues without this replica"));
       return false;
@@ -100,7 +101,7 @@ final class Inbox {
     if (!core.members().unknown()) {
       return true;
     }
-    boolean wiped = core.plants(PlantedBug.WIPED_VOTER_TAKES_PART);
+    boolean wiped = core.injects(InjectedBug.WIPED_VOTER_TAKES_PART);
     if (message instanceof RaftMessage.Heartbeat beat
         && (beat.members().learns(core.self) || wiped && beat.members().votes(core.self))) {
       listener.met(beat.members().all());
@@ -110,7 +111,7 @@ final class Inbox {
     return false;
   }
 
-  /** A message of a leader: follows it, unless its term is over. */
+  /** Follows the sender of a leader's message. Returns false if its term is stale. */
   private boolean follows(RaftMessage message) {
     if (message.term() < core.term()) {
       core.loop.reached(RaftProbe.OLD_LEADER_TOLD);
@@ -124,7 +125,7 @@ final class Inbox {
               0,
               durable.barrierTerm(),
               0,
-              core.journal.decided(),
+              core.journal.committed(),
               core.applies.applied(),
               false));
       return false;
@@ -141,7 +142,7 @@ final class Inbox {
     return true;
   }
 
-  /** A message to a leader: whether this replica is the one that is meant. */
+  /** Whether this replica is the leader that the message is addressed to. */
   private boolean leads(RaftMessage message) {
     if (message.term() > core.term()) {
       roles.follow(message.term(), 0);
@@ -150,7 +151,7 @@ final class Inbox {
     return roles.leader() != null && message.term() == core.term();
   }
 
-  // ---- what is not for one role alone
+  // ---- messages that involve several roles
 
   private void onVote(RaftMessage.VoteReply reply) {
     if (reply.term() > core.term()) {
@@ -173,7 +174,7 @@ final class Inbox {
     }
   }
 
-  /** A leader supplies its followers, and everybody a leader that merges. */
+  /** A leader answers requests from its followers. Any replica answers a merging leader. */
   private void onNeed(RaftMessage.Need need) {
     if (leads(need)) {
       roles.leader().onNeed(need);
@@ -184,7 +185,7 @@ final class Inbox {
           held.add(index);
         }
       }
-      new EntryGather(
+      new EntryCollector(
               core.journal,
               held,
               entries ->

@@ -2,7 +2,7 @@ package io.polarj.storage.raft;
 
 import java.util.function.Supplier;
 
-/** Checks that stay on in production: a replica whose own state contradicts the rules stops. */
+/** Assertions that stay enabled in production. A replica stops when one fails. */
 final class Invariant {
   private Invariant() {}
 
@@ -10,7 +10,7 @@ final class Invariant {
     check(holds, id, () -> detail);
   }
 
-  /** For what is checked with every entry: the text is only made when it is needed. */
+  /** For hot paths: builds the message only on failure. */
   static void check(boolean holds, String id, Supplier<String> detail) {
     if (!holds) {
       throw new IllegalStateException(id + ": " + detail.get());

@@ -5,24 +5,24 @@ import java.io.IOException;
 import java.util.function.Consumer;
 
 /**
- * A replica's log as it stands in memory, in step with its {@link RaftLog}.
+ * The in-memory view of a replica's log, kept in step with its {@link RaftLog}.
  *
- * <p>Because the log makes changes durable in the order of the calls, whatever is handed to it
- * before a hard state is durable when that hard state is. Everything up to {@link #decided()} is
- * decided and held (in the log, or in the blocks once trimmed). A decided entry is never replaced
- * or removed (INV-RAFT-4). Lives on the replica's loop.
+ * <p>The log makes changes durable in call order, so a durable hard state implies that all earlier
+ * changes are durable. Every entry up to {@link #committed()} is committed and held: in the log or,
+ * once trimmed, in the blocks. A committed entry is never replaced or removed (INV-RAFT-4).
+ * Confined to the replica's loop.
  */
 final class Journal {
   private final RaftLog log;
   private final SlotRing ring;
   private final Consumer<IOException> failed;
-  private Runnable decidedDurable = () -> {};
+  private Runnable committedDurable = () -> {};
   private HardState hard;
   private HardState durableHard;
   private Snapshot snapshot;
   private long stored;
   private ClientTable clients;
-  private long decided;
+  private long committed;
   private long served;
   private boolean closed;
 
@@ -35,7 +35,7 @@ final class Journal {
     this.stored = snapshot.index();
     this.ring = new SlotRing(snapshot.index());
     this.clients = ClientTable.decode(snapshot.state());
-    this.decided = snapshot.index();
+    this.committed = snapshot.index();
     for (EntryHeader header : recovered.entries()) {
       if (header.index() > snapshot.index()) {
         Slot slot = new Slot(header, header.payloadBytes() == 0 ? LogEntry.EMPTY : null);
@@ -47,30 +47,30 @@ final class Journal {
       }
     }
     durableHard = hard;
-    served = hard.decided();
-    for (long i = decided + 1; i <= Math.max(served, recovered.applied().through()); i++) {
+    served = hard.committed();
+    for (long i = committed + 1; i <= Math.max(served, recovered.applied().through()); i++) {
       Slot slot = ring.slot(i);
-      Invariant.check(slot != null, "INV-RAFT-5", "decided entry " + i + " is not in the log");
-      slot.decided = true;
+      Invariant.check(slot != null, "INV-RAFT-5", "committed entry " + i + " is not in the log");
+      slot.committed = true;
     }
-    recognise(recovered.applied());
+    markApplied(recovered.applied());
     advance();
   }
 
-  /** What reached the blocks was decided: this replica knew that before it was started again. */
-  private void recognise(AppliedEntries inBlocks) {
-    for (long i = decided + 1; i <= ring.last(); i++) {
+  /** Entries that were applied before the restart must have been committed. */
+  private void markApplied(AppliedEntries inBlocks) {
+    for (long i = committed + 1; i <= ring.last(); i++) {
       Slot slot = ring.slot(i);
       if (slot != null && inBlocks.contains(i)) {
-        slot.decided = true;
+        slot.committed = true;
         slot.applied = true;
       }
     }
   }
 
-  /** Told when an entry has become durable that was decided before. */
-  void onDecidedDurable(Runnable watcher) {
-    decidedDurable = watcher;
+  /** Sets the callback for entries that become durable after they were committed. */
+  void onCommittedDurable(Runnable watcher) {
+    committedDurable = watcher;
   }
 
   HardState hard() {
@@ -90,7 +90,7 @@ final class Journal {
     return snapshot;
   }
 
-  /** What the log holds begins above this index, at the latest when all it was given is durable. */
+  /** The index up to which the log is trimmed, including a trim that is not yet durable. */
   long trimmed() {
     return stored;
   }
@@ -99,26 +99,26 @@ final class Journal {
     return clients;
   }
 
-  long decided() {
-    return decided;
+  long committed() {
+    return committed;
   }
 
   /**
-   * Everything of the barrier's segment up to here was decided while its leader served: it is what
-   * that leader wrote, and no index is empty. Never above {@link #decided()}.
+   * The end of the prefix that was committed while the current segment's leader was serving. It
+   * holds that leader's entries and no no-ops. Never above {@link #committed()}.
    */
   long served() {
     return served;
   }
 
-  /** Whether what the barrier promises to be held below it is not: a copy must come, or end. */
+  /** Whether entries below the barrier are missing, so that a full copy must start or finish. */
   boolean incomplete() {
-    return decided < Math.max(hard.barrierStart() - 1, stored);
+    return committed < Math.max(hard.barrierStart() - 1, stored);
   }
 
-  /** Remembers durably what is decided, if that is so many entries since it was last done. */
+  /** Persists the commit index if it has advanced by at least {@code count} entries. */
   void record(int count) {
-    if (inService(hard) && served - Math.max(hard.decided(), snapshot.index()) >= count) {
+    if (inService(hard) && served - Math.max(hard.committed(), snapshot.index()) >= count) {
       save(hard, () -> {});
     }
   }
@@ -131,14 +131,14 @@ final class Journal {
     return ring.slot(index);
   }
 
-  /** The ballot under which this replica has accepted what the slot holds. */
+  /** The ballot under which this replica has accepted the slot's entry. */
   long effectiveBallot(Slot slot) {
     return slot.header.index() <= hard.closeEnd()
         ? Math.max(slot.header.ballot(), hard.closeBallot())
         : slot.header.ballot();
   }
 
-  /** Whether the log has room for an entry that the leader sends again if it is refused. */
+  /** Whether the log has space for the entry. The leader resends a rejected entry. */
   boolean admits(EntryHeader header, boolean lacking) {
     return log.admits(header, lacking);
   }
@@ -151,11 +151,13 @@ final class Journal {
     return log.readable(index);
   }
 
-  /** Stores the entry, whatever undecided one stood there. */
+  /** Stores the entry, replacing any uncommitted one at its index. */
   Slot append(LogEntry entry, Runnable durable) {
     Slot old = ring.slot(entry.index());
     Invariant.check(
-        old == null || !old.decided, "INV-RAFT-4", () -> "entry " + entry.index() + " is decided");
+        old == null || !old.committed,
+        "INV-RAFT-4",
+        () -> "entry " + entry.index() + " is committed");
     Slot slot = new Slot(entry.header(), entry.payload());
     ring.put(entry.index(), slot);
     log.append(
@@ -163,8 +165,8 @@ final class Journal {
         guarded(() -> {
           slot.durable = true;
           durable.run();
-          if (slot.decided) {
-            decidedDurable.run();
+          if (slot.committed) {
+            committedDurable.run();
           }
         }));
     return slot;
@@ -177,7 +179,9 @@ final class Journal {
     for (long i = index; i <= ring.last(); i++) {
       Slot slot = ring.slot(i);
       Invariant.check(
-          slot == null || !slot.decided, "INV-RAFT-4", "entry " + i + " is decided, not removable");
+          slot == null || !slot.committed,
+          "INV-RAFT-4",
+          "entry " + i + " is committed and cannot be removed");
     }
     ring.truncateFrom(index);
     log.truncateFrom(index, guarded(() -> {}));
@@ -187,11 +191,11 @@ final class Journal {
     Invariant.check(
         state.term() >= hard.term() && state.barrierTerm() >= hard.barrierTerm(),
         "INV-RAFT-2",
-        () -> "hard state goes back from " + hard + " to " + state);
+        () -> "hard state regresses from " + hard + " to " + state);
     if (inService(state)) {
-      served = decided;
+      served = committed;
     }
-    HardState saved = state.withDecided(served);
+    HardState saved = state.withCommitted(served);
     hard = saved;
     log.saveHardState(
         saved,
@@ -201,47 +205,48 @@ final class Journal {
         }));
   }
 
-  /** Marks a held entry decided. */
-  void decide(long index) {
+  /** Marks the entry as committed, if it is held. */
+  void commit(long index) {
     Slot slot = ring.slot(index);
     if (slot != null) {
-      slot.decided = true;
+      slot.committed = true;
     }
   }
 
-  /** Moves the decided prefix over what is decided and held. */
+  /** Extends the committed prefix over the entries that are committed and held. */
   void advance() {
-    Slot slot = ring.slot(decided + 1);
-    while (slot != null && slot.decided) {
-      decided++;
+    Slot slot = ring.slot(committed + 1);
+    while (slot != null && slot.committed) {
+      committed++;
       clients.fold(slot.header);
-      slot = ring.slot(decided + 1);
+      slot = ring.slot(committed + 1);
     }
     if (inService(hard)) {
-      served = decided;
+      served = committed;
     }
   }
 
   /** Trims the log; the blocks up to the index must be durable. */
   void trim(long index, Runnable durable) {
-    if (index <= stored) { // a copy that goes further is being installed
+    if (index <= stored) { // a newer full copy is being installed
       durable.run();
     } else {
       install(new Snapshot(index, clients.encode()), durable);
     }
   }
 
-  /** Puts a snapshot in the place of everything up to its index, which must be the highest yet. */
+  /** Replaces the log up to the snapshot's index, which must exceed that of all earlier ones. */
   void install(Snapshot newer, Runnable durable) {
-    Invariant.check(newer.index() > stored, "INV-RAFT-9", "snapshot goes back to " + newer.index());
+    Invariant.check(
+        newer.index() > stored, "INV-RAFT-9", "snapshot index regresses to " + newer.index());
     stored = newer.index();
     log.saveSnapshot(
         newer,
         guarded(() -> {
           snapshot = newer;
           ring.dropUpTo(newer.index());
-          if (newer.index() > decided) {
-            decided = newer.index();
+          if (newer.index() > committed) {
+            committed = newer.index();
             clients = ClientTable.decode(newer.state());
             advance();
           }
@@ -249,7 +254,7 @@ final class Journal {
         }));
   }
 
-  /** Gets an entry's payload into memory, or the whole entry to a caller. */
+  /** Reads an entry from memory or from the log. */
   void read(long index, Consumer<LogEntry> done) {
     Slot slot = ring.slot(index);
     if (slot != null && slot.payload != null) {
@@ -263,12 +268,12 @@ final class Journal {
             return;
           }
           if (ring.slot(index) != slot) {
-            return; // trimmed or replaced meanwhile: whoever still wants it asks again
+            return; // trimmed or replaced meanwhile; the caller retries if it still needs the entry
           }
           if (error != null) {
             failed.accept(error);
           } else if (!entry.intact() || entry.header().crc() != slot.header.crc()) {
-            failed.accept(new IOException("log entry " + index + " read back differs"));
+            failed.accept(new IOException("log entry " + index + " differs from what was written"));
           } else {
             done.accept(entry);
           }
@@ -279,7 +284,10 @@ final class Journal {
     closed = true;
   }
 
-  /** Between elections the decided prefix may reach into what only the next barrier makes final. */
+  /**
+   * During an election, the committed prefix may include entries that only the next barrier makes
+   * final.
+   */
   private static boolean inService(HardState state) {
     return state.term() == state.barrierTerm();
   }
@@ -295,7 +303,7 @@ final class Journal {
         try {
           durable.run();
         } catch (IllegalStateException broken) {
-          failed.accept(new IOException("the replica's state contradicts the rules", broken));
+          failed.accept(new IOException("a replica invariant is violated", broken));
         }
       }
     };

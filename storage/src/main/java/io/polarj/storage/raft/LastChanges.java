@@ -4,18 +4,20 @@ import io.polarj.storage.protocol.StorageLimits;
 import java.util.BitSet;
 
 /**
- * Which entry changed each block of the chunk last, so that a full copy need bring nothing that its
- * receiver has already. Kept in memory only: what the log had no more when this replica was
- * started, or what came with a copy, is not known, and then nothing is claimed.
+ * Records the last entry that changed each block, so that a full copy can skip blocks that its
+ * receiver already has. It is kept in memory only, and does not cover entries that were trimmed
+ * before the restart or that arrived in a full copy.
  *
- * <p>INV-RAFT-12: of a block that is not in {@link #above} an index, no entry above that index was
- * applied here. So whoever has applied everything up to there has the block as it is here, but for
- * entries that this replica has not applied either.
+ * <p>INV-RAFT-12: if a block is not in {@link #above} an index, no entry above that index has been
+ * applied to it here. A replica that has applied everything up to that index therefore has the same
+ * block, except for entries that this replica has not applied either.
  */
 final class LastChanges {
   private static final int BLOCK_BYTES = StorageLimits.BLOCK_BYTES;
 
-  /** Blocks that are kept together, 64 MiB of the chunk. Where nobody writes they cost nothing. */
+  /**
+   * Blocks per part (64 MiB of the chunk). Arrays are allocated only for parts that are written.
+   */
   private static final int PART = 1024;
 
   private final int blocks;
@@ -23,10 +25,10 @@ final class LastChanges {
   /** The newest entry that changed all blocks of a part. */
   private final long[] lastOfAll;
 
-  /** The newest entry that changed a block, and not its whole part; null for parts without any. */
+  /** For each block, the newest entry that changed it but not its whole part. Rows may be null. */
   private final long[][] last;
 
-  /** Entries above this index that were applied here are accounted for. */
+  /** All entries above this index that were applied here are recorded. */
   private long knownAbove;
 
   LastChanges(long chunkBytes, Journal journal) {
@@ -35,13 +37,13 @@ final class LastChanges {
     this.last = new long[lastOfAll.length][];
     this.knownAbove = journal.snapshot().index();
     for (long i = knownAbove + 1; i <= journal.last(); i++) {
-      if (journal.slot(i) != null) { // the blocks may hold it since before the start
+      if (journal.slot(i) != null) { // it may have been applied before the restart
         changing(journal.slot(i).header);
       }
     }
   }
 
-  /** To be called before the entry touches the blocks, in whatever order entries do. */
+  /** Must be called before the entry changes the blocks. Entries may come in any order. */
   void changing(EntryHeader entry) {
     if (entry.kind() == EntryKind.RESTORE) {
       changing(0, blocks, entry.index());
@@ -74,12 +76,12 @@ final class LastChanges {
     }
   }
 
-  /** The blocks are what a copy made them: entries up to that index came with it. */
+  /** Records that a full copy has replaced the entries up to the index. */
   void copied(long index) {
     knownAbove = Math.max(knownAbove, index);
   }
 
-  /** The blocks that entries above the index have changed; null when that is not known. */
+  /** Returns the blocks changed by entries above the index, or null if they are unknown. */
   BitSet above(long index) {
     if (index < knownAbove) {
       return null;

@@ -6,27 +6,23 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
- * Leads one term: merges and closes the older segment, raises the barrier, then serves.
+ * Leads one term: merges and closes the previous segment, stores the barrier, then serves. {@link
+ * Roles} describes the phases and their invariants.
  *
- * <p>Order of the phases (INV-RAFT-5): a majority has durably closed the old segment, then a
- * majority has durably stored the barrier, then everything below it is applied here, and only then
- * a client is served. INV-RAFT-6: an entry is decided when a majority acknowledged it under this
- * term's ballot, in whatever order.
- *
- * <p>What a client writes comes in through {@link Proposals} and goes out to the others through
- * {@link Feed}.
+ * <p>Client writes enter through {@link Proposals} and reach the other members through {@link
+ * Replicator}.
  */
 final class Leader {
   /**
-   * So many entries become decided before that is recorded, unless a heartbeat comes first. What is
-   * not recorded at a crash has to be closed again by the next leader.
+   * The commit index is persisted after this many entries, or at the next heartbeat. After a crash,
+   * the next leader must close the unrecorded entries again.
    */
   static final int RECORD_EVERY = 32;
 
-  /** A leader that gets no further gives way to another after so long. */
-  private static final int STANDSTILL_BEATS = 20;
+  /** A leader without progress for this many heartbeats transfers leadership. */
+  private static final int MAX_STALLED_BEATS = 20;
 
-  /** Where the leader stands between election and service. */
+  /** The steps from election to service, in order. */
   enum Phase {
     MERGING,
     CLOSING,
@@ -38,22 +34,24 @@ final class Leader {
   private final Core core;
   private final Quorum quorum;
   private final Merge merge;
-  private final Feed feed;
+  private final Replicator replicator;
   private final Proposals proposals;
   private final LeaderReads reads;
-  private final Succession succession;
+  private final PlannedStepDown plannedStepDown;
   private Phase phase = Phase.MERGING;
   private Timer timer;
   private long start;
   private long progress;
-  private int standstillBeats;
+  private int stalledBeats;
   private boolean ended;
 
-  /** Entries were decided and not tried to be applied yet. */
-  private boolean decidedNews;
+  /** Whether entries were committed since the apply queue was last notified. */
+  private boolean newlyCommitted;
 
   /**
-   * @param next the members from this term's barrier on, null when they stay as they are
+   * Creates the leader of the current term.
+   *
+   * @param next the membership from this term's barrier on, or null to keep the current one
    */
   Leader(Core core, List<RaftMessage.VoteReply> reports, long base, Membership next) {
     this.core = core;
@@ -61,10 +59,10 @@ final class Leader {
     Membership members = next == null ? former : next.numbered(core.term());
     this.quorum = new Quorum(core, former, members);
     this.merge = new Merge(core, reports, base, this::selfClosed);
-    this.feed = new Feed(core, quorum);
+    this.replicator = new Replicator(core, quorum);
     this.proposals = new Proposals(core, this::replicate);
     this.reads = new LeaderReads(core, members.voters().size() == 1, () -> beat(true));
-    this.succession = new Succession(core, quorum);
+    this.plannedStepDown = new PlannedStepDown(core, quorum);
   }
 
   void begin() {
@@ -78,8 +76,8 @@ final class Leader {
       timer.cancel();
     }
     proposals.close();
-    feed.end();
-    succession.end();
+    replicator.end();
+    plannedStepDown.end();
     reads.end();
   }
 
@@ -95,52 +93,52 @@ final class Leader {
     return phase == Phase.SERVING;
   }
 
-  /** Null when the older segment is merged. */
+  /** The merge in progress, or null once it has finished. */
   Merge merge() {
     return phase == Phase.MERGING ? merge : null;
   }
 
-  /** The log above this must not be trimmed. */
+  /** The index above which the log must be retained. */
   long trimLimit(boolean urgent) {
-    return feed.trimLimit(urgent);
+    return replicator.trimLimit(urgent);
   }
 
   // ---- clients
 
-  /** Takes what changes the chunk, once this leader serves. */
+  /** Accepts writes once this leader serves. */
   Proposals proposals() {
     return proposals;
   }
 
-  /** Takes reads, once this leader serves. */
+  /** Accepts reads once this leader serves. */
   LeaderReads reads() {
     return reads;
   }
 
   /**
-   * Ends the term in favour of one with other members, or of another leader, once all is decided.
+   * Ends the term for a membership change or leadership transfer, once all entries are committed.
    */
   void change(Reconfiguration wanted) {
-    Outcome refusal = serving() ? succession.refusal(wanted) : Outcome.NOT_LEADER;
+    Outcome refusal = serving() ? plannedStepDown.refusal(wanted) : Outcome.NOT_LEADER;
     if (refusal != null) {
       wanted.end(refusal);
       return;
     }
-    succession.ask(wanted, beat(true));
+    plannedStepDown.ask(wanted, beat(true));
     changeIfConfirmed();
   }
 
   private void changeIfConfirmed() {
-    Reconfiguration wanted = succession.confirmed();
+    Reconfiguration wanted = plannedStepDown.confirmed();
     if (wanted != null) {
       proposals.pause();
-      succession.begin(wanted);
+      plannedStepDown.begin(wanted);
     }
   }
 
-  /** A voter fit to lead in place of this replica, or 0. */
+  /** Returns a voter that could take over, or 0. */
   int successor(IntPredicate suitable) {
-    return succession.successor(peer -> quorum.active(peer) && suitable.test(peer.replica));
+    return plannedStepDown.successor(peer -> quorum.active(peer) && suitable.test(peer.replica));
   }
 
   // ---- heartbeats
@@ -153,10 +151,10 @@ final class Leader {
       core.roles.stepDown();
       return;
     }
-    int successor = standsStill() ? whoIsFurtherOn() : 0;
+    int successor = stalled() ? successorAhead() : 0;
     if (successor != 0) {
       core.loop.reached(RaftProbe.LEADER_AT_A_STANDSTILL);
-      core.roles.giveWay(successor);
+      core.roles.yieldLeadership(successor);
       return;
     }
     core.journal.record(1);
@@ -167,27 +165,27 @@ final class Leader {
     if (phase == Phase.CLOSING) {
       sendClose();
     }
-    feed.tick();
+    replicator.tick();
     changeIfConfirmed();
     timer = core.delays.schedule(core.settings.heartbeatMillis() * 1_000_000L, this::tick);
   }
 
   /**
-   * Whether for long it has applied nothing although it has to: it has lost the next entry, or its
-   * disk has no room for it. Or whether, for as long, it has got nothing of what it lacks for the
-   * merge: who reported it has gone, or can not read it any more.
+   * Whether the leader has been stalled for too long. Either it cannot apply the next committed
+   * entry, which is unreadable or has no free block, or its merge gets no entries, because their
+   * holder is down or cannot read them.
    */
-  private boolean standsStill() {
+  private boolean stalled() {
     boolean merging = phase == Phase.MERGING;
     long before = progress;
     progress = merging ? -merge.missing() : core.applies.applied();
-    boolean waits = merging ? merge.missing() > 0 : progress < core.journal.decided();
-    standstillBeats = waits && progress == before ? standstillBeats + 1 : 0;
-    return standstillBeats > STANDSTILL_BEATS;
+    boolean waits = merging ? merge.missing() > 0 : progress < core.journal.committed();
+    stalledBeats = waits && progress == before ? stalledBeats + 1 : 0;
+    return stalledBeats > MAX_STALLED_BEATS;
   }
 
-  private int whoIsFurtherOn() {
-    return phase == Phase.MERGING ? merge.holder() : succession.successorFurtherOn();
+  private int successorAhead() {
+    return phase == Phase.MERGING ? merge.holder() : plannedStepDown.successorAhead();
   }
 
   private boolean quorumHeard() {
@@ -208,8 +206,8 @@ final class Leader {
             quorum.members(),
             serving(),
             core.journal.last(),
-            core.journal.decided(),
-            core.decidedBits(),
+            core.journal.committed(),
+            core.committedBits(),
             awaited);
     quorum.peers().forEach(peer -> core.send(peer.replica, beat));
     return round;
@@ -220,12 +218,12 @@ final class Leader {
     if (peer == null) {
       return;
     }
-    peer.update(status, core.journal.decided(), core.now());
+    peer.update(status, core.journal.committed(), core.now());
     reads.answered(quorum.answeredRound());
     checkClosed();
     checkBarrier();
     reads.release();
-    feed.advanced(peer);
+    replicator.advanced(peer);
     changeIfConfirmed();
   }
 
@@ -251,18 +249,19 @@ final class Leader {
 
   private void checkClosed() {
     boolean agreed =
-        quorum.formerMajority(this::hasClosed) || core.plants(PlantedBug.BARRIER_BEFORE_CLOSE);
+        quorum.formerMajority(this::hasClosed) || core.injects(InjectedBug.BARRIER_BEFORE_CLOSE);
     if (phase != Phase.CLOSING || !agreed) {
       return;
     }
     phase = Phase.BARRIER;
     start = merge.end() + 1;
-    feed.open(start);
-    for (long i = core.journal.decided() + 1; i < start; i++) {
-      core.journal.decide(i);
+    replicator.open(start);
+    for (long i = core.journal.committed() + 1; i < start; i++) {
+      core.journal.commit(i);
     }
     core.journal.advance();
-    Invariant.check(core.journal.decided() == start - 1, "INV-RAFT-5", "closed segment has a hole");
+    Invariant.check(
+        core.journal.committed() == start - 1, "INV-RAFT-5", "closed segment has a hole");
     core.journal.save(
         core.journal.hard().withBarrier(core.term(), start, quorum.members()),
         () -> {
@@ -270,7 +269,7 @@ final class Leader {
             checkBarrier();
           }
         });
-    core.applies.poke();
+    core.applies.process();
     beat(true);
   }
 
@@ -300,7 +299,7 @@ final class Leader {
             settle();
           }
         });
-    feed.add(entry);
+    replicator.add(entry);
   }
 
   void onAck(RaftMessage.AppendAck ack) {
@@ -313,7 +312,7 @@ final class Leader {
     }
   }
 
-  /** Who sent it, or null when that is no member. */
+  /** Records contact with the sender. Returns its progress, or null if it is not a member. */
   private Progress heard(RaftMessage message) {
     Progress peer = quorum.peer(message.from());
     if (peer != null) {
@@ -328,43 +327,43 @@ final class Leader {
       return;
     }
     slot.acknowledged |= 1L << ordinal;
-    if (!slot.decided && !core.settings.inOrder() && isMajority(slot)) {
-      decide(index, slot);
+    if (!slot.committed && !core.settings.inOrder() && isMajority(slot)) {
+      commit(index, slot);
     }
   }
 
   private boolean isMajority(Slot slot) {
-    return quorum.decides(slot.acknowledged) || core.plants(PlantedBug.COMMIT_WITHOUT_MAJORITY);
+    return quorum.commits(slot.acknowledged) || core.injects(InjectedBug.COMMIT_WITHOUT_MAJORITY);
   }
 
-  private void decide(long index, Slot slot) {
-    slot.decided = true;
-    decidedNews = true;
-    proposals.decided(index, slot.header);
+  private void commit(long index, Slot slot) {
+    slot.committed = true;
+    newlyCommitted = true;
+    proposals.committed(index, slot.header);
   }
 
-  /** After acknowledgements: moves everything that follows from them. */
+  /** Advances the commit index, the apply queue and the proposals after acknowledgements. */
   private void settle() {
     if (core.settings.inOrder()) {
-      Slot slot = core.journal.slot(core.journal.decided() + 1);
+      Slot slot = core.journal.slot(core.journal.committed() + 1);
       while (slot != null && isMajority(slot)) {
-        decide(slot.header.index(), slot);
+        commit(slot.header.index(), slot);
         core.journal.advance();
-        slot = core.journal.slot(core.journal.decided() + 1);
+        slot = core.journal.slot(core.journal.committed() + 1);
       }
     }
-    if (decidedNews) {
-      decidedNews = false;
+    if (newlyCommitted) {
+      newlyCommitted = false;
       core.journal.advance();
       core.journal.record(RECORD_EVERY);
-      core.applies.poke();
+      core.applies.process();
     }
     proposals.advanced();
     proposals.drain();
-    succession.endWhenQuiet();
+    plannedStepDown.endWhenDrained();
   }
 
-  /** Entries were applied here. */
+  /** Called after entries were applied on this replica. */
   void applied() {
     checkBarrier();
     if (serving()) {
@@ -372,12 +371,12 @@ final class Leader {
     }
   }
 
-  // ---- what others lack or supply
+  // ---- entry requests and full copies
 
   void onNeed(RaftMessage.Need need) {
     Progress peer = heard(need);
     if (peer != null) {
-      feed.supply(peer, need.indices(), phase == Phase.CLOSING ? merge.end() : 0);
+      replicator.supply(peer, need.indices(), phase == Phase.CLOSING ? merge.end() : 0);
     }
   }
 
@@ -390,7 +389,7 @@ final class Leader {
   void onCopyAck(RaftMessage.CopyAck ack) {
     Progress peer = heard(ack);
     if (peer != null) {
-      feed.onCopyAck(peer, ack);
+      replicator.onCopyAck(peer, ack);
     }
   }
 }

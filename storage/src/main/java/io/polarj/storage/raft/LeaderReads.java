@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * The serving leader's reads (S2): at once while its lease is valid, else when a majority has
- * answered a round of heartbeats that began after they came (INV-RAFT-8).
+ * Serves the leader's reads (S2). A read starts at once under a valid lease. Otherwise it waits
+ * until a majority answers a heartbeat round that began after it arrived (INV-RAFT-8).
  */
 final class LeaderReads {
   private final Core core;
@@ -18,28 +18,32 @@ final class LeaderReads {
   private boolean ended;
 
   /**
-   * @param round the heartbeats whose answers it waits for; 0 while none were sent for it
+   * A read that waits for a heartbeat round.
+   *
+   * @param round 0 until that round has been sent
    */
   private record Waiting(
       long round, int snapshot, long offset, int length, ReadReplyCallback done) {}
 
   /**
-   * @param alone whether nobody else votes
-   * @param beat sends heartbeats and tells the number of their round
+   * Creates the read path of one term.
+   *
+   * @param alone whether the leader is the only voter
+   * @param beat sends heartbeats and returns their round number
    */
   LeaderReads(Core core, boolean alone, LongSupplier beat) {
     this.core = core;
-    this.alone = alone || core.plants(PlantedBug.READ_WITHOUT_LEASE);
+    this.alone = alone || core.injects(InjectedBug.READ_WITHOUT_LEASE);
     this.lease = new Lease(core.loop.clock(), core.settings, alone);
     this.beat = beat;
   }
 
-  /** A round of heartbeats begins. */
+  /** Starts a heartbeat round and returns its number. */
   long nextRound() {
     return lease.nextRound();
   }
 
-  /** A majority has answered that round. */
+  /** Records that a majority has answered the round. */
   void answered(long round) {
     lease.confirmed(round);
   }
@@ -53,30 +57,30 @@ final class LeaderReads {
       core.loop.reached(RaftProbe.LEASE_EXPIRED_WHEN_READING);
     }
     if (fresh.isEmpty()) {
-      core.loop.execute(this::askQuorum); // one round for all reads of a loop turn
+      core.loop.execute(this::askQuorum); // one round for all reads of a loop iteration
     }
     fresh.add(new Waiting(0, snapshot, offset, length, done));
   }
 
-  /** A round that began before a read arrived proves nothing for it, so it starts one. */
+  /** Starts a new round, since one that began before a read arrived proves nothing for it. */
   private void askQuorum() {
     if (ended) {
       return;
     }
     long round = beat.getAsLong();
-    if (core.plants(PlantedBug.READ_BY_OLD_ROUND)) {
+    if (core.injects(InjectedBug.READ_BY_OLD_ROUND)) {
       round = lease.quorumRound();
     }
     for (Waiting read : fresh) {
       waiting.add(new Waiting(round, read.snapshot, read.offset, read.length, read.done));
     }
     fresh.clear();
-    if (core.plants(PlantedBug.READ_BY_OLD_ROUND)) {
+    if (core.injects(InjectedBug.READ_BY_OLD_ROUND)) {
       release();
     }
   }
 
-  /** Lets those go whose round was answered. */
+  /** Starts the reads whose round has been answered. */
   void release() {
     while (!waiting.isEmpty() && waiting.getFirst().round <= lease.quorumRound()) {
       Waiting read = waiting.removeFirst();
@@ -84,7 +88,7 @@ final class LeaderReads {
     }
   }
 
-  /** Leadership is over. */
+  /** Fails the waiting reads when leadership ends. */
   void end() {
     ended = true;
     List<Waiting> refused = new ArrayList<>(waiting);

@@ -4,9 +4,9 @@ import io.polarj.platform.clock.Clock;
 import java.util.ArrayDeque;
 
 /**
- * How long the leader may answer reads alone. A majority that answered a heartbeat sent at time t
- * votes for nobody else until electionMin after t by their own clocks; divided by the clock drift
- * that is what the leader may rely on (INV-RAFT-8).
+ * The period in which the leader may serve reads without contacting a majority. Voters that
+ * answered a heartbeat sent at time t grant no other vote until t + electionMin on their own
+ * clocks. The lease lasts that long, reduced by the clock drift (INV-RAFT-8).
  */
 final class Lease {
   private final Clock clock;
@@ -20,12 +20,14 @@ final class Lease {
   private boolean held;
 
   /**
-   * @param alone whether nobody else votes: a round has its majority as it begins
+   * Creates an expired lease.
+   *
+   * @param alone whether the leader is the only voter, so that every round is confirmed at once
    */
   Lease(Clock clock, RaftSettings settings, boolean alone) {
     this.clock = clock;
     this.alone = alone;
-    this.fromAnswer = settings.plants(PlantedBug.LEASE_FROM_ANSWER);
+    this.fromAnswer = settings.injects(InjectedBug.LEASE_FROM_ANSWER);
     this.durationNanos =
         settings.electionMinMillis() * 1_000_000L * 100 / (100 + settings.clockDriftPercent());
   }

@@ -4,7 +4,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.zip.CRC32C;
 
-/** A log entry with its payload, whose bytes nobody changes once it was made. */
+/** A log entry with its payload, which must not be modified. */
 public record LogEntry(EntryHeader header, byte[] payload) {
   static final byte[] EMPTY = new byte[0];
 
@@ -28,7 +28,7 @@ public record LogEntry(EntryHeader header, byte[] payload) {
     return header.index();
   }
 
-  /** Whether the payload is what its writer checksummed. */
+  /** Whether the payload matches the checksum in the header. */
   public boolean intact() {
     return crcOf(payload) == header.crc();
   }
@@ -42,12 +42,12 @@ public record LogEntry(EntryHeader header, byte[] payload) {
     return (int) crc.getValue();
   }
 
-  /** Equal only for equal bytes: a copy leaves out what is the same by this. */
+  /** A collision-resistant digest, with which a full copy detects identical pieces. */
   static byte[] digestOf(byte[] bytes) {
     try {
       return MessageDigest.getInstance("SHA-256").digest(bytes);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
   }
 }

@@ -8,15 +8,15 @@ import java.util.TreeSet;
 import java.util.function.IntPredicate;
 
 /**
- * Who belongs to a group. It changes only with a barrier, which carries it (INV-RAFT-10), and by
- * one voter at a time, so that majorities of neighbouring memberships meet.
+ * The members of a group. The membership is part of a barrier and changes only with one
+ * (INV-RAFT-10). It changes by one voter at a time, so that consecutive majorities intersect.
  *
- * @param number the term of the barrier that brought it; 0 for the first
- * @param voters those whose majority decides
- * @param learners those who only follow
+ * @param number the term of the barrier that introduced it; 0 for the initial membership
+ * @param voters the members that count towards a majority
+ * @param learners the members that only receive the log
  */
 public record Membership(long number, List<GroupMember> voters, List<GroupMember> learners) {
-  /** Of a newcomer that was not told yet where it belongs. */
+  /** The membership of a new replica that has not heard from a leader yet. */
   public static final Membership NONE = new Membership(0, List.of(), List.of());
 
   public Membership {
@@ -35,7 +35,7 @@ public record Membership(long number, List<GroupMember> voters, List<GroupMember
     return new Membership(0, voters, List.of());
   }
 
-  /** The replica as the only voter, without learners. */
+  /** A membership with the given node as its only voter and no learners. */
   Membership alone(int node) {
     return new Membership(number, List.of(find(voters, node)), List.of());
   }
@@ -56,11 +56,11 @@ public record Membership(long number, List<GroupMember> voters, List<GroupMember
     return find(learners, node) != null;
   }
 
-  /** Whether more than half of the voters are such. */
-  public boolean majority(IntPredicate such) {
+  /** Whether more than half of the voters satisfy the predicate. */
+  public boolean majority(IntPredicate predicate) {
     int count = 0;
     for (GroupMember voter : voters) {
-      count += such.test(voter.node()) ? 1 : 0;
+      count += predicate.test(voter.node()) ? 1 : 0;
     }
     return count > voters.size() / 2;
   }
@@ -77,7 +77,7 @@ public record Membership(long number, List<GroupMember> voters, List<GroupMember
     return all().stream().mapToInt(GroupMember::node).toArray();
   }
 
-  /** Whether these are the same members in the same parts, wherever they are. */
+  /** Whether both have the same voters and learners, ignoring addresses. */
   boolean sameNodes(Membership other) {
     return nodes(voters).equals(nodes(other.voters))
         && nodes(learners).equals(nodes(other.learners));
@@ -93,7 +93,7 @@ public record Membership(long number, List<GroupMember> voters, List<GroupMember
     return 0;
   }
 
-  /** Whether the other one can follow this one: at most one voter comes or goes. */
+  /** Whether the other membership may follow this one: at most one voter is added or removed. */
   boolean mayBecome(Membership other) {
     TreeSet<Integer> difference = nodes(voters);
     for (int node : nodes(other.voters)) {

@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Decides the rest of the candidate's segment from what a majority promised and reported (rule 4).
+ * Determines the tail of the new leader's last segment from the vote replies of a majority.
  *
- * <p>Within a segment an index can hold two values only: what the segment's leader wrote there, or
- * nothing. The end is the one recorded under the highest ballot, or else the highest index seen.
- * The outcome is stored under the new ballot in one hard state after the entries it speaks of.
+ * <p>An index in a segment holds either the entry of that segment's leader or a no-op. The
+ * segment's end is the one recorded under the highest ballot or, if there is none, the highest
+ * index reported. The result is stored under the new ballot in one hard state, after the entries
+ * that it covers.
  */
 final class Merge {
   private static final int NEED_LIMIT = 64;
@@ -51,12 +52,12 @@ final class Merge {
     return end;
   }
 
-  /** Entries that have not come yet. */
+  /** The number of entries still to be fetched. */
   int missing() {
     return wanted.size();
   }
 
-  /** Who has the first of them. */
+  /** The replica that holds the first missing entry. */
   int holder() {
     return wanted.firstEntry().getValue();
   }
@@ -66,7 +67,7 @@ final class Merge {
     return closed;
   }
 
-  /** What the other members are asked to agree to, once this replica has closed the segment. */
+  /** The message that asks the other members to close the segment in the same way. */
   RaftMessage.Close request() {
     return new RaftMessage.Close(
         core.group,
@@ -86,7 +87,7 @@ final class Merge {
     long recordedBallot = 0;
     long highest = base;
     long recorded = 0;
-    boolean ghosts = core.plants(PlantedBug.REVIVE_GHOST);
+    boolean ghosts = core.injects(InjectedBug.REVIVE_GHOST);
     for (RaftMessage.VoteReply report : reports) {
       if (report.barrierTerm() != segment && !ghosts) {
         continue;
@@ -113,7 +114,7 @@ final class Merge {
     end = recordedBallot > 0 ? Math.max(recorded, base) : highest;
     for (long i = Math.max(Math.max(served, trimmed), segmentStart - 1) + 1; i <= base; i++) {
       if (core.journal.slot(i).header.kind() == EntryKind.NOOP) {
-        empty.add(i); // decided by an earlier merge that others may not have heard of
+        empty.add(i); // committed by an earlier merge that other members may have missed
       }
     }
     for (long i = base + 1; i <= end; i++) {
@@ -126,9 +127,9 @@ final class Merge {
     Slot own = core.journal.slot(index);
     if (choice == null || choice.empty) {
       Invariant.check(
-          own == null || !own.decided || own.header.kind() == EntryKind.NOOP,
+          own == null || !own.committed || own.header.kind() == EntryKind.NOOP,
           "INV-RAFT-4",
-          "merge empties decided entry " + index);
+          "merge would replace committed entry " + index);
       core.loop.reached(RaftProbe.MERGE_EMPTIED_INDEX);
       empty.add(index);
       if (own == null || own.header.kind() != EntryKind.NOOP) {
@@ -136,7 +137,7 @@ final class Merge {
       }
     } else if (own == null
         || own.header.kind() == EntryKind.NOOP
-        || own.header.segment() != segment && !core.plants(PlantedBug.REVIVE_GHOST)
+        || own.header.segment() != segment && !core.injects(InjectedBug.REVIVE_GHOST)
         || ghostDiffers(own, choice)) {
       core.loop.reached(RaftProbe.MERGE_TOOK_ENTRY);
       wanted.put(index, choice.holder);
@@ -144,9 +145,9 @@ final class Merge {
   }
 
   private boolean ghostDiffers(Slot own, Choice choice) {
-    return core.plants(PlantedBug.REVIVE_GHOST)
+    return core.injects(InjectedBug.REVIVE_GHOST)
         && choice.holder != core.self
-        && !own.decided
+        && !own.committed
         && own.header.ballot() != choice.ballot;
   }
 
@@ -154,7 +155,7 @@ final class Merge {
     for (LogEntry entry : supply.entries()) {
       EntryHeader header = entry.header();
       Integer holder = wanted.get(header.index());
-      boolean fits = header.segment() == segment || core.plants(PlantedBug.REVIVE_GHOST);
+      boolean fits = header.segment() == segment || core.injects(InjectedBug.REVIVE_GHOST);
       if (holder != null
           && fits
           && header.kind() != EntryKind.NOOP
@@ -168,7 +169,7 @@ final class Merge {
     proceed();
   }
 
-  /** Asks again for what has not come; called with every heartbeat. */
+  /** Requests the missing entries again. Called with every heartbeat. */
   void tick() {
     proceed();
   }

@@ -1,24 +1,22 @@
 package io.polarj.storage.raft;
 
-/** How a client's request ended. */
+/** The result of a client's request. */
 public enum Outcome {
   /** Done. A write is durable on a majority. */
   OK,
-  /**
-   * This replica does not lead, or does not yet; nothing is known of the request: ask the leader.
-   */
+  /** This replica is not the leader, or not serving yet. Send the request to the leader. */
   NOT_LEADER,
-  /** Leadership was lost while the write was under way: it may or may not have happened. Retry. */
+  /** Leadership was lost with the write in flight. It may or may not have taken effect. Retry. */
   UNKNOWN,
-  /** The chunk was told a newer epoch. Nothing was done; this client must stop. */
+  /** The chunk has a newer epoch. Nothing was done, and this client must stop. */
   FENCED,
-  /** A late copy of a request that the client declared settled. Nothing was done now. */
+  /** A late duplicate of a request that the client has declared settled. It was ignored. */
   STALE,
-  /** Too many requests wait. Nothing was done; retry later. */
+  /** Too many requests are waiting. Nothing was done; retry later. */
   OVERLOADED,
-  /** The members are not those that the asker saw. Nothing was done. */
+  /** The membership differs from the one that the caller saw. Nothing was done. */
   CONFLICT,
-  /** The members can not be changed now. Nothing was done; retry later. */
+  /** The change is not possible now. Nothing was done; retry later. */
   BUSY,
   /** Not aligned, too long, outside the chunk or with a bad request id. Nothing was done. */
   INVALID,

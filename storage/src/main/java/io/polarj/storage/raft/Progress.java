@@ -2,20 +2,22 @@ package io.polarj.storage.raft;
 
 /** What the leader knows of one other member. */
 final class Progress {
-  /** A follower that lacks something and gets no further for so long is left to a full copy. */
-  private static final long PATIENCE_NANOS = 5_000_000_000L;
+  /** The log is no longer retained for a lagging follower that makes no progress for this long. */
+  private static final long STALL_TIMEOUT_NANOS = 5_000_000_000L;
 
   final int replica;
   final int ordinal;
   long barrierTerm = -1;
   long closeBallot;
-  long decided;
+  long committed;
   long applied;
   long round;
   long heardNanos;
   CopySender copy;
 
-  /** It needs the copy although it has decided as much: its log can not give it to the blocks. */
+  /**
+   * Whether the member needs the copy despite its commit index, because it cannot apply its log.
+   */
   boolean stuck;
 
   private long advancedNanos;
@@ -28,23 +30,23 @@ final class Progress {
   }
 
   void update(RaftMessage.Status status, long ownDecided, long nowNanos) {
-    if (status.barrierTerm() == 0 && barrierTerm > 0) { // a learner that was made anew meanwhile
+    if (status.barrierTerm() == 0 && barrierTerm > 0) { // a learner that has been recreated
       barrierTerm = 0;
       closeBallot = 0;
-      decided = 0; // a copy under way goes on: the newcomer asks for it from its beginning
+      committed = 0; // a copy in progress continues; the new replica requests it from the start
     }
     heardNanos = nowNanos;
-    if (status.decided() > decided || status.decided() >= ownDecided) {
+    if (status.committed() > committed || status.committed() >= ownDecided) {
       advancedNanos = nowNanos;
     }
     barrierTerm = Math.max(barrierTerm, status.barrierTerm());
     closeBallot = Math.max(closeBallot, status.closeBallot());
-    decided = Math.max(decided, status.decided());
+    committed = Math.max(committed, status.committed());
     applied = status.applied();
     round = Math.max(round, status.round());
   }
 
-  /** A copy to it got further. */
+  /** Records progress of a full copy to this member. */
   void copied(long nowNanos) {
     advancedNanos = nowNanos;
   }
@@ -53,8 +55,8 @@ final class Progress {
     return copy != null && !copy.finished();
   }
 
-  /** Whether it is there and makes progress, so that what it lacks must stay in the log. */
+  /** Whether the member responds and makes progress, so that the log must be retained for it. */
   boolean keepsUp(long nowNanos, long silenceNanos) {
-    return nowNanos - heardNanos < silenceNanos && nowNanos - advancedNanos < PATIENCE_NANOS;
+    return nowNanos - heardNanos < silenceNanos && nowNanos - advancedNanos < STALL_TIMEOUT_NANOS;
   }
 }

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The serving leader's intake: checks a client's write, recognises retries (S7) and deposed clients
- * (S6), gives it an index when the window allows, and answers when it is decided.
+ * Admits client writes on the serving leader. Detects retries (S7) and fenced clients (S6), assigns
+ * an index when the window allows, and replies when the entry is committed.
  */
 final class Proposals {
   private final Core core;
@@ -23,7 +23,7 @@ final class Proposals {
   private long next;
   private long epoch;
   private int newestSnapshot;
-  private long decidedBefore;
+  private long committedBefore;
   private boolean paused;
 
   private record Key(long client, long sequence) implements Comparable<Key> {
@@ -49,17 +49,17 @@ final class Proposals {
     this.core = core;
     this.log = log;
     this.conflicts =
-        new ConflictWindow(core.settings.lookBehind(), core.plants(PlantedBug.BLIND_BATCHES));
+        new ConflictWindow(core.settings.lookBehind(), core.injects(InjectedBug.BLIND_BATCHES));
   }
 
   /** Called when serving starts: everything below the index is closed and applied. */
   void open(long firstIndex) {
     next = firstIndex;
-    epoch = core.plants(PlantedBug.FORGET_EPOCH) ? 0 : core.journal.clients().epoch();
+    epoch = core.injects(InjectedBug.FORGET_EPOCH) ? 0 : core.journal.clients().epoch();
     newestSnapshot = core.journal.clients().snapshots().newest();
   }
 
-  /** The newest snapshot that what is logged next is not in. */
+  /** The newest snapshot that precedes the next entry. */
   int newestSnapshot() {
     return newestSnapshot;
   }
@@ -95,7 +95,7 @@ final class Proposals {
     drain();
   }
 
-  /** Takes, deletes or restores a snapshot; answered when that is applied here. */
+  /** Takes, deletes or restores a snapshot. Replies when the entry has been applied here. */
   void snapshot(EntryKind kind, int snapshot, int subject, ReplyCallback done) {
     queue.add(new Waiting(kind, RequestId.NONE, 0, 0, 0, LogEntry.EMPTY, snapshot, subject, done));
     drain();
@@ -111,24 +111,27 @@ final class Proposals {
     drain();
   }
 
-  /** Nothing more goes into the log in this term. */
+  /** Stops logging proposals for the rest of the term. */
   void pause() {
     paused = true;
   }
 
-  /** Moves writes from the queue into the log as far as the window reaches. */
+  /** Moves queued writes into the log, as far as the window allows. */
   void drain() {
     boolean late =
-        core.plants(PlantedBug.BLIND_BATCHES) || core.plants(PlantedBug.ACKNOWLEDGE_UNLOGGED_COPY);
+        core.injects(InjectedBug.BLIND_BATCHES)
+            || core.injects(InjectedBug.ACKNOWLEDGE_UNLOGGED_COPY);
     List<LogEntry> batch = new ArrayList<>();
-    while (!paused && !queue.isEmpty() && next <= core.journal.decided() + core.settings.window()) {
+    while (!paused
+        && !queue.isEmpty()
+        && next <= core.journal.committed() + core.settings.window()) {
       Waiting waiting = queue.remove();
-      if (waiting.kind.ofSnapshots() ? admitSnapshot(waiting) : admitOther(waiting)) {
-        LogEntry entry = make(waiting);
+      if (waiting.kind.isSnapshotOperation() ? admitSnapshot(waiting) : admitOther(waiting)) {
+        LogEntry entry = toEntry(waiting);
         if (late) {
           batch.add(entry);
         } else {
-          log.accept(entry); // at once: the next one's conflict set must see it
+          log.accept(entry); // immediately, so that the next entry's conflict set covers it
         }
       }
     }
@@ -139,17 +142,17 @@ final class Proposals {
     return waiting.kind == EntryKind.FENCE || admit(waiting);
   }
 
-  /** A snapshot is taken and restored once; one that is not there can not be restored. */
+  /** Deduplicates snapshot and restore requests, and rejects the restore of a missing snapshot. */
   private boolean admitSnapshot(Waiting waiting) {
     if (waiting.kind == EntryKind.DELETE_SNAPSHOT) {
       return true;
     }
     SnapshotSet known = core.applies.snapshots();
-    boolean quiet =
-        core.journal.decided() == next - 1 && core.applies.applied() >= core.journal.decided();
-    if (waiting.snapshot <= newestSnapshot) { // asked again
+    boolean drained =
+        core.journal.committed() == next - 1 && core.applies.applied() >= core.journal.committed();
+    if (waiting.snapshot <= newestSnapshot) { // a retry
       boolean done = waiting.kind == EntryKind.RESTORE || known.has(waiting.snapshot);
-      boolean ended = quiet || waiting.kind == EntryKind.SNAPSHOT;
+      boolean ended = drained || waiting.kind == EntryKind.SNAPSHOT;
       boolean begun = known.newest() >= waiting.snapshot;
       Outcome outcome = done ? Outcome.OK : Outcome.NO_SNAPSHOT;
       waiting.done.completed(begun && ended ? outcome : Outcome.BUSY);
@@ -157,9 +160,9 @@ final class Proposals {
     }
     Outcome refusal = null;
     if (waiting.kind == EntryKind.SNAPSHOT) {
-      refusal = known.live().size() >= SnapshotSet.MOST_LIVE ? Outcome.INVALID : null;
-    } else if (!quiet) {
-      refusal = Outcome.BUSY; // somebody writes
+      refusal = known.live().size() >= SnapshotSet.MAX_LIVE ? Outcome.INVALID : null;
+    } else if (!drained) {
+      refusal = Outcome.BUSY; // writes are in flight
     } else if (!known.has(waiting.subject)) {
       refusal = Outcome.NO_SNAPSHOT;
     }
@@ -170,12 +173,12 @@ final class Proposals {
   }
 
   private boolean admit(Waiting waiting) {
-    if (waiting.epoch < epoch && !core.plants(PlantedBug.ACCEPT_OLD_EPOCH)) {
+    if (waiting.epoch < epoch && !core.injects(InjectedBug.ACCEPT_OLD_EPOCH)) {
       core.loop.reached(RaftProbe.WRITE_FENCED);
       waiting.done.completed(Outcome.FENCED);
       return false;
     }
-    if (core.plants(PlantedBug.FORGET_REQUEST_IDS)) {
+    if (core.injects(InjectedBug.FORGET_REQUEST_IDS)) {
       return true;
     }
     Key key = new Key(waiting.id.client(), waiting.id.sequence());
@@ -183,8 +186,8 @@ final class Proposals {
     if (index != null) {
       Slot slot = core.journal.slot(index);
       boolean done =
-          slot == null ? core.plants(PlantedBug.ACKNOWLEDGE_UNLOGGED_COPY) : slot.decided;
-      if (done || index <= core.journal.decided()) {
+          slot == null ? core.injects(InjectedBug.ACKNOWLEDGE_UNLOGGED_COPY) : slot.committed;
+      if (done || index <= core.journal.committed()) {
         waiting.done.completed(Outcome.OK);
       } else {
         core.loop.reached(RaftProbe.RETRY_JOINED);
@@ -215,10 +218,11 @@ final class Proposals {
     return false;
   }
 
-  private LogEntry make(Waiting waiting) {
+  private LogEntry toEntry(Waiting waiting) {
     long index = next++;
     epoch = Math.max(epoch, waiting.epoch);
-    if (!core.plants(PlantedBug.SNAPSHOT_AFTER_NEWER_WRITE) || waiting.kind.ofSnapshots()) {
+    if (!core.injects(InjectedBug.SNAPSHOT_AFTER_NEWER_WRITE)
+        || waiting.kind.isSnapshotOperation()) {
       newestSnapshot = Math.max(newestSnapshot, waiting.snapshot);
     }
     EntryHeader header =
@@ -244,21 +248,21 @@ final class Proposals {
     return new LogEntry(conflicts.complete(header, core.journal), waiting.payload);
   }
 
-  /** A majority has the entry. */
-  void decided(long index, EntryHeader header) {
+  /** Called when the entry is committed. */
+  void committed(long index, EntryHeader header) {
     if (header.kind().changesBytes()) {
       answer(waiters.remove(index), Outcome.OK);
     }
   }
 
-  /** The decided prefix or the applied prefix has moved. */
+  /** Called when the committed prefix or the applied prefix has advanced. */
   void advanced() {
-    long decided = core.journal.decided();
-    if (decided > decidedBefore) {
-      decidedBefore = decided;
-      inFlight.values().removeIf(index -> index <= decided);
+    long committed = core.journal.committed();
+    if (committed > committedBefore) {
+      committedBefore = committed;
+      inFlight.values().removeIf(index -> index <= committed);
     }
-    long finished = Math.min(decided, core.applies.applied());
+    long finished = Math.min(committed, core.applies.applied());
     for (Iterator<Map.Entry<Long, List<ReplyCallback>>> it = waiters.entrySet().iterator();
         it.hasNext(); ) {
       Map.Entry<Long, List<ReplyCallback>> entry = it.next();
@@ -266,11 +270,11 @@ final class Proposals {
         return;
       }
       it.remove();
-      answer(entry.getValue(), Outcome.OK); // fences wait until all before them is applied
+      answer(entry.getValue(), Outcome.OK); // a fence waits until all earlier entries are applied
     }
   }
 
-  /** Leadership is over: what is in the log is in doubt, what is not was not done. */
+  /** Called when leadership ends. Logged requests are in doubt; queued ones had no effect. */
   void close() {
     List<List<ReplyCallback>> open = new ArrayList<>(waiters.values());
     waiters.clear();

@@ -9,13 +9,14 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * The other members as their leader knows them, and whether enough of them agree. The leader itself
- * always does; only a voter leads.
+ * The leader's view of the other members, and the majority tests over it. The leader is always a
+ * voter and counts towards every majority.
  *
- * <p>INV-RAFT-10: as long as the term's barrier is not final, the members before it must agree too.
+ * <p>INV-RAFT-10: until the term's barrier is final, a majority of the previous membership must
+ * agree too.
  */
 final class Quorum {
-  /** A follower that has missed so many heartbeats is not counted on. */
+  /** A follower that has missed this many heartbeats is inactive. */
   private static final long SILENT_BEATS = 3;
 
   private final Core core;
@@ -26,8 +27,10 @@ final class Quorum {
   private final long voterBits;
 
   /**
-   * @param former the members before the term's barrier
-   * @param members those since then
+   * Creates the quorum of one term.
+   *
+   * @param former the membership before the term's barrier
+   * @param members the membership from the barrier on
    */
   Quorum(Core core, Membership former, Membership members) {
     this.core = core;
@@ -46,7 +49,7 @@ final class Quorum {
     for (GroupMember voter : members.voters()) {
       mask |= voter.node() == self ? 1 : 1L << peers.get(voter.node()).ordinal;
     }
-    voterBits = core.plants(PlantedBug.LEARNERS_COUNT) ? -1 : mask;
+    voterBits = core.injects(InjectedBug.LEARNERS_COUNT) ? -1 : mask;
   }
 
   Membership members() {
@@ -58,31 +61,31 @@ final class Quorum {
     return peers.values();
   }
 
-  /** Null when the node is no member. */
+  /** Returns null if the node is not a member. */
   Progress peer(int node) {
     return peers.get(node);
   }
 
-  /** The barrier is final: who was a member only before it hears nothing more. */
+  /** Drops the members of only the previous membership, once the barrier is final. */
   void leaveFormer() {
     peers.keySet().removeIf(node -> !members.votes(node) && !members.learns(node));
   }
 
-  /** Whether a majority of the members since the barrier is such. */
-  boolean majority(Predicate<Progress> such) {
-    return majority(members, such);
+  /** Whether a majority of the new membership satisfies the predicate. */
+  boolean majority(Predicate<Progress> predicate) {
+    return majority(members, predicate);
   }
 
-  boolean formerMajority(Predicate<Progress> such) {
-    return majority(former, such);
+  boolean formerMajority(Predicate<Progress> predicate) {
+    return majority(former, predicate);
   }
 
-  boolean bothMajorities(Predicate<Progress> such) {
-    return majority(members, such) && majority(former, such);
+  boolean bothMajorities(Predicate<Progress> predicate) {
+    return majority(members, predicate) && majority(former, predicate);
   }
 
-  private boolean majority(Membership some, Predicate<Progress> such) {
-    return some.majority(node -> node == self || is(node, such));
+  private boolean majority(Membership some, Predicate<Progress> predicate) {
+    return some.majority(node -> node == self || is(node, predicate));
   }
 
   List<Progress> otherVoters() {
@@ -98,7 +101,7 @@ final class Quorum {
     return SILENT_BEATS * core.settings.heartbeatMillis() * 1_000_000L;
   }
 
-  /** Whether the follower answers and takes new entries into its log. */
+  /** Whether the follower responds and logs new entries. */
   boolean active(Progress peer) {
     return peer.barrierTerm == core.term()
         && !peer.copying()
@@ -131,28 +134,30 @@ final class Quorum {
     return reachedBy(1, peer -> active(peer) ? peer.applied : 0);
   }
 
-  /** The highest value that so many other voters have reached; 0 if there are fewer, or none. */
+  /**
+   * The highest value that {@code count} other voters have reached; 0 if too few, or count is 0.
+   */
   long reachedBy(int count, ToLongFunction<Progress> value) {
     long[] values = otherVoters().stream().mapToLong(value).sorted().toArray();
     return count == 0 || count > values.length ? 0 : values[values.length - count];
   }
 
-  /** Whether the node is a member, and such. */
-  boolean is(int node, Predicate<Progress> such) {
+  /** Whether the node is a member that satisfies the predicate. */
+  boolean is(int node, Predicate<Progress> predicate) {
     Progress peer = peers.get(node);
-    return peer != null && such.test(peer);
+    return peer != null && predicate.test(peer);
   }
 
   /**
-   * Whether an entry is decided.
+   * Whether the acknowledgements commit an entry.
    *
-   * @param acknowledged bit by {@link Progress#ordinal}, 0 for the leader
+   * @param acknowledged one bit per {@link Progress#ordinal}; bit 0 is the leader
    */
-  boolean decides(long acknowledged) {
+  boolean commits(long acknowledged) {
     return Long.bitCount(acknowledged & voterBits) > members.voters().size() / 2;
   }
 
-  /** The newest round of heartbeats that a majority has answered; 0 for none, or without others. */
+  /** The newest heartbeat round that a majority has answered; 0 if none, or with a single voter. */
   long answeredRound() {
     return reachedBy(neededFollowers(), peer -> peer.round);
   }

@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Bytes of the replicas' messages, type ids from 0x0200. Every message begins with chunk (long,
- * int), sender (int) and term (long); fields follow in record order, arrays behind an int count.
- * Stateless, thread-safe.
+ * Encodes the messages between replicas, with type IDs from 0x0200. Every message starts with the
+ * chunk (long, int), the sender (int) and the term (long). The other fields follow in record order,
+ * and arrays have an int count prefix. Stateless and thread-safe.
  */
 public final class RaftCodec implements MessageCodec {
   public static final int TYPE_BASE = 0x0200;
@@ -49,12 +49,12 @@ public final class RaftCodec implements MessageCodec {
     out.putInt(raft.from()).putLong(raft.term());
     return switch (raft) {
       case RaftMessage.VoteRequest m -> {
-        out.putBoolean(m.trial()).putLong(m.barrierTerm()).putLong(m.decided());
-        out.putBoolean(m.sanctioned());
+        out.putBoolean(m.preVote()).putLong(m.barrierTerm()).putLong(m.committed());
+        out.putBoolean(m.transferred());
         yield VOTE_REQUEST;
       }
       case RaftMessage.VoteReply m -> {
-        out.putLong(m.forTerm()).putBoolean(m.trial()).putBoolean(m.granted());
+        out.putLong(m.forTerm()).putBoolean(m.preVote()).putBoolean(m.granted());
         out.putLong(m.barrierTerm()).putLong(m.closeBallot()).putLong(m.closeEnd());
         putLongs(out, m.indices());
         putLongs(out, m.ballots());
@@ -66,14 +66,14 @@ public final class RaftCodec implements MessageCodec {
       case RaftMessage.Heartbeat m -> {
         out.putLong(m.round()).putLong(m.start());
         putMembership(out, m.members());
-        out.putBoolean(m.serving()).putLong(m.last()).putLong(m.decided());
-        putLongs(out, m.decidedBits());
+        out.putBoolean(m.serving()).putLong(m.last()).putLong(m.committed());
+        putLongs(out, m.committedBits());
         out.putBoolean(m.awaited());
         yield HEARTBEAT;
       }
       case RaftMessage.Status m -> {
         out.putLong(m.round()).putLong(m.barrierTerm());
-        out.putLong(m.closeBallot()).putLong(m.decided());
+        out.putLong(m.closeBallot()).putLong(m.committed());
         out.putLong(m.applied()).putBoolean(m.awaited());
         yield STATUS;
       }
@@ -85,8 +85,8 @@ public final class RaftCodec implements MessageCodec {
         yield CLOSE;
       }
       case RaftMessage.Append m -> {
-        out.putLong(m.start()).putLong(m.last()).putLong(m.decided());
-        putLongs(out, m.decidedBits());
+        out.putLong(m.start()).putLong(m.last()).putLong(m.committed());
+        putLongs(out, m.committedBits());
         putEntries(out, m.entries());
         yield APPEND;
       }
@@ -130,7 +130,8 @@ public final class RaftCodec implements MessageCodec {
     long term = natural(in.getLong(), "term");
     Message message = decodeBody(typeId, group, from, term, in);
     if (in.remaining() != 0) {
-      throw new MalformedMessageException(in.remaining() + " bytes behind raft message " + typeId);
+      throw new MalformedMessageException(
+          in.remaining() + " trailing bytes in raft message " + typeId);
     }
     return message;
   }
@@ -248,7 +249,7 @@ public final class RaftCodec implements MessageCodec {
   private static RaftMessage.VoteReply voteReply(
       ChunkId group, int from, long term, MessageReader in) {
     long forTerm = in.getLong();
-    boolean trial = in.getBoolean();
+    boolean preVote = in.getBoolean();
     boolean granted = in.getBoolean();
     long barrierTerm = in.getLong();
     long closeBallot = in.getLong();
@@ -256,7 +257,7 @@ public final class RaftCodec implements MessageCodec {
     long[] indices = longs(in);
     long[] ballots = longs(in);
     if (ballots.length != indices.length) {
-      throw new MalformedMessageException("vote reply with uneven lists");
+      throw new MalformedMessageException("vote reply with lists of different lengths");
     }
     boolean[] empty = new boolean[indices.length];
     for (int i = 0; i < empty.length; i++) {
@@ -267,7 +268,7 @@ public final class RaftCodec implements MessageCodec {
         from,
         term,
         forTerm,
-        trial,
+        preVote,
         granted,
         barrierTerm,
         closeBallot,
@@ -277,7 +278,7 @@ public final class RaftCodec implements MessageCodec {
         empty);
   }
 
-  /** Writes an entry header; also of use to logs on disk. */
+  /** Writes an entry header. The on-disk log uses the same encoding. */
   public static void putHeader(MessageWriter out, EntryHeader header) {
     out.putLong(header.index()).putLong(header.segment()).putLong(header.ballot());
     out.putByte(header.kind().code());
@@ -319,7 +320,8 @@ public final class RaftCodec implements MessageCodec {
         || !erasFit
         || lookBehind > 64
         || ballot < segment) {
-      throw new MalformedMessageException("entry " + index + " of ballot " + ballot + " is bad");
+      throw new MalformedMessageException(
+          "entry " + index + " of ballot " + ballot + " is invalid");
     }
     return new EntryHeader(
         index,

@@ -4,14 +4,14 @@ import io.polarj.storage.protocol.GroupMember;
 import java.io.IOException;
 import java.util.List;
 
-/** Told what the owner of a replica may want to act on. Called on the replica's loop. */
+/** Receives the events of a replica. Called on the replica's loop. */
 public interface RaftListener {
   /** Role, term or readiness to serve changed. */
   void roleChanged(ReplicaStatus status);
 
-  /** These belong to the group; messages will go to them. */
+  /** Announces members to which the replica will send messages. */
   default void met(List<GroupMember> members) {}
 
-  /** The replica has stopped for good: its disk failed or its state contradicts the rules. */
+  /** The replica has stopped permanently, after a disk failure or an invariant violation. */
   void failed(IOException error);
 }

@@ -3,50 +3,49 @@ package io.polarj.storage.raft;
 import io.polarj.platform.disk.IoCallback;
 
 /**
- * The durable log of one chunk replica, typically one of many that share a disk's write-ahead log.
+ * The durable log of one chunk replica, typically one of many that share a disk's WAL.
  *
- * <p>Order is the contract: changes take effect in the order of the calls, a callback without an
- * error means that its change and every earlier one of this log are durable, and after a crash the
- * log holds the effect of a prefix of the calls that includes every confirmed one. Callbacks run
- * later on the replica's loop, never inside the call. After an error the log takes no further
- * changes; the replica stops.
+ * <p>Changes take effect in call order. A successful callback means that its change and all earlier
+ * ones are durable. After a crash, the log reflects a prefix of the calls that includes every
+ * confirmed one. Callbacks run later on the replica's loop, never inside the call. After an error,
+ * the log accepts no more changes and the replica stops.
  */
 public interface RaftLog {
-  /** Stores the entry, replacing one of the same index. Indices may come with holes. */
+  /** Stores the entry, replacing any with the same index. Indexes may leave holes. */
   void append(LogEntry entry, IoCallback durable);
 
-  /** Forgets every entry at or above the index. */
+  /** Removes every entry at or above the index. */
   void truncateFrom(long index, IoCallback durable);
 
   void saveHardState(HardState state, IoCallback durable);
 
-  /** Remembers the snapshot and forgets every entry up to its index. */
+  /** Stores the snapshot and removes every entry up to its index. */
   void saveSnapshot(Snapshot snapshot, IoCallback durable);
 
   /**
-   * Whether there is room for an entry that a follower may also refuse for now; the leader sends it
-   * again.
+   * Whether a follower has log space for the entry. The leader resends a rejected entry.
    *
-   * @param lacking nothing above it can be applied without it: refused only in the last extremity
+   * @param lacking whether it is the lowest missing entry. Later entries cannot be applied without
+   *     it, so it is rejected only as a last resort
    */
   default boolean admits(EntryHeader header, boolean lacking) {
     return true;
   }
 
   /**
-   * Whether every entry held can be read, as far as is known. A replica that remembers an entry but
-   * has lost its bytes votes as before, but leaves leading to others.
+   * Whether no stored entry is known to be unreadable. A replica that has lost an entry's payload
+   * still votes, but does not campaign.
    */
   default boolean whole() {
     return true;
   }
 
-  /** Whether that entry's bytes are there, as far as is known; if not, they may come back. */
+  /** Whether the entry's payload is not known to be lost. A lost payload may be repaired later. */
   default boolean readable(long index) {
     return true;
   }
 
-  /** Reads an entry back, stored before by {@link #append} and not forgotten since. */
+  /** Reads an entry that was appended and has not been removed. */
   void read(long index, EntryCallback done);
 
   /** Exactly one of the arguments is null. A stored entry that fails its checksum is an error. */

@@ -4,11 +4,11 @@ import io.polarj.platform.net.Message;
 import io.polarj.storage.protocol.ChunkId;
 
 /**
- * What replicas of a group tell each other. Each carries the group (chunk), the sender's replica id
- * and the sender's term.
+ * The messages between the replicas of a group. Each carries the group (chunk), and the sender's
+ * replica ID and term.
  */
 public sealed interface RaftMessage extends Message {
-  /** About what a message takes, or an entry in one, without what clients wrote. */
+  /** The approximate size of a message or an entry, excluding payloads. */
   int SMALL_BYTES = 256;
 
   ChunkId group();
@@ -17,7 +17,7 @@ public sealed interface RaftMessage extends Message {
 
   long term();
 
-  /** About so many bytes on the wire. */
+  /** The approximate size on the wire. */
   default int roughBytes() {
     return SMALL_BYTES;
   }
@@ -31,39 +31,39 @@ public sealed interface RaftMessage extends Message {
   }
 
   /**
-   * Asks for a vote in {@code term}, or with {@code trial} whether one would be given.
+   * Requests a vote, or a pre-vote, in {@code term}.
    *
-   * @param barrierTerm the candidate's barrier
-   * @param decided everything up to here is decided and held by the candidate; the voter reports
-   *     what it has above
-   * @param sanctioned the leader asked for it and has ended its lease: that it was heard is no
-   *     reason to refuse
+   * @param barrierTerm the term of the candidate's barrier
+   * @param committed the candidate's committed prefix; the voter reports its entries above it
+   * @param transferred whether the leader requested this election and has ended its lease, so that
+   *     recent contact with it is no reason to refuse
    */
   record VoteRequest(
       ChunkId group,
       int from,
       long term,
-      boolean trial,
+      boolean preVote,
       long barrierTerm,
-      long decided,
-      boolean sanctioned)
+      long committed,
+      boolean transferred)
       implements RaftMessage {}
 
   /**
-   * A promise (or refusal) and what the voter holds of the candidate's segment.
+   * Grants or refuses a vote, and lists the voter's entries of the candidate's segment.
    *
-   * @param forTerm the term that was asked for
-   * @param closeBallot the ballot of the voter's recorded segment end, 0 for none
-   * @param indices the entries it holds above the candidate's decided index
-   * @param ballots the ballot of each, {@link Long#MAX_VALUE} when known decided
-   * @param empty whether each is a no-op
+   * @param forTerm the term of the request
+   * @param closeBallot the ballot of the voter's recorded segment end, or 0
+   * @param indices the voter's entries above the candidate's committed prefix
+   * @param ballots the ballot of each entry, or {@link Long#MAX_VALUE} if it is known to be
+   *     committed
+   * @param empty whether each entry is a no-op
    */
   record VoteReply(
       ChunkId group,
       int from,
       long term,
       long forTerm,
-      boolean trial,
+      boolean preVote,
       boolean granted,
       long barrierTerm,
       long closeBallot,
@@ -74,16 +74,18 @@ public sealed interface RaftMessage extends Message {
       implements RaftMessage {}
 
   /**
-   * The leader's (or leading candidate's) sign of life.
+   * The leader's heartbeat, sent from its election on.
    *
    * @param round numbers the heartbeats of the term; the reply repeats it
-   * @param start first index of the term's segment once the older one is closed, else 0
-   * @param members the group's members from that barrier on
-   * @param serving whether a majority has stored the barrier, so that it is final
+   * @param start the first index of the term's segment once the previous one is closed, otherwise 0
+   * @param members the membership from that barrier on
+   * @param serving whether a majority has stored the barrier, which makes it final
    * @param last the leader's last index
-   * @param decided everything up to here is decided
-   * @param decidedBits which of the following are: bit b of word w is decided + 1 + 64 w + b
-   * @param awaited whether something waits for the answer, so that neither may wait for company
+   * @param committed the leader's committed prefix
+   * @param committedBits the committed entries above it: bit b of word w is {@code committed + 1 +
+   *     64 w + b}
+   * @param awaited whether a request waits for the reply, so that neither may be delayed for
+   *     batching
    */
   record Heartbeat(
       ChunkId group,
@@ -94,21 +96,21 @@ public sealed interface RaftMessage extends Message {
       Membership members,
       boolean serving,
       long last,
-      long decided,
-      long[] decidedBits,
+      long committed,
+      long[] committedBits,
       boolean awaited)
       implements RaftMessage {}
 
-  /** Asks the receiver to become the leader; the sender leads no more. */
+  /** Asks the receiver to campaign at once. The sender has stepped down. */
   record TakeOver(ChunkId group, int from, long term) implements RaftMessage {}
 
   /**
-   * A follower's state, in answer to a heartbeat and whenever it changes in a way the leader waits
-   * for. Says only what is durable, but for what is applied.
+   * A follower's state, sent in reply to a heartbeat and after changes that the leader waits for.
+   * Reports only durable state, except for {@code applied}.
    *
-   * @param round the newest heartbeat of this term that was seen
-   * @param applied the blocks have everything up to here
-   * @param awaited whether the leader waits for it
+   * @param round the newest heartbeat round received in this term
+   * @param applied the follower's applied prefix
+   * @param awaited whether the leader is waiting for this message
    */
   record Status(
       ChunkId group,
@@ -117,19 +119,19 @@ public sealed interface RaftMessage extends Message {
       long round,
       long barrierTerm,
       long closeBallot,
-      long decided,
+      long committed,
       long applied,
       boolean awaited)
       implements RaftMessage {}
 
   /**
-   * Asks the follower to close the segment: accept under ballot {@code term} that it ends at {@code
-   * end} and that the indices listed hold no-ops, the others above {@link #base} what the segment's
-   * leader wrote there.
+   * Asks the follower to close the segment under ballot {@code term}. The segment ends at {@code
+   * end}. The indexes in {@code empty} hold no-ops, and the others above {@link #base} hold the
+   * entries of the segment's leader.
    *
-   * @param served up to here it was decided while the segment's leader served, so a follower that
-   *     holds an entry of the segment there holds the decided one
-   * @param trimmed up to here the sender has nothing in its log any more, it was decided
+   * @param served the prefix committed while the segment's leader was serving; any entry of the
+   *     segment that a follower holds in it is the committed one
+   * @param trimmed the committed prefix that the sender has removed from its log
    */
   record Close(
       ChunkId group,
@@ -144,16 +146,16 @@ public sealed interface RaftMessage extends Message {
       long[] empty)
       implements RaftMessage {
 
-    /** Up to here everything is decided, and the message does not say what it is. */
+    /** The committed prefix whose entries this message does not describe. */
     long base() {
       return Math.max(Math.max(served, trimmed), segmentStart - 1);
     }
   }
 
   /**
-   * Entries: new ones of the leader's term, or ones the follower asked for.
+   * New entries of the leader's term, or entries that the follower requested.
    *
-   * @param decided as in {@link Heartbeat}
+   * @param committed as in {@link Heartbeat}
    */
   record Append(
       ChunkId group,
@@ -161,8 +163,8 @@ public sealed interface RaftMessage extends Message {
       long term,
       long start,
       long last,
-      long decided,
-      long[] decidedBits,
+      long committed,
+      long[] committedBits,
       LogEntry[] entries)
       implements RaftMessage {
     @Override
@@ -175,12 +177,12 @@ public sealed interface RaftMessage extends Message {
   record AppendAck(ChunkId group, int from, long term, long[] indices) implements RaftMessage {}
 
   /**
-   * Asks for entries the sender lacks: of its leader, or of a voter while merging. Without any, it
-   * asks its leader for a full copy.
+   * Requests missing entries from the leader or, during a merge, from a voter. An empty request
+   * asks the leader for a full copy.
    */
   record Need(ChunkId group, int from, long term, long[] indices) implements RaftMessage {}
 
-  /** Entries for a merging candidate. */
+  /** Entries for a merging leader. */
   record Supply(ChunkId group, int from, long term, LogEntry[] entries) implements RaftMessage {
     @Override
     public int roughBytes() {
@@ -189,26 +191,25 @@ public sealed interface RaftMessage extends Message {
   }
 
   /**
-   * A piece of the copy for a follower whose missing entries are trimmed.
+   * A piece of a full copy.
    *
-   * @param snapshot the index the copy stands for, the same in all pieces of a round
-   * @param since what was changed above this index comes, the receiver having the rest: from the
-   *     round before, which stood for it, or because it has applied everything up to there; 0 when
-   *     everything comes, {@link #ASKS} before the receiver has said what it has
-   * @param era what the chunk was in this era: that of a snapshot, in the end the present one
-   * @param before the newest era before this one that a snapshot shows: it stays as it is; 0 for
-   *     none
-   * @param start where the piece before ended
-   * @param same from start to offset the content is as the receiver has it, from era {@code before}
-   *     or from what it builds on; otherwise nothing was ever written there
-   * @param last ends the copy; it belongs to the era above the last one
-   * @param offset where the bytes go, if there are any; in the last piece the chunk's size
-   * @param length of the bytes
-   * @param bytes empty when the digest stands for them
-   * @param digest tells the receiver whether what it has there is the same; else empty
-   * @param state in the last piece the snapshot's state, else empty
-   * @param written in the first piece of an era a bit for each block of 64 KiB, from the lowest bit
-   *     of the first byte on, that has anything written in it, and one more that is set; else empty
+   * @param snapshot the index that the copy represents; the same in all pieces of a round
+   * @param since the round sends the changes above this index, which is that of the previous round
+   *     or the receiver's applied prefix; 0 to send everything; {@link #ASKS} until the receiver
+   *     has reported its state
+   * @param era the era whose content is sent: that of a snapshot, and finally the current one
+   * @param before the newest earlier era that has a snapshot and must be preserved, or 0
+   * @param start the end of the previous piece
+   * @param same whether the receiver already has the content from {@code start} to {@code offset},
+   *     from era {@code before} or from {@code since}; otherwise that range is unwritten
+   * @param last whether the piece ends the copy; its era is one above the last
+   * @param offset the position of the bytes; the chunk's size in the last piece
+   * @param length the length of the data
+   * @param bytes the data, or empty if a digest is sent instead
+   * @param digest the SHA-256 with which the receiver compares its own data, or empty
+   * @param state the Raft snapshot's state in the last piece, otherwise empty
+   * @param written in the first piece of an era, a little-endian bitmap of the 64 KiB blocks that
+   *     hold data, followed by one set bit; otherwise empty
    */
   record CopyPiece(
       ChunkId group,
@@ -246,13 +247,13 @@ public sealed interface RaftMessage extends Message {
   }
 
   /**
-   * Asks for the piece of the era that starts at {@code next}: everything before is written, or the
-   * copy must begin anew.
+   * Requests the piece of an era that starts at {@code next}. The receiver has everything before
+   * it, so position 0 may also restart the copy.
    *
-   * @param since what a round can build on, as the receiver has it; 0: on nothing
-   * @param era the lowest one of which anything is lacking
-   * @param held something is written there: the digest is wanted first
-   * @param installed the copy is complete and durable
+   * @param since the index that a round can build on, or 0
+   * @param era the lowest incomplete era
+   * @param held whether the receiver has data at that position and wants the digest first
+   * @param installed whether the copy is complete and durable
    */
   record CopyAck(
       ChunkId group,

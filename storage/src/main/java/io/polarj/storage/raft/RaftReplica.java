@@ -8,13 +8,12 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
 /**
- * One replica of one chunk, as the rest of the server sees it: checks what clients and PolarCtrl
- * want, and gives it to the leader, if this is one ({@link Roles}); takes the other members'
- * messages ({@link Inbox}). Sans-I/O; all methods are called on its loop.
+ * The public interface of one chunk replica. Validates requests from clients and PolarCtrl and
+ * passes them to the leader role ({@link Roles}), and receives the other members' messages ({@link
+ * Inbox}). Sans-I/O: all methods are called on the replica's loop.
  *
- * <p>In the data path: a client's write enters at {@link #write}, becomes durable for the client
- * when a majority acknowledged it in {@code Leader}, and reaches the blocks through {@code
- * ApplyQueue}.
+ * <p>A client's write enters at {@link #write}, is committed in {@code Leader} when a majority has
+ * acknowledged it, and reaches the blocks through {@code ApplyQueue}.
  */
 public final class RaftReplica {
   private final Roles roles;
@@ -28,19 +27,19 @@ public final class RaftReplica {
   }
 
   /**
-   * While that is so, blocks of this replica are damaged: it gives the others time to stand for
-   * election first, and stands only when none of them has won.
+   * Delays this replica's campaigns while its blocks are damaged, so that another voter can win
+   * first.
    */
   public void yieldWhile(BooleanSupplier blocksDamaged) {
     roles.yieldWhile(blocksDamaged);
   }
 
-  /** Begins to take part. */
+  /** Starts the replica as a follower. */
   public void start() {
     roles.start();
   }
 
-  /** Ends all activity without a trace on disk, as a crash would. */
+  /** Stops the replica without writing to disk, as a crash would. */
   public void close() {
     roles.close();
   }
@@ -65,12 +64,12 @@ public final class RaftReplica {
     }
   }
 
-  /** Forgets a range, which then reads as zeros; ordered and recognised like a write. */
+  /** Discards a range, which then reads as zeros. Ordered and deduplicated like a write. */
   public void discard(RequestId request, long epoch, long offset, int length, ReplyCallback done) {
     discard(request, epoch, offset, length, 0, done);
   }
 
-  /** As the other one, by a client that knows of that snapshot. */
+  /** Discards a range for a client that knows of the given snapshot. */
   public void discard(
       RequestId request, long epoch, long offset, int length, int snapshot, ReplyCallback done) {
     boolean valid =
@@ -85,21 +84,23 @@ public final class RaftReplica {
     }
   }
 
-  /** Takes a snapshot. OK when that is applied, also long ago; NO_SNAPSHOT when it was deleted. */
+  /**
+   * Takes a snapshot. Replies OK once it is applied, or NO_SNAPSHOT if it has been deleted since.
+   */
   public void takeSnapshot(int snapshot, ReplyCallback done) {
     changeSnapshots(EntryKind.SNAPSHOT, snapshot, 0, done);
   }
 
-  /** Forgets a snapshot, which can not be taken any more then. OK also when there is none. */
+  /** Deletes a snapshot and retires its number. Replies OK also if it does not exist. */
   public void deleteSnapshot(int snapshot, ReplyCallback done) {
     changeSnapshots(EntryKind.DELETE_SNAPSHOT, snapshot, snapshot, done);
   }
 
   /**
-   * Makes what a snapshot shows the present content. OK when that is applied; NO_SNAPSHOT for one
-   * that is not there; BUSY while something is written or restored.
+   * Restores the content of a snapshot. Replies OK once that is applied, NO_SNAPSHOT if the
+   * snapshot does not exist, and BUSY while a write or restore is in flight.
    *
-   * @param number above those of all snapshots taken so far; done once for each number
+   * @param number identifies the restore for deduplication; above all snapshot numbers so far
    */
   public void restore(int snapshot, int number, ReplyCallback done) {
     changeSnapshots(EntryKind.RESTORE, number, snapshot, done);
@@ -113,12 +114,12 @@ public final class RaftReplica {
     }
   }
 
-  /** Which snapshots there are after what is applied here. */
+  /** The snapshots that exist as of the applied entries. */
   public SnapshotSet snapshots() {
     return core.applies.snapshots();
   }
 
-  /** The newest snapshot that has begun here: what is answered now may be later than that. */
+  /** The newest snapshot begun here. A request that completes now may be ordered after it. */
   public int newestSnapshot() {
     int known = core.journal.clients().snapshots().newest();
     Leader leader = roles.leader();
@@ -129,7 +130,7 @@ public final class RaftReplica {
     read(0, offset, length, done);
   }
 
-  /** Reads what a snapshot shows, or the present content when that is 0. */
+  /** Reads a snapshot, or the current content if {@code snapshot} is 0. */
   public void read(int snapshot, long offset, int length, ReadReplyCallback done) {
     Leader leader = roles.leader();
     if (!inChunk(offset, length, WriteRequest.MAX_BYTES)) {
@@ -142,8 +143,8 @@ public final class RaftReplica {
   }
 
   /**
-   * Tells the chunk an epoch. OK means: every write of a lower epoch that will ever take effect is
-   * applied already.
+   * Raises the fencing epoch. OK means that every write of a lower epoch that will ever take effect
+   * has been applied.
    */
   public void fence(long epoch, ReplyCallback done) {
     propose(proposals -> proposals.fence(epoch, done), done);
@@ -162,23 +163,29 @@ public final class RaftReplica {
     return roles.failed() ? Outcome.FAILED : Outcome.NOT_LEADER;
   }
 
-  private boolean inChunk(long offset, int length, int most) {
+  private boolean inChunk(long offset, int length, int max) {
     return length > 0
-        && length <= most
+        && length <= max
         && length % WriteRequest.ALIGNMENT == 0
         && offset >= 0
         && offset % WriteRequest.ALIGNMENT == 0
         && offset <= core.store.size() - length;
   }
 
-  // ---- who belongs to the group, and who leads it
+  // ---- membership and leadership
 
   /**
-   * Changes the group's members by at most one voter; addresses and learners may change along. Ends
-   * with OK when the new ones are final, or are the members already; CONFLICT when the members are
-   * not those of the number given (-1 for any); BUSY while another change is under way, a learner
-   * that shall vote has not caught up, or this leader would have to go; INVALID for a greater step
-   * or a voter that is no learner yet; UNKNOWN when leadership was lost in between.
+   * Changes the membership by at most one voter. Addresses and learners may change with it. The
+   * outcome is:
+   *
+   * <ul>
+   *   <li>OK when the requested membership is final;
+   *   <li>CONFLICT if the current membership's number is not {@code basis} (-1 matches any);
+   *   <li>BUSY if another change is in progress, the new voter has not caught up, or this leader
+   *       would be removed;
+   *   <li>INVALID if more than one voter changes, or the new voter is not a learner;
+   *   <li>UNKNOWN if leadership was lost during the change.
+   * </ul>
    */
   public void changeMembers(
       List<GroupMember> voters, List<GroupMember> learners, long basis, ReplyCallback done) {
@@ -201,8 +208,8 @@ public final class RaftReplica {
   }
 
   /**
-   * Hands leadership to another voter that has caught up. OK says that it was asked to take over,
-   * and that this replica leads no more.
+   * Transfers leadership to a voter that has caught up. OK means that this replica has stepped down
+   * and asked the successor to campaign.
    */
   public void transfer(int successor, ReplyCallback done) {
     Leader leader = roles.leader();
@@ -214,21 +221,22 @@ public final class RaftReplica {
   }
 
   /**
-   * Every other voter is gone for good, as an operator says: this one goes on alone with what it
-   * has. Writes that only the others had are lost, though acknowledged. OK when it serves, also if
-   * it has for long; BUSY while a leader is there or was heard just now; INVALID when this replica
-   * is no voter or lacks decided entries itself.
+   * Makes this replica the only member, after an operator has declared all other voters permanently
+   * lost. Acknowledged writes that only they had are lost.
+   *
+   * <p>Replies OK once the replica serves alone, BUSY if there is or recently was a leader, and
+   * INVALID if this replica is not a voter or lacks committed entries.
    */
-  public void goOnAlone(ReplyCallback done) {
-    roles.goOnAlone(done);
+  public void forceSingleMember(ReplyCallback done) {
+    roles.forceSingleMember(done);
   }
 
-  /** The newest members known to be final; {@link Membership#NONE} when none are yet. */
+  /** The newest membership known to be final, or {@link Membership#NONE}. */
   public Membership finalMembers() {
     return roles.finalMembers();
   }
 
-  // ---- the followers, as their leader sees them
+  // ---- the leader's view of its followers
 
   /**
    * Whether this leader and the active followers that are {@code ready} form a majority. While too
@@ -255,7 +263,7 @@ public final class RaftReplica {
 
   // ---- state, for reports and checks
 
-  /** Whether it leads, be it serving already or not. */
+  /** Whether this replica is the leader, even if it is not serving yet. */
   public boolean leads() {
     return roles.leader() != null;
   }
@@ -264,60 +272,63 @@ public final class RaftReplica {
     return roles.status();
   }
 
-  /** The members since the newest barrier known here; they may not be final yet. */
+  /** The membership of the newest local barrier, which may not be final yet. */
   public Membership members() {
     return core.members();
   }
 
-  /** Everything up to here is applied. */
+  /** The last index of the applied prefix. */
   public long applied() {
     return core.applies.applied();
   }
 
-  /** Which entries the blocks hold, for whoever makes them durable to remember. */
+  /** The entries applied so far, for a checkpoint to record. */
   public AppliedEntries appliedEntries() {
     return core.applies.appliedEntries();
   }
 
-  /** At or above the index of every entry applied so far that touches the range. */
+  /** Returns an upper bound on the indexes of the applied entries that overlap the range. */
   public long appliedThrough(long offset, int length) {
     return core.applies.appliedThrough(offset, length);
   }
 
-  /** Whether the log holds every index above that one, and none of them touches the range. */
+  /** Whether the log holds every entry above the index, and none of them overlaps the range. */
   public boolean untouchedAbove(long index, long offset, int length) {
     return core.applies.untouchedAbove(index, offset, length);
   }
 
-  /** Whether what the log held at the start is applied again: before, blocks may be newer. */
+  /** Whether the recovered log has been reapplied. Until then, checksums may lag behind blocks. */
   public boolean replayed() {
     return core.applies.replayed();
   }
 
-  /** The header of a decided entry that is still in the log, else null. */
-  public EntryHeader decidedEntry(long index) {
+  /** The header of a committed entry that is still in the log, otherwise null. */
+  public EntryHeader committedEntry(long index) {
     Slot slot = core.journal.slot(index);
-    return slot != null && slot.decided ? slot.header : null;
+    return slot != null && slot.committed ? slot.header : null;
   }
 
   /**
-   * Trims the log so that only {@code retain} applied entries stay, when the disk runs short of log
-   * space. Returns at once; nothing happens while a trim is under way.
+   * Trims the log down to {@code retain} applied entries, to free log space. Asynchronous; does
+   * nothing while another trim is in progress.
    */
   public void trim(int retain) {
     trimUpTo(core.applies.applied() - retain);
   }
 
   /**
-   * Trims the log up to the index, as far as that is applied here and no follower that keeps up
-   * still needs it. Returns at once; nothing happens while a trim is under way.
+   * Trims the log up to the index, except for entries that are not applied here or that a follower
+   * which keeps up still needs. Asynchronous; does nothing while another trim is in progress.
    */
   public void trimUpTo(long wanted) {
     trimUpTo(wanted, false);
   }
 
   /**
-   * @param urgent retain entries only for followers that the majority needs; the others get a copy
+   * Like {@link #trimUpTo(long)}.
+   *
+   * @param urgent whether to retain entries only for the followers that a majority needs; the
+   *     others get a full copy
    */
   public void trimUpTo(long wanted, boolean urgent) {
     roles.trimmer().trimUpTo(wanted, urgent);

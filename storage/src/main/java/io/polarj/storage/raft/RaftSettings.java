@@ -5,21 +5,21 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The knobs of a group; all replicas of a group use the same.
+ * The settings of a group, which must be the same on all of its replicas.
  *
- * @param electionMinMillis after hearing a leader nobody votes for another for so long
- * @param electionMaxMillis an election starts at a random time between the two
+ * @param electionMinMillis how long a replica refuses votes after hearing from a leader
+ * @param electionMaxMillis the upper bound of the randomized election timeout
  * @param clockDriftPercent how much faster one clock may run than another; shortens leases
  * @param leaseReads whether the leader reads under a lease; otherwise every read asks a quorum
- * @param lookBehind N, how many predecessors the conflict set covers; 0 to 64
- * @param window how many indices may be open above the decided prefix
- * @param acceptWindow how far above its own decided prefix a follower accepts entries
- * @param inOrder strict order: plain Raft's acknowledge, commit and apply, for comparison
- * @param retainedEntries decided entries kept in the log for followers that are behind
- * @param trimBatch trim once so many more could be trimmed
- * @param copyBytes size of a piece of a full copy
- * @param queueLimit writes waiting for the window before new ones are refused
- * @param brokenLaws planted bugs; only tests pass any
+ * @param lookBehind the number of predecessors that a conflict set covers, 0 to 64
+ * @param window the maximum number of entries above the leader's committed prefix
+ * @param acceptWindow how far above its own committed prefix a follower accepts entries
+ * @param inOrder whether to acknowledge, commit and apply in order like plain Raft, for comparison
+ * @param retainedEntries the number of committed entries retained for lagging followers
+ * @param trimBatch the number of additional entries that triggers a trim
+ * @param copyBytes the size of a piece of a full copy
+ * @param queueLimit the maximum number of writes that wait for the window
+ * @param injectedBugs bugs to inject; empty except in tests
  */
 public record RaftSettings(
     int heartbeatMillis,
@@ -35,7 +35,7 @@ public record RaftSettings(
     int trimBatch,
     int copyBytes,
     int queueLimit,
-    Set<PlantedBug> brokenLaws) {
+    Set<InjectedBug> injectedBugs) {
 
   public static final RaftSettings DEFAULT = RecordDraft.finish(RaftSettings.class, new Draft());
 
@@ -47,7 +47,7 @@ public record RaftSettings(
         || electionMinMillis <= 2 * heartbeatMillis
         || electionMaxMillis <= electionMinMillis) {
       throw new IllegalArgumentException(
-          "needs 0 < 2 * heartbeat < electionMin < electionMax, got "
+          "requires 0 < 2 * heartbeat < electionMin < electionMax, got "
               + heartbeatMillis
               + ", "
               + electionMinMillis
@@ -63,10 +63,10 @@ public record RaftSettings(
     if (copyBytes <= 0 || copyBytes % 4096 != 0 || copyBytes > 1 << 20) {
       throw new IllegalArgumentException("copyBytes " + copyBytes);
     }
-    brokenLaws = Set.copyOf(brokenLaws);
+    injectedBugs = Set.copyOf(injectedBugs);
   }
 
-  /** Leaders are missed after between {@code millis} and not quite twice as long. */
+  /** Sets the election timeout to between {@code millis} and 1.75 times that. */
   public RaftSettings withElectionMillis(int millis) {
     return with(draft -> {
       draft.heartbeatMillis = Math.max(1, millis / 4);
@@ -75,12 +75,12 @@ public record RaftSettings(
     });
   }
 
-  /** The same with other values: {@code with(draft -> draft.lookBehind = ...)}. */
+  /** Returns a modified copy: {@code with(builder -> builder.lookBehind = ...)}. */
   public RaftSettings with(Consumer<Draft> change) {
     return RecordDraft.change(this, new Draft(), change);
   }
 
-  /** The components with their usual values, to be changed by name. */
+  /** The components, initialized to their defaults. */
   public static final class Draft {
     public int heartbeatMillis = 100;
     public int electionMinMillis = 400;
@@ -95,10 +95,10 @@ public record RaftSettings(
     public int trimBatch = 1024;
     public int copyBytes = 128 << 10;
     public int queueLimit = 4096;
-    public Set<PlantedBug> brokenLaws = Set.of();
+    public Set<InjectedBug> injectedBugs = Set.of();
   }
 
-  boolean plants(PlantedBug bug) {
-    return brokenLaws.contains(bug);
+  boolean injects(InjectedBug bug) {
+    return injectedBugs.contains(bug);
   }
 }

@@ -1,10 +1,10 @@
 package io.polarj.storage.raft;
 
 /**
- * What a leader was asked to end its term for: other members, or another leader. Answered once.
+ * A request to change the membership or to transfer leadership. It is answered once.
  *
- * <p>Both are an election in order: the leader takes no more writes, waits until everything is
- * decided, and then a new term begins, led by itself with the new members, or by the successor.
+ * <p>Both are planned elections. The leader stops accepting writes and waits until all entries are
+ * committed. Then a new term begins, led by itself with the new membership or by the successor.
  */
 final class Reconfiguration {
   static final long ANY_BASIS = -1;
@@ -23,7 +23,9 @@ final class Reconfiguration {
   }
 
   /**
-   * @param basis number of the membership that the asker saw
+   * Creates a membership change.
+   *
+   * @param basis the number of the membership that the caller saw
    */
   static Reconfiguration of(Membership members, long basis, ReplyCallback done) {
     return new Reconfiguration(members, basis, 0, done);
@@ -43,7 +45,7 @@ final class Reconfiguration {
     return successor;
   }
 
-  boolean decidedOn(Membership current) {
+  boolean basedOn(Membership current) {
     return basis == ANY_BASIS || basis == current.number();
   }
 

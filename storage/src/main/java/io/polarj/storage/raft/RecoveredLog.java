@@ -3,11 +3,10 @@ package io.polarj.storage.raft;
 import java.util.List;
 
 /**
- * What a log held when it was opened.
+ * The content of a log when it was opened.
  *
  * @param entries headers in index order, all above the snapshot's index; holes are allowed
- * @param applied entries that the blocks are known to hold; they were decided, and are not applied
- *     again
+ * @param applied the entries known to be in the blocks; they are committed and are not reapplied
  */
 public record RecoveredLog(
     HardState hardState, Snapshot snapshot, List<EntryHeader> entries, AppliedEntries applied) {

@@ -5,12 +5,12 @@ import io.polarj.platform.random.RandomStream;
 import io.polarj.storage.protocol.ChunkId;
 
 /**
- * All that a replica needs to live.
+ * The dependencies and initial state of a replica.
  *
- * @param self this replica's id, which is its node's number
- * @param members the group's first members, this one among the voters; {@link Membership#NONE} for
- *     a newcomer, which waits to be told
- * @param recovered what the log and the blocks were found to hold
+ * @param self the replica's ID, which is its node number
+ * @param members the initial membership, with this replica as a voter; {@link Membership#NONE} for
+ *     a replica added later, which learns it from the leader
+ * @param recovered the state found in the log and the blocks
  * @param pace shared by all replicas of a node
  */
 public record ReplicaSetup(
@@ -24,8 +24,8 @@ public record ReplicaSetup(
     RecoveredLog recovered,
     ChunkStore store,
     RaftTransport transport,
-    CopyPace pace) {
-  /** With copies as fast as they go. */
+    CopyRateLimiter pace) {
+  /** Creates a setup without a rate limit for full copies. */
   public ReplicaSetup(
       ChunkId group,
       int self,
@@ -48,7 +48,7 @@ public record ReplicaSetup(
         recovered,
         store,
         transport,
-        new CopyPace(0));
+        new CopyRateLimiter(0));
   }
 
   public ReplicaSetup {

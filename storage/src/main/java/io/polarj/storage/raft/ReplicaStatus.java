@@ -1,13 +1,13 @@
 package io.polarj.storage.raft;
 
 /**
- * A replica as it sees itself.
+ * A replica's own view of its state.
  *
- * @param serving leads and answers clients
- * @param leaderHint replica id of the leader, 0 when unknown
- * @param decided every index up to here is decided and held
- * @param applied every index up to here is applied
- * @param trimmed every index up to here is in the blocks only
+ * @param serving whether it is the leader and serves clients
+ * @param leaderHint the leader's replica ID, or 0 if unknown
+ * @param committed the prefix that is committed and held
+ * @param applied the prefix that is applied
+ * @param trimmed the prefix that has been removed from the log
  */
 public record ReplicaStatus(
     Role role,
@@ -16,12 +16,12 @@ public record ReplicaStatus(
     int leaderHint,
     long barrierTerm,
     long last,
-    long decided,
+    long committed,
     long applied,
     long trimmed,
     long epoch) {
 
-  /** Codes are not stored. */
+  /** The replica's role. It is not stored. */
   public enum Role {
     FOLLOWER,
     CANDIDATE,

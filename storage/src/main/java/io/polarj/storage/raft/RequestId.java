@@ -1,14 +1,14 @@
 package io.polarj.storage.raft;
 
 /**
- * Names a client's write for ever, however often it is retried (law S7).
+ * Identifies a client's write across all of its retries (guarantee S7).
  *
- * @param client a number that no two mounts share
+ * @param client a number unique to the mount
  * @param sequence counts the client's requests from 1
- * @param settledBelow every request of this client with a lower sequence has ended; none of them
- *     will be sent again, and late copies of them are refused
+ * @param settledBelow all of the client's requests below this sequence have finished; they will not
+ *     be sent again, and late duplicates are rejected
  */
 public record RequestId(long client, long sequence, long settledBelow) {
-  /** The id of entries that no client asked for. */
+  /** The ID of entries that do not come from a client. */
   public static final RequestId NONE = new RequestId(0, 0, 0);
 }

@@ -6,16 +6,74 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Which role a replica has, and what makes it take another one: a newer term, silence, votes, a
- * request to hand over, a failure. There is one role at a time, and none after a failure or the
- * end.
+ * The role state machine of one replica. A replica has exactly one role from {@link #start} until
+ * it fails or is closed. Every role answers vote requests through {@link Voter}. Each transition
+ * ends the old role object and creates a new one, so no role state carries over. Confined to the
+ * replica's loop.
+ *
+ * <h2>Transitions</h2>
+ *
+ * <pre>
+ * From       To         Trigger
+ * (start)    Follower   start(); the leader is unknown
+ * Follower   Follower   a newer term, or the first message from this term's leader
+ * Follower   Candidate  election timeout (with a pre-vote); TakeOver from its leader;
+ *                       forceSingleMember()
+ * Candidate  Candidate  election timeout; forceSingleMember()
+ * Candidate  Leader     votes from a majority
+ * Candidate  Follower   a newer term, or a message from this term's leader
+ * Leader     Follower   a newer term; no contact with a majority for electionMax;
+ *                       a leadership transfer, requested or after a stall
+ * Leader     Candidate  a membership change, once all entries are committed
+ * any        (failed)   a disk error, an invariant violation, or an accepted loss that
+ *                       abandoned this replica
+ * </pre>
+ *
+ * <p>A replica campaigns only if it is a voter, holds everything below its barrier, and can read
+ * its whole log. A vote request does not advance the term of a leader, or of a replica that heard
+ * from one within electionMin, unless it is part of a leadership transfer.
+ *
+ * <h2>From election to service</h2>
+ *
+ * <p>Entries commit out of order, so a log may have holes, and no single replica need hold all
+ * committed entries. A new leader therefore cannot simply adopt its own log as in Raft. The entries
+ * of a term form a <em>segment</em>, which starts at the term's <em>barrier</em>. The leader first
+ * settles the previous segment, in the phases of {@link Leader.Phase}:
+ *
+ * <ol>
+ *   <li>MERGING: it determines the segment's end and entries from the votes, fetches the entries
+ *       that it lacks, and stores the result ({@link Merge}).
+ *   <li>CLOSING: a majority of the previous membership stores the same result. From then on every
+ *       later merge reaches that result too.
+ *   <li>BARRIER: majorities of the previous and the new membership store the new barrier. An
+ *       uncommitted entry of an older term can then never reappear.
+ *   <li>CATCHING_UP: it applies all entries below the barrier.
+ *   <li>SERVING: it accepts reads and writes.
+ * </ol>
+ *
+ * <h2>Invariants</h2>
+ *
+ * <ul>
+ *   <li>A replica casts one durable vote per term, so a term has at most one leader, and a term and
+ *       an index identify one entry (INV-RAFT-1).
+ *   <li>A follower accepts a term's entries only after it has stored that term's barrier, with all
+ *       lower entries held and all older entries above it dropped (INV-RAFT-2).
+ *   <li>A leader's barrier is at least as new as those of its voters (INV-RAFT-3).
+ *   <li>A committed entry is never replaced or removed (INV-RAFT-4).
+ *   <li>The phases run in the order above, and only a serving leader answers clients (INV-RAFT-5).
+ *   <li>An entry is committed when a majority has acknowledged it under the current ballot, in any
+ *       order (INV-RAFT-6).
+ *   <li>A leader reads only under a lease or after a new heartbeat round, and no other leader is
+ *       elected while its lease is valid (INV-RAFT-8).
+ *   <li>The membership changes only with a barrier, by at most one voter (INV-RAFT-10).
+ *   <li>The log is not trimmed while a merge may need it (INV-RAFT-11).
+ * </ul>
+ *
+ * <p>PARALLEL_RAFT.md lists all invariants and messages.
  */
 final class Roles {
-  /**
-   * So many times longer than others does a replica wait before it stands for election that is
-   * damaged, or has just failed to lead.
-   */
-  private static final int YIELDS = 3;
+  /** The election timeout is multiplied by this if the replica is damaged or stalled as leader. */
+  private static final int YIELD_FACTOR = 3;
 
   private final Core core;
   private final Voter voter;
@@ -27,9 +85,9 @@ final class Roles {
   private Timer electionTimer;
   private BooleanSupplier damaged = () -> false;
   private long heardNanos;
-  private long stoodNanos = Long.MIN_VALUE / 2;
-  private boolean gaveWay;
-  private boolean rash;
+  private long campaignNanos = Long.MIN_VALUE / 2;
+  private boolean yielded;
+  private boolean claimsLeadership;
   private boolean closed;
   private boolean failed;
   private Reconfiguration changing;
@@ -51,9 +109,9 @@ final class Roles {
   private static RecoveredLog recovered(ReplicaSetup setup) {
     RecoveredLog found = setup.recovered();
     HardState hard = found.hardState();
-    if (setup.settings().plants(PlantedBug.FORGET_VOTE)) {
+    if (setup.settings().injects(InjectedBug.FORGET_VOTE)) {
       hard = hard.withTerm(hard.term(), 0);
-    } else if (setup.settings().plants(PlantedBug.FORGET_TERM)) {
+    } else if (setup.settings().injects(InjectedBug.FORGET_TERM)) {
       hard = hard.withTerm(hard.barrierTerm(), 0);
     }
     return new RecoveredLog(hard, found.snapshot(), found.entries(), found.applied());
@@ -61,14 +119,14 @@ final class Roles {
 
   void start() {
     boolean forgets =
-        core.plants(PlantedBug.VOTE_RIGHT_AFTER_START) || core.plants(PlantedBug.FORGET_VOTE);
+        core.injects(InjectedBug.VOTE_RIGHT_AFTER_START) || core.injects(InjectedBug.FORGET_VOTE);
     heardNanos = forgets ? Long.MIN_VALUE / 2 : core.now();
     follower = new Follower(core, 0);
     scheduleElection();
-    core.applies.poke();
+    core.applies.process();
   }
 
-  /** Ends all activity without a trace on disk, as a crash would. */
+  /** Stops the replica without writing to disk, as a crash would. */
   void close() {
     if (closed) {
       return;
@@ -94,7 +152,7 @@ final class Roles {
     listener.failed(error);
   }
 
-  // ---- what it is
+  // ---- state
 
   Core core() {
     return core;
@@ -116,7 +174,7 @@ final class Roles {
     return failed;
   }
 
-  /** Null when it is none; so are the others. */
+  /** Null in any other role, like {@link #candidate()} and {@link #leader()}. */
   Follower follower() {
     return follower;
   }
@@ -129,17 +187,17 @@ final class Roles {
     return leader;
   }
 
-  /** What a new leader merges now, or null. */
+  /** The leader's merge in progress, or null. */
   Merge merging() {
     return leader == null ? null : leader.merge();
   }
 
-  /** The log above this must not be trimmed. */
+  /** The index above which the log must be retained. */
   long trimLimit(boolean urgent) {
     return leader == null ? Long.MAX_VALUE : leader.trimLimit(urgent);
   }
 
-  /** The newest members known to be final; {@link Membership#NONE} when none are yet. */
+  /** The newest membership known to be final, or {@link Membership#NONE}. */
   Membership finalMembers() {
     return finalMembers;
   }
@@ -156,29 +214,29 @@ final class Roles {
         leader != null ? core.self : follower != null ? follower.leader() : 0,
         core.journal.hard().barrierTerm(),
         core.journal.last(),
-        core.journal.decided(),
+        core.journal.committed(),
         core.applies.applied(),
         core.journal.snapshot().index(),
         core.journal.clients().epoch());
   }
 
   private ReplicaStatus.Role role() {
-    if (leader != null || rash) {
+    if (leader != null || claimsLeadership) {
       return ReplicaStatus.Role.LEADER;
     }
     return candidate != null ? ReplicaStatus.Role.CANDIDATE : ReplicaStatus.Role.FOLLOWER;
   }
 
-  // ---- from one to the other
+  // ---- transitions
 
-  /** Joins that term (never an older one) behind that leader, or behind none yet. */
+  /** Becomes a follower in the current or a newer term. {@code newLeader} is 0 if unknown. */
   void follow(long term, int newLeader) {
     endRoles();
     answerChange(Outcome.UNKNOWN);
     if (term > core.term()) {
       core.journal.save(core.journal.hard().withTerm(term, 0), () -> {});
     }
-    gaveWay &= newLeader == 0;
+    yielded &= newLeader == 0;
     follower = new Follower(core, newLeader);
     listener.roleChanged(status());
   }
@@ -188,15 +246,15 @@ final class Roles {
     heard();
   }
 
-  private void campaign(Membership next, boolean sanctioned) {
+  private void campaign(Membership next, boolean transferred) {
     endRoles();
     answerChange(Outcome.UNKNOWN);
-    candidate = new Candidate(core, voter, next, sanctioned);
+    candidate = new Candidate(core, voter, next, transferred);
     listener.roleChanged(status());
     candidate.start();
-    if (core.plants(PlantedBug.LEAD_FOR_AN_EVENT)) {
-      rash = true;
-      core.loop.execute(() -> rash = false);
+    if (core.injects(InjectedBug.LEAD_FOR_AN_EVENT)) {
+      claimsLeadership = true;
+      core.loop.execute(() -> claimsLeadership = false);
     }
   }
 
@@ -208,7 +266,7 @@ final class Roles {
     leader.begin();
   }
 
-  /** The leader's barrier is final, and so are the members that came with it. */
+  /** Called when the leader's barrier, and with it the membership, is final. */
   void serving() {
     core.loop.reached(RaftProbe.LEADER_SERVES);
     trimmer.merged(core.term());
@@ -244,24 +302,24 @@ final class Roles {
     damaged = blocksDamaged;
   }
 
-  /** A leader has sent something, or a candidate got the vote. */
+  /** Resets the election timeout, after a leader's message or a granted vote. */
   void heard() {
     heardNanos = core.now();
   }
 
-  /** Whether somebody else than the candidate leads, or was heard leading just now. */
+  /** Whether a replica other than the candidate is the leader, or was recently heard as one. */
   boolean leaderAlive(RaftMessage.VoteRequest request) {
     if (leader != null) {
       return true;
     }
-    if (core.plants(PlantedBug.VOTE_DESPITE_LEADER)) {
+    if (core.injects(InjectedBug.VOTE_DESPITE_LEADER)) {
       return false;
     }
     boolean ofLeader = follower != null && follower.leader() == request.from();
-    return !ofLeader && candidate == null && heardJustNow();
+    return !ofLeader && candidate == null && heardRecently();
   }
 
-  private boolean heardJustNow() {
+  private boolean heardRecently() {
     return core.now() - heardNanos < core.settings.electionMinMillis() * 1_000_000L;
   }
 
@@ -276,15 +334,16 @@ final class Roles {
     if (!alive()) {
       return;
     }
-    boolean yields = damaged.getAsBoolean() || gaveWay;
-    long patience = (yields ? YIELDS * timeoutNanos : timeoutNanos) + core.delays.allowanceNanos();
-    long quiet = core.now() - Math.max(heardNanos, stoodNanos);
+    boolean yields = damaged.getAsBoolean() || yielded;
+    long patience =
+        (yields ? YIELD_FACTOR * timeoutNanos : timeoutNanos) + core.delays.allowanceNanos();
+    long quiet = core.now() - Math.max(heardNanos, campaignNanos);
     if (leader == null && quiet < patience) {
       electionTimer = core.delays.schedule(patience - quiet, () -> electionDue(timeoutNanos));
       return;
     }
     if (leader == null && eligible()) {
-      stoodNanos = core.now();
+      campaignNanos = core.now();
       campaign(null, false);
     }
     scheduleElection();
@@ -294,17 +353,17 @@ final class Roles {
     return core.members().votes(core.self) && !core.journal.incomplete() && core.journal.whole();
   }
 
-  // ---- terms that begin on request
+  // ---- planned elections
 
   void onTakeOver(RaftMessage.TakeOver message) {
-    boolean sanctioned =
+    boolean transferred =
         message.term() == core.term() && follower != null && follower.leader() == message.from();
-    if (sanctioned && eligible() && !damaged.getAsBoolean()) {
+    if (transferred && eligible() && !damaged.getAsBoolean()) {
       campaign(null, true);
     }
   }
 
-  /** The leader's term ends, for what it was asked to end it for. */
+  /** Ends the leader's term to carry out the request. */
   void reconfigure(Reconfiguration change) {
     core.loop.reached(
         change.members() != null ? RaftProbe.MEMBERS_CHANGED : RaftProbe.LEADERSHIP_HANDED_OVER);
@@ -312,31 +371,31 @@ final class Roles {
       campaign(change.members(), false);
       changing = change;
     } else {
-      handOver(change.successor());
+      transferLeadership(change.successor());
       change.end(Outcome.OK);
     }
   }
 
-  /** Leads no more, and asks that voter to. */
-  void handOver(int successor) {
+  /** Steps down and asks the successor to campaign. */
+  void transferLeadership(int successor) {
     stepDown();
     core.send(successor, new RaftMessage.TakeOver(core.group, core.self, core.term()));
   }
 
-  /** The same because this replica can not lead: others go first now. */
-  void giveWay(int successor) {
-    handOver(successor);
-    gaveWay = true;
+  /** Transfers leadership because this replica is stalled, and delays its next campaign. */
+  void yieldLeadership(int successor) {
+    transferLeadership(successor);
+    yielded = true;
   }
 
-  /** See {@link RaftReplica#goOnAlone}. */
-  void goOnAlone(ReplyCallback done) {
+  /** See {@link RaftReplica#forceSingleMember}. */
+  void forceSingleMember(ReplyCallback done) {
     Membership members = core.members();
     if (!alive()) {
       done.completed(Outcome.FAILED);
     } else if (leader != null && members.voters().size() == 1) {
       done.completed(leader.serving() ? Outcome.OK : Outcome.BUSY);
-    } else if (leader != null || heardJustNow()) {
+    } else if (leader != null || heardRecently()) {
       done.completed(Outcome.BUSY);
     } else if (!eligible()) {
       done.completed(Outcome.INVALID);

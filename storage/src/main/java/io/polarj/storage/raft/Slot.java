@@ -1,18 +1,23 @@
 package io.polarj.storage.raft;
 
-/** One held log entry in memory. Package-private and mutable; owned by {@link Journal}. */
+/**
+ * The mutable in-memory state of one log entry. Owned by {@link Journal}, and for use by
+ * ParallelRaft only.
+ */
 final class Slot {
   final EntryHeader header;
 
-  /** Null once applied, or when it was only read back as a header. */
+  /** Null once the entry is applied, or if only its header was recovered. */
   byte[] payload;
 
   boolean durable;
-  boolean decided;
+  boolean committed;
   boolean applying;
   boolean applied;
 
-  /** Leader: bit per member ordinal whose acknowledgement under the current ballot came in. */
+  /**
+   * On the leader, a bit for each member ordinal that has acknowledged under the current ballot.
+   */
   long acknowledged;
 
   Slot(EntryHeader header, byte[] payload) {

@@ -1,6 +1,6 @@
 package io.polarj.storage.raft;
 
-/** Slots by index between a moving base and the last index, holes allowed; grows as needed. */
+/** A growable ring of slots, indexed from a moving base to the last index. Allows holes. */
 final class SlotRing {
   private Slot[] slots = new Slot[64];
   private long base;
@@ -11,7 +11,7 @@ final class SlotRing {
     this.last = base;
   }
 
-  /** Indices up to here are gone. */
+  /** Slots up to this index have been dropped. */
   long base() {
     return base;
   }

@@ -8,19 +8,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which snapshots of a chunk there are, after some entry of its log. What is written after snapshot
- * {@code newest} belongs to era {@code newest + 1}; snapshot s shows what was written up to era s.
- * Numbers of deleted snapshots never come back.
+ * The volume snapshots of a chunk as of some log entry. Writes after snapshot {@code newest} belong
+ * to era {@code newest + 1}, and snapshot s contains the writes up to era s. Snapshot numbers are
+ * never reused.
  *
  * @param newest the highest number taken, deleted or not; 0 before the first
- * @param live those that were not deleted, ascending
- * @param restored the one that the last restore brought back, 0 before the first restore
+ * @param live the snapshots that are not deleted, ascending
+ * @param restored the snapshot that was restored last, or 0
  */
 public record SnapshotSet(int newest, List<Integer> live, int restored) {
   public static final SnapshotSet NONE = new SnapshotSet(0, List.of(), 0);
 
-  /** So many may exist of one chunk at a time. */
-  public static final int MOST_LIVE = StorageLimits.MAX_SNAPSHOTS;
+  /** The maximum number of live snapshots per chunk. */
+  public static final int MAX_LIVE = StorageLimits.MAX_SNAPSHOTS;
 
   public SnapshotSet {
     live = List.copyOf(live);
@@ -33,7 +33,7 @@ public record SnapshotSet(int newest, List<Integer> live, int restored) {
     }
   }
 
-  /** The era of what is written now. */
+  /** The era of new writes. */
   public int era() {
     return newest + 1;
   }
@@ -42,7 +42,7 @@ public record SnapshotSet(int newest, List<Integer> live, int restored) {
     return live.contains(number);
   }
 
-  /** With that one taken; the same when it or a later one was taken before. */
+  /** Adds a new snapshot. Has no effect if this or a later number was taken before. */
   SnapshotSet taken(int number) {
     if (number <= newest) {
       return this;
@@ -52,8 +52,8 @@ public record SnapshotSet(int newest, List<Integer> live, int restored) {
     return new SnapshotSet(number, more, restored);
   }
 
-  /** With a deleted one, which a restore shows that is to be applied again. */
-  SnapshotSet stillWith(int number) {
+  /** Adds back a deleted snapshot, for a restore that must be reapplied. */
+  SnapshotSet withDeleted(int number) {
     if (number > newest || has(number)) {
       return this;
     }
@@ -70,9 +70,9 @@ public record SnapshotSet(int newest, List<Integer> live, int restored) {
   }
 
   /**
-   * The set after an entry. That a snapshot was taken follows from the first entry of a later era:
-   * the entry that took it may be lost when only later ones survived a change of leaders. A restore
-   * begins an era too, without a snapshot of the one before.
+   * Returns the set after the entry. Any entry of a later era implies that the snapshot was taken,
+   * because an election may lose the SNAPSHOT entry and keep later ones. A restore also begins an
+   * era, but takes no snapshot of the previous one.
    */
   public SnapshotSet after(EntryHeader entry) {
     int before = entry.era() - 1;
@@ -83,12 +83,12 @@ public record SnapshotSet(int newest, List<Integer> live, int restored) {
     };
   }
 
-  /** Whether one of them lies in [from, below). */
+  /** Whether a live snapshot lies in [from, below). */
   public boolean anyIn(int from, int below) {
     return oneIn(from, below) > 0;
   }
 
-  /** The lowest in [from, below), or 0. */
+  /** The lowest live snapshot in [from, below), or 0. */
   public int oneIn(int from, int below) {
     for (int number : live) {
       if (number >= from) {
@@ -105,11 +105,11 @@ public record SnapshotSet(int newest, List<Integer> live, int restored) {
   }
 
   /**
-   * What {@link #encode} made.
+   * Decodes the result of {@link #encode}.
    *
-   * @param tellsRestored false for the form before, which ended with the live ones
+   * @param hasRestored false for the older format, which ends after the live snapshots
    */
-  static SnapshotSet decode(MessageReader in, boolean tellsRestored) {
+  static SnapshotSet decode(MessageReader in, boolean hasRestored) {
     int newest = in.getInt();
     int count = in.getCount(Integer.BYTES);
     List<Integer> live = new ArrayList<>(count);
@@ -117,7 +117,7 @@ public record SnapshotSet(int newest, List<Integer> live, int restored) {
       live.add(in.getInt());
     }
     try {
-      return new SnapshotSet(newest, live, tellsRestored ? in.getInt() : 0);
+      return new SnapshotSet(newest, live, hasRestored ? in.getInt() : 0);
     } catch (IllegalArgumentException bad) {
       throw new MalformedMessageException(bad.getMessage());
     }

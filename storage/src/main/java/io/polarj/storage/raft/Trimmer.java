@@ -1,17 +1,17 @@
 package io.polarj.storage.raft;
 
 /**
- * Trims a replica's log behind what its blocks hold durably.
+ * Trims the prefix of a replica's log that its blocks hold durably.
  *
- * <p>INV-RAFT-11: nothing is trimmed between a vote (or a start) and the barrier of a leader. What
- * a voter has reported can still be had from it then, and a new leader, who may be the only one to
- * hold what its barrier promises, keeps it for the others until a majority has it.
+ * <p>INV-RAFT-11: nothing is trimmed between a vote or a restart and the next leader's barrier. The
+ * entries that a voter has reported thus stay available to the merge. A new leader, which may be
+ * the only holder of entries below its barrier, retains them until a majority has them.
  */
 final class Trimmer {
   private final Core core;
   private boolean trimming;
 
-  /** The newest term whose leader has merged what the voters held, or serves if it is this one. */
+  /** The newest term whose leader has finished its merge or, if it is this replica, is serving. */
   private long mergedTerm;
 
   Trimmer(Core core) {
@@ -22,7 +22,7 @@ final class Trimmer {
     mergedTerm = term;
   }
 
-  /** When more applied entries than the settings want have gathered. */
+  /** Trims the log if it holds more applied entries than the settings allow. */
   void trimIfLong() {
     long excess =
         core.applies.applied() - core.journal.snapshot().index() - core.settings.retainedEntries();
@@ -38,7 +38,7 @@ final class Trimmer {
     }
     trimming = true;
     core.journal.record(1);
-    if (core.plants(PlantedBug.TRIM_BEFORE_DURABLE)) {
+    if (core.injects(InjectedBug.TRIM_BEFORE_DURABLE)) {
       core.journal.trim(upTo, () -> trimming = false);
       return;
     }

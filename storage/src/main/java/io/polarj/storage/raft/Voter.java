@@ -1,13 +1,17 @@
 package io.polarj.storage.raft;
 
 /**
- * Answers vote requests, whatever the replica's role.
+ * Answers vote requests in every role.
  *
- * <p>INV-RAFT-1: one vote per term, durable before it is sent. INV-RAFT-3: only for a candidate
- * whose barrier is not older than ours, and who can still merge from what we hold; not by a
- * newcomer before it has stored a barrier. What it reports then stays in the log until a leader has
- * merged it (INV-RAFT-11). INV-RAFT-8: not within electionMin of hearing a leader, nor of starting
- * up (what we promised before is forgotten).
+ * <ul>
+ *   <li>INV-RAFT-1: a replica grants one vote per term, which is durable before it is sent.
+ *   <li>INV-RAFT-3: the candidate's barrier must not be older than the voter's, and the candidate
+ *       must be able to merge from the voter's log. A new replica does not vote until it has stored
+ *       a barrier.
+ *   <li>INV-RAFT-8: no vote is granted within electionMin of contact with a leader, or of a
+ *       restart, which forgets that contact.
+ *   <li>INV-RAFT-11: the reported entries stay in the log until a leader has merged them.
+ * </ul>
  */
 final class Voter {
   private final Core core;
@@ -26,7 +30,7 @@ final class Voter {
       return;
     }
     boolean fits = fits(request, hard);
-    if (request.trial()) {
+    if (request.preVote()) {
       if (fits && request.term() > hard.term()) {
         core.send(request.from(), reply(request, true));
       } else {
@@ -41,14 +45,14 @@ final class Voter {
     boolean free =
         hard.votedFor() == 0
             || hard.votedFor() == request.from()
-            || core.plants(PlantedBug.VOTE_TWICE);
+            || core.injects(InjectedBug.VOTE_TWICE);
     if (!fits || !free || core.roles.leader() != null) {
       refuse(request);
       return;
     }
     core.roles.heard();
     core.loop.reached(RaftProbe.VOTE_GIVEN);
-    if (core.plants(PlantedBug.VOTE_BEFORE_DURABLE)) {
+    if (core.injects(InjectedBug.VOTE_BEFORE_DURABLE)) {
       core.send(request.from(), reply(request, true));
     }
     if (hard.votedFor() == request.from()) {
@@ -62,28 +66,28 @@ final class Voter {
   }
 
   /**
-   * What this replica holds of the candidate's segment above its decided index: all of it, for an
-   * entry left out would be taken for a hole.
+   * Builds a reply that lists all local entries of the candidate's segment above its committed
+   * prefix. An omitted entry would be mistaken for a hole.
    */
   RaftMessage.VoteReply reply(RaftMessage.VoteRequest request, boolean granted) {
     Journal journal = core.journal;
     HardState hard = journal.hard();
     int count = 0;
-    int span = (int) Math.max(0, journal.last() - request.decided());
-    if (core.plants(PlantedBug.CAP_VOTE_REPORT)) {
+    int span = (int) Math.max(0, journal.last() - request.committed());
+    if (core.injects(InjectedBug.CAP_VOTE_REPORT)) {
       span = Math.min(span, 4);
     }
     long[] indices = new long[span];
     long[] ballots = new long[span];
     boolean[] empty = new boolean[span];
-    boolean ghosts = core.plants(PlantedBug.REVIVE_GHOST);
-    boolean tells = granted && !request.trial();
-    if (tells && (ghosts || request.barrierTerm() == hard.barrierTerm())) {
-      for (long i = request.decided() + 1; i <= request.decided() + span; i++) {
+    boolean ghosts = core.injects(InjectedBug.REVIVE_GHOST);
+    boolean listsEntries = granted && !request.preVote();
+    if (listsEntries && (ghosts || request.barrierTerm() == hard.barrierTerm())) {
+      for (long i = request.committed() + 1; i <= request.committed() + span; i++) {
         Slot slot = journal.slot(i);
         if (slot != null && (ghosts || slot.header.segment() == hard.barrierTerm())) {
           indices[count] = i;
-          ballots[count] = slot.decided ? Long.MAX_VALUE : journal.effectiveBallot(slot);
+          ballots[count] = slot.committed ? Long.MAX_VALUE : journal.effectiveBallot(slot);
           empty[count++] = slot.header.kind() == EntryKind.NOOP;
         }
       }
@@ -93,7 +97,7 @@ final class Voter {
         core.self,
         core.term(),
         request.term(),
-        request.trial(),
+        request.preVote(),
         granted,
         hard.barrierTerm(),
         hard.closeBallot(),
@@ -105,13 +109,13 @@ final class Voter {
 
   private boolean fits(RaftMessage.VoteRequest request, HardState hard) {
     if (hard.barrierTerm() < hard.members().number()
-        && !core.plants(PlantedBug.WIPED_VOTER_TAKES_PART)) {
-      return false; // in an earlier life it may have stored a barrier that it knows nothing of
+        && !core.injects(InjectedBug.WIPED_VOTER_TAKES_PART)) {
+      return false; // a previous incarnation may have stored a barrier that this one does not know
     }
     if (request.barrierTerm() != hard.barrierTerm()) {
-      return request.barrierTerm() > hard.barrierTerm() || core.plants(PlantedBug.REVIVE_GHOST);
+      return request.barrierTerm() > hard.barrierTerm() || core.injects(InjectedBug.REVIVE_GHOST);
     }
-    return request.decided() >= core.journal.trimmed();
+    return request.committed() >= core.journal.trimmed();
   }
 
   private void sendIfCurrent(RaftMessage.VoteRequest request, long term) {

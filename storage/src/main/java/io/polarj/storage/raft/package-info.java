@@ -1,9 +1,11 @@
 /**
- * ParallelRaft: the replicated log of one chunk, with out-of-order acknowledge, commit and apply.
+ * ParallelRaft: the replicated log of one chunk, which acknowledges, commits and applies entries
+ * out of order. This package holds the settings and the request types. The subpackages, each of
+ * which uses only those before it, are {@code log}, {@code message}, {@code apply}, {@code copy}
+ * and {@code replica}.
  *
- * <p>Sans-I/O: a {@link io.polarj.storage.raft.RaftReplica} lives on one event loop and reaches the
- * world only through {@link io.polarj.storage.raft.RaftLog}, {@link
- * io.polarj.storage.raft.ChunkStore} and {@link io.polarj.storage.raft.RaftTransport}. The rules
- * are numbered INV-RAFT-n in the module's README.
+ * <p>Sans-I/O: a {@code RaftReplica} is confined to one event loop and does I/O only through {@code
+ * RaftLog}, {@code ChunkStore} and {@code RaftTransport}. PARALLEL_RAFT.md lists the invariants
+ * INV-RAFT-n.
  */
 package io.polarj.storage.raft;

@@ -4,7 +4,7 @@ import io.polarj.platform.loop.EventLoop;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.ChunkReport;
-import io.polarj.storage.raft.PlantedBug;
+import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.RaftReplica;
 import io.polarj.storage.store.Disk;
 import io.polarj.storage.store.DiskReplica;
@@ -27,7 +27,7 @@ public final class Repairs {
   private final EventLoop loop;
   private final Disk disk;
   private final Outlet outlet;
-  private final Set<PlantedBug> planted;
+  private final Set<InjectedBug> planted;
   private final Donor donor;
   private final Comparison comparison;
   private final TreeMap<ChunkId, Patient> patients = new TreeMap<>();
@@ -38,7 +38,7 @@ public final class Repairs {
   private long lastId;
   private boolean closed;
 
-  public Repairs(int self, EventLoop loop, Disk disk, Outlet outlet, Set<PlantedBug> planted) {
+  public Repairs(int self, EventLoop loop, Disk disk, Outlet outlet, Set<InjectedBug> planted) {
     this.self = self;
     this.loop = loop;
     this.disk = disk;
@@ -203,7 +203,7 @@ public final class Repairs {
     return loop;
   }
 
-  boolean plants(PlantedBug bug) {
+  boolean injects(InjectedBug bug) {
     return planted.contains(bug);
   }
 

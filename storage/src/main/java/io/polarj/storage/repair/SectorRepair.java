@@ -4,7 +4,7 @@ import io.polarj.platform.loop.Timer;
 import io.polarj.storage.block.ChunkSectors;
 import io.polarj.storage.disk.Checksum;
 import io.polarj.storage.disk.DiskGeometry;
-import io.polarj.storage.raft.PlantedBug;
+import io.polarj.storage.raft.InjectedBug;
 import java.util.Arrays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -157,7 +157,7 @@ final class SectorRepair {
       pause();
     } else {
       askedId = repairs.nextId(this);
-      boolean careless = repairs.plants(PlantedBug.REPAIR_FROM_STALE_PEER);
+      boolean careless = repairs.injects(InjectedBug.REPAIR_FROM_STALE_PEER);
       boolean byChecksum = rounds > 0 && !careless;
       repairs.send(
           members[next],

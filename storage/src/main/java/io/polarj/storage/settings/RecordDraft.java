@@ -6,20 +6,20 @@ import java.lang.reflect.RecordComponent;
 import java.util.function.Consumer;
 
 /**
- * Makes records of settings from drafts, so that whoever chooses a few values names them instead of
- * counting arguments: {@code settings.with(draft -> draft.window = 16)}.
+ * Builds settings records from mutable builders, so that callers set values by name: {@code
+ * settings.with(builder -> builder.window = 16)}.
  *
- * <p>A draft is a class with a public field for each component of the record, of the same name and
- * type; what the fields begin with are the usual values. They are found by reflection, which saves
- * copying each by hand, and is meant for what is made once. The record checks its values as ever.
+ * <p>A builder has a public field for each record component, with the same name and type,
+ * initialized to the default. Fields are copied by reflection, so this is not for hot paths. The
+ * record's constructor validates the values as usual.
  */
 public final class RecordDraft {
   private RecordDraft() {}
 
   /**
-   * The record that the draft describes.
+   * Builds a record from the builder's fields.
    *
-   * @throws IllegalStateException when the draft's fields are not the record's components
+   * @throws IllegalStateException if the fields do not match the record's components
    */
   public static <R extends Record> R finish(Class<R> type, Object draft) {
     RecordComponent[] components = type.getRecordComponents();
@@ -35,17 +35,17 @@ public final class RecordDraft {
       if (refused.getCause() instanceof RuntimeException reason) {
         throw reason;
       }
-      throw new IllegalStateException("cannot make a " + type.getName(), refused);
+      throw new IllegalStateException("cannot construct " + type.getName(), refused);
     } catch (ReflectiveOperationException different) {
       throw misfit(type, draft, different);
     }
   }
 
   /**
-   * The record with what the change makes of its values.
+   * Returns a copy of the record with the change applied.
    *
-   * @param draft a new one
-   * @throws IllegalStateException when the draft's fields are not the record's components
+   * @param draft a new builder
+   * @throws IllegalStateException if its fields do not match the record's components
    */
   public static <R extends Record, D> R change(R record, D draft, Consumer<? super D> change) {
     @SuppressWarnings("unchecked") // the class of an R
@@ -72,6 +72,6 @@ public final class RecordDraft {
   private static IllegalStateException misfit(
       Class<?> type, Object draft, ReflectiveOperationException different) {
     return new IllegalStateException(
-        draft.getClass().getName() + " is no draft of " + type.getName(), different);
+        draft.getClass().getName() + " is not a builder for " + type.getName(), different);
   }
 }

@@ -1,2 +1,2 @@
-/** Settings are records; this makes and changes them by the names of their components. */
+/** Builds and modifies settings records by component name. */
 package io.polarj.storage.settings;

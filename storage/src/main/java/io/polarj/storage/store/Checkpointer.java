@@ -2,8 +2,8 @@ package io.polarj.storage.store;
 
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.storage.disk.DiskGeometry;
+import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.LogEntry;
-import io.polarj.storage.raft.PlantedBug;
 import io.polarj.storage.wal.Wal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -181,7 +181,7 @@ final class Checkpointer {
     }
     long cutAt = replayFrom;
     Runnable write = () -> writeImage(image, cutAt, retired);
-    boolean careless = disk.planted.contains(PlantedBug.CHECKPOINT_BEFORE_FLUSH);
+    boolean careless = disk.planted.contains(InjectedBug.CHECKPOINT_BEFORE_FLUSH);
     Countdown before = new Countdown(careless ? write : () -> flush(write));
     before.add();
     disk.dirty.drain(() -> before.completed(null));

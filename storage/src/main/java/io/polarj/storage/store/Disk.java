@@ -17,7 +17,7 @@ import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.protocol.SnapshotName;
 import io.polarj.storage.protocol.SnapshotNameCodec;
 import io.polarj.storage.protocol.VolumeLabel;
-import io.polarj.storage.raft.PlantedBug;
+import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.wal.Wal;
 import io.polarj.storage.wal.WalArea;
 import io.polarj.storage.wal.WalEnd;
@@ -51,7 +51,7 @@ public final class Disk {
   private final HostRoom host;
   private final long mostBlocks;
   private final SpaceReturn idle;
-  final Set<PlantedBug> planted;
+  final Set<InjectedBug> planted;
   private final WalArea area;
   private Checkpointer checkpointer;
   private Wal wal;
@@ -357,7 +357,7 @@ public final class Disk {
    * durable in blocks and table, that log changes nothing of it.
    */
   public void syncForClone(IoCallback done) {
-    if (planted.contains(PlantedBug.CLONE_BEFORE_DURABLE)) {
+    if (planted.contains(InjectedBug.CLONE_BEFORE_DURABLE)) {
       loop.execute(() -> done.completed(null));
     } else {
       sync(done);
@@ -471,7 +471,7 @@ public final class Disk {
 
   void opened(WalEnd end, long tail, long generation) {
     wal = new Wal(area, loop, buffers, end, tail, this::fail);
-    if (planted.contains(PlantedBug.LOG_BEFORE_FLUSH)) {
+    if (planted.contains(InjectedBug.LOG_BEFORE_FLUSH)) {
       wal.confirmUnflushed();
     }
     space.open(wal);

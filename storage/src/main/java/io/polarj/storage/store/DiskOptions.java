@@ -2,7 +2,7 @@ package io.polarj.storage.store;
 
 import io.polarj.storage.block.BlockTable;
 import io.polarj.storage.disk.DiskGeometry;
-import io.polarj.storage.raft.PlantedBug;
+import io.polarj.storage.raft.InjectedBug;
 import java.util.Set;
 
 /**
@@ -23,7 +23,7 @@ public record DiskOptions(
     int slowMillis,
     int idleMillis,
     long blockMemoryBytes,
-    Set<PlantedBug> planted) {
+    Set<InjectedBug> planted) {
   private static final int DEFAULT_SLOW_MILLIS = 500;
   private static final int DEFAULT_IDLE_MILLIS = 60_000;
   public static final DiskOptions DEFAULT = new DiskOptions(64L << 20, 16L << 20);
@@ -62,7 +62,7 @@ public record DiskOptions(
     return blockMemoryBytes / BlockTable.MEMORY_PER_BLOCK;
   }
 
-  public DiskOptions planting(Set<PlantedBug> bugs) {
+  public DiskOptions planting(Set<InjectedBug> bugs) {
     return new DiskOptions(
         logCacheBytes, writeBackBytes, slowMillis, idleMillis, blockMemoryBytes, bugs);
   }

@@ -83,7 +83,7 @@ final class StoreCodec {
   static void put(MessageWriter out, HardState state) {
     out.putLong(state.term()).putInt(state.votedFor()).putLong(state.barrierTerm());
     out.putLong(state.barrierStart()).putLong(state.closeBallot()).putLong(state.closeEnd());
-    out.putLong(state.decided());
+    out.putLong(state.committed());
     RaftCodec.putMembership(out, state.members());
   }
 
@@ -117,7 +117,7 @@ final class StoreCodec {
   static AppliedEntries applied(MessageReader in) {
     long through = in.getLong();
     int words = in.getInt();
-    if (words < 0 || words > AppliedEntries.MOST_WORDS) {
+    if (words < 0 || words > AppliedEntries.MAX_WORDS) {
       throw new IllegalArgumentException(words + " words of applied entries");
     }
     long[] above = new long[words];

@@ -68,7 +68,7 @@ final class FullFollowerTest {
     cluster.loop.advance(5 * SECOND);
     cluster.start(full);
     cluster.loop.advance(5 * SECOND);
-    assertThat(status(full).decided()).isEqualTo(status(cluster.leader()).decided());
+    assertThat(status(full).committed()).isEqualTo(status(cluster.leader()).committed());
     assertStandsStill();
 
     discard(1, 2 * LEFT);

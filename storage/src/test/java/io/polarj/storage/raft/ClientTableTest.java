@@ -35,7 +35,7 @@ class ClientTableTest {
   }
 
   @Test
-  void encodedTableComesBackAndDamageIsFound() {
+  void encodedTableRoundTripsAndDamageIsDetected() {
     ClientTable table = new ClientTable();
     table.fold(write(9, 3, 2, 4));
     byte[] bytes = table.encode();
@@ -47,7 +47,7 @@ class ClientTableTest {
         .isInstanceOf(MalformedMessageException.class);
   }
 
-  /** A disk's room for the state of its chunks counts on less than 4 KiB for each. */
+  /** A disk's checkpoint area allows less than 4 KiB of state per chunk. */
   @Test
   void tableStaysSmallWhileARequestOfTheClientIsPending() {
     ClientTable table = new ClientTable();
@@ -61,12 +61,12 @@ class ClientTableTest {
     ClientTable back = ClientTable.decode(bytes);
     assertThat(back.seen(new RequestId(9, 1, 1))).isEqualTo(ClientTable.Seen.NEW);
     assertThat(back.seen(new RequestId(9, 2, 1))).isEqualTo(ClientTable.Seen.DONE);
-    assertThat(back.seen(new RequestId(9, ClientTable.MOST_AHEAD, 1)))
+    assertThat(back.seen(new RequestId(9, ClientTable.MAX_AHEAD, 1)))
         .isEqualTo(ClientTable.Seen.DONE);
   }
 
   @Test
-  void tableOfTheFormatBeforeIsRead() {
+  void olderFormatIsDecoded() {
     MessageWriter body = new MessageWriter();
     body.putByte(2).putLong(4).putInt(1).putLong(9).putLong(4).putLong(2);
     body.putInt(1).putLong(3);
@@ -83,7 +83,7 @@ class ClientTableTest {
   }
 
   @Test
-  void whatWasRestoredIsRemembered() {
+  void restoredSnapshotIsEncoded() {
     SnapshotSet restored = new SnapshotSet(100_000, List.of(5, 6), 5);
     ClientTable back = ClientTable.decode(new ClientTable().encode(restored));
     assertThat(back.snapshots()).isEqualTo(restored);

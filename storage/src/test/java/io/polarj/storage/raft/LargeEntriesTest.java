@@ -5,22 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.platform.net.MessageWriter;
 import org.junit.jupiter.api.Test;
 
-/** The network carries no message above 8 MiB, however many large writes there are at a time. */
+/** Messages stay below the network's limit of 8 MiB, however many large writes are in flight. */
 class LargeEntriesTest {
-  private static final int MOST_BYTES = 8 << 20;
+  private static final int MAX_BYTES = 8 << 20;
   private static final int ENTRIES = 12;
 
   private final LoneReplica replica = new LoneReplica();
 
   @Test
-  void leaderSendsWhatComesTogetherInSeveralMessages() {
+  void leaderSplitsALargeBatchIntoSeveralMessages() {
     replica.lead();
     for (int i = 1; i <= ENTRIES; i++) {
       RequestId id = new RequestId(7, i, 1);
       replica.replica.write(new WriteRequest(id, 1, 0, large()), outcome -> {});
     }
     replica.loop.run();
-    assertThat(replica.replica.status().decided()).isEqualTo(ENTRIES);
+    assertThat(replica.replica.status().committed()).isEqualTo(ENTRIES);
     allFit();
   }
 
@@ -31,12 +31,12 @@ class LargeEntriesTest {
     for (int i = 1; i <= ENTRIES; i++) {
       LogEntry[] entry = {LoneReplica.write(i, 0, large())};
       indices[i - 1] = i;
-      replica.tell(
+      replica.deliver(
           new RaftMessage.Append(LoneReplica.GROUP, 2, 1, 1, ENTRIES, 0, new long[0], entry));
     }
     replica.heartbeat(3, 2, 0, 0);
-    replica.tell(new RaftMessage.Need(LoneReplica.GROUP, 3, 2, indices));
-    assertThat(replica.said).hasAtLeastOneElementOfType(RaftMessage.Supply.class);
+    replica.deliver(new RaftMessage.Need(LoneReplica.GROUP, 3, 2, indices));
+    assertThat(replica.sentMessages).hasAtLeastOneElementOfType(RaftMessage.Supply.class);
     allFit();
   }
 
@@ -45,10 +45,10 @@ class LargeEntriesTest {
   }
 
   private void allFit() {
-    for (RaftMessage message : replica.said) {
+    for (RaftMessage message : replica.sentMessages) {
       MessageWriter out = new MessageWriter(64);
       new RaftCodec().encode(message, out);
-      assertThat(out.length()).as(message.getClass().getSimpleName()).isLessThan(MOST_BYTES);
+      assertThat(out.length()).as(message.getClass().getSimpleName()).isLessThan(MAX_BYTES);
     }
   }
 }

@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** INV-RAFT-12: a copy that passes a block over because of this would leave it as it was. */
+/** INV-RAFT-12: a full copy would leave a block stale if it were missing from the changes. */
 final class LastChangesTest {
   private static final int BLOCK = StorageLimits.BLOCK_BYTES;
 
-  /** Two parts that are kept together, and half of one. */
+  /** Two and a half parts. */
   private static final int BLOCKS = 2560;
 
   private static final int ENTRIES = 300;
 
   @Test
-  void everyBlockThatNewerEntriesTouchedIsNamedAndNoOther() {
+  void reportsExactlyTheBlocksChangedByNewerEntries() {
     Journal journal =
         new Journal(null, RecoveredLog.EMPTY, Membership.first(List.of()), error -> {});
     LastChanges changes = new LastChanges((long) BLOCKS * BLOCK, journal);
@@ -27,8 +27,8 @@ final class LastChangesTest {
     for (int index = 1; index <= ENTRIES; index++) {
       boolean restore = index == ENTRIES / 3;
       int from = restore ? 0 : random.nextInt(BLOCKS);
-      int most = random.nextInt(10) == 0 ? BLOCKS : 4; // some reach over whole parts
-      int end = restore ? BLOCKS : Math.min(BLOCKS, from + 1 + random.nextInt(most));
+      int max = random.nextInt(10) == 0 ? BLOCKS : 4; // some ranges span whole parts
+      int end = restore ? BLOCKS : Math.min(BLOCKS, from + 1 + random.nextInt(max));
       EntryKind kind = restore ? EntryKind.RESTORE : EntryKind.DISCARD;
       changes.changing(entry(index, kind, (long) from * BLOCK, restore ? 0 : (end - from) * BLOCK));
       for (int block = from; block < end; block++) {

@@ -20,9 +20,9 @@ class LeaseTest {
     assertThat(lease.valid()).isFalse();
   }
 
-  /** Nobody would ever answer, and all rounds of its life would be kept. */
+  /** Without other voters no reply arrives, and unconfirmed rounds would accumulate forever. */
   @Test
-  void onlyVoterWaitsForNobodysAnswer() {
+  void singleVoterConfirmsEachRoundAtOnce() {
     Lease lease = new Lease(loop.clock(), RaftSettings.DEFAULT, true);
     assertThat(lease.nextRound()).isEqualTo(1);
     assertThat(lease.quorumRound()).isEqualTo(1);

@@ -16,8 +16,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * One replica of three, over a log and blocks in memory; the test speaks for the other two, or lets
- * it lead them.
+ * One replica of a group of three, with an in-memory log and blocks. The test plays the other two
+ * members, or lets them follow automatically.
  */
 final class LoneReplica {
   static final ChunkId GROUP = new ChunkId(1, 0);
@@ -27,28 +27,28 @@ final class LoneReplica {
 
   final StepLoop loop = new StepLoop();
 
-  /** What the blocks were asked to do; a write by the first of its bytes. */
+  /** The calls to the chunk store. A write is identified by its first byte. */
   final List<String> done = new ArrayList<>();
 
-  /** What the replica said to the other two. */
-  final List<RaftMessage> said = new ArrayList<>();
+  /** The messages sent to the other two members. */
+  final List<RaftMessage> sentMessages = new ArrayList<>();
 
-  /** Writes that the blocks have begun and do not end; null: they end at once. */
+  /** If not null, collects block writes instead of completing them. */
   List<IoCallback> slowWrites;
 
-  /** Likewise, reads of the blocks. */
+  /** If not null, collects block reads instead of completing them. */
   List<Runnable> slowReads;
 
-  /** Likewise, what the log was given. */
+  /** If not null, collects log writes instead of completing them. */
   List<IoCallback> slowLog;
 
-  /** Whether the blocks have no room for a copy. */
+  /** Whether the chunk store has no space for a copy. */
   boolean full;
 
-  /** The entry of term 1 that the other two report when they vote, and never send; 0 for none. */
+  /** An entry of term 1 that the other two report in their votes but never send, or 0. */
   long held;
 
-  /** Whether the other two agree to all that this one asks of them. */
+  /** Whether the other two grant every request. */
   private boolean followed;
 
   final RaftReplica replica =
@@ -82,20 +82,20 @@ final class LoneReplica {
     return new GroupMember(node, new Address("node" + node, 1));
   }
 
-  /** The other two elect it, and follow it from now on. */
+  /** Lets the other two elect this replica and follow it. */
   void elect(long millis) {
     followed = true;
     loop.advance(millis * 1_000_000);
   }
 
-  /** Until it serves. */
+  /** Runs until this replica serves as the leader. */
   void lead() {
     elect(2000);
     assertThat(replica.status().serving()).isTrue();
   }
 
   private void sent(int to, RaftMessage message) {
-    said.add(message);
+    sentMessages.add(message);
     RaftMessage answer = followed ? agreed(to, message) : null;
     if (answer != null) {
       loop.execute(() -> replica.onMessage(answer));
@@ -110,9 +110,9 @@ final class LoneReplica {
           new RaftMessage.VoteReply(
               GROUP,
               from,
-              vote.trial() ? vote.term() - 1 : vote.term(),
+              vote.preVote() ? vote.term() - 1 : vote.term(),
               vote.term(),
-              vote.trial(),
+              vote.preVote(),
               true,
               segment,
               0,
@@ -128,8 +128,8 @@ final class LoneReplica {
               beat.round(),
               beat.start() == 0 ? 0 : beat.term(),
               beat.term(),
-              beat.decided(),
-              beat.decided(),
+              beat.committed(),
+              beat.committed(),
               false);
       case RaftMessage.Append append -> {
         long[] indices = Stream.of(append.entries()).mapToLong(LogEntry::index).toArray();
@@ -139,25 +139,25 @@ final class LoneReplica {
     };
   }
 
-  void tell(RaftMessage message) {
+  void deliver(RaftMessage message) {
     replica.onMessage(message);
     loop.run();
   }
 
-  /** The leader's sign of life; its term begins at that index, 0 when it has no barrier yet. */
-  void heartbeat(int leader, long term, long start, long decided, long... decidedBits) {
-    tell(
+  /** Delivers a heartbeat. {@code start} is 0 if the leader has no barrier yet. */
+  void heartbeat(int leader, long term, long start, long committed, long... committedBits) {
+    deliver(
         new RaftMessage.Heartbeat(
-            GROUP, leader, term, 1, start, MEMBERS, start > 0, 3, decided, decidedBits, false));
+            GROUP, leader, term, 1, start, MEMBERS, start > 0, 3, committed, committedBits, false));
   }
 
-  /** Entries of node 2 in term 1 that are decided. */
-  void decided(long through, long bits, int... indices) {
+  /** Delivers committed entries of node 2 in term 1. */
+  void committed(long through, long bits, int... indices) {
     LogEntry[] entries = new LogEntry[indices.length];
     for (int i = 0; i < indices.length; i++) {
       entries[i] = write(indices[i]);
     }
-    tell(new RaftMessage.Append(GROUP, 2, 1, 1, 3, through, new long[] {bits}, entries));
+    deliver(new RaftMessage.Append(GROUP, 2, 1, 1, 3, through, new long[] {bits}, entries));
   }
 
   static byte[] page(int number) {

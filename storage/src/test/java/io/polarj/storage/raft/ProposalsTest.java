@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** How the leader answers what it takes in. */
+/** Tests when and how the leader answers proposals. */
 class ProposalsTest {
   private final LoneReplica leader = new LoneReplica();
   private final List<Outcome> outcomes = new ArrayList<>();
@@ -22,7 +22,7 @@ class ProposalsTest {
     leader.slowLog = new ArrayList<>();
     leader.replica.fence(5, outcomes::add);
     leader.loop.run();
-    assertThat(leader.replica.status().decided()).isEqualTo(1);
+    assertThat(leader.replica.status().committed()).isEqualTo(1);
     assertThat(outcomes).isEmpty();
     List.copyOf(leader.slowLog).forEach(durable -> durable.completed(null));
     leader.loop.run();
@@ -30,13 +30,13 @@ class ProposalsTest {
   }
 
   @Test
-  void snapshotIsAnsweredThatWaitedForARead() {
+  void snapshotIsAnsweredAfterWaitingForARead() {
     leader.slowReads = new ArrayList<>();
     leader.replica.read(0, LoneReplica.PAGE, (outcome, bytes) -> {});
     leader.loop.run();
     leader.replica.takeSnapshot(1, outcomes::add);
     leader.loop.run();
-    assertThat(leader.replica.status().decided()).isEqualTo(1);
+    assertThat(leader.replica.status().committed()).isEqualTo(1);
     assertThat(outcomes).isEmpty();
     leader.slowReads.forEach(Runnable::run);
     leader.loop.run();
@@ -44,12 +44,12 @@ class ProposalsTest {
   }
 
   @Test
-  void writesWaitForOneThatStaysPendingWhenTheyAreTooFarAhead() {
-    int most = ClientTable.MOST_AHEAD;
-    write(most, 1);
-    write(most + 1, 1);
+  void writeTooFarAheadOfTheOldestPendingOneIsRejected() {
+    int max = ClientTable.MAX_AHEAD;
+    write(max, 1);
+    write(max + 1, 1);
     write(1, 1);
-    write(most + 1, 2);
+    write(max + 1, 2);
     assertThat(outcomes).containsExactly(Outcome.OK, Outcome.OVERLOADED, Outcome.OK, Outcome.OK);
   }
 

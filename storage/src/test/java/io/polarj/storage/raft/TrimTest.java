@@ -11,15 +11,15 @@ class TrimTest {
   @Test
   void logIsNotTrimmedBetweenAVoteAndTheBarrierOfTheLeader() {
     voter.heartbeat(2, 1, 1, 0);
-    voter.decided(3, 0, 1, 2, 3);
+    voter.committed(3, 0, 1, 2, 3);
     assertThat(trimmedUpTo(1)).isEqualTo(1);
-    voter.tell(new RaftMessage.VoteRequest(LoneReplica.GROUP, 3, 2, false, 1, 3, true));
+    voter.deliver(new RaftMessage.VoteRequest(LoneReplica.GROUP, 3, 2, false, 1, 3, true));
     assertThat(voter.replica.status().term()).isEqualTo(2);
     assertThat(trimmedUpTo(2)).as("after the vote").isEqualTo(1);
     voter.heartbeat(3, 2, 0, 3);
     assertThat(trimmedUpTo(2)).as("while the leader merges").isEqualTo(1);
     voter.heartbeat(3, 2, 4, 3);
-    assertThat(trimmedUpTo(3)).as("behind the barrier").isEqualTo(3);
+    assertThat(trimmedUpTo(3)).as("after the barrier").isEqualTo(3);
   }
 
   private long trimmedUpTo(long index) {

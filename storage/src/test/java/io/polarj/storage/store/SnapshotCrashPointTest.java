@@ -7,8 +7,8 @@ import io.polarj.platform.random.RandomStream;
 import io.polarj.storage.raft.EntryHeader;
 import io.polarj.storage.raft.EntryKind;
 import io.polarj.storage.raft.Era;
+import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.LogEntry;
-import io.polarj.storage.raft.PlantedBug;
 import io.polarj.storage.raft.RequestId;
 import io.polarj.storage.raft.Snapshot;
 import io.polarj.storage.raft.SnapshotSet;
@@ -59,7 +59,7 @@ class SnapshotCrashPointTest {
   void writingOverWhatASnapshotShowsIsCaught() {
     DiskBench bench = DiskBench.formatted(DEVICE_BYTES);
     DiskOptions careless =
-        new DiskOptions(64 << 10, 64 << 10).planting(Set.of(PlantedBug.SKIP_COPY_ON_WRITE));
+        new DiskOptions(64 << 10, 64 << 10).planting(Set.of(InjectedBug.SKIP_COPY_ON_WRITE));
     assertThat(bench.open(careless)).isNull();
     Life life = new Life(bench, bench.create(), 0, SnapshotSet.NONE);
     life.live(1);

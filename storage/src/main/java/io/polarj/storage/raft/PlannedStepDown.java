@@ -4,13 +4,13 @@ import java.util.Comparator;
 import java.util.function.Predicate;
 
 /**
- * How a leader ends its term on request, in favour of one with other members or of another leader:
- * whether that may begin, and the wait until everything in the log is decided.
+ * Ends a leader's term for a {@link Reconfiguration}: checks that it may begin, then waits until
+ * all entries are committed.
  *
- * <p>Who is counted on must answer a heartbeat that is sent after the request: what is known of a
- * silent member may be from before it lost its disk.
+ * <p>The members that the change relies on must answer a heartbeat sent after the request. Older
+ * information about a member may date from before it lost its disk.
  */
-final class Succession {
+final class PlannedStepDown {
   private final Core core;
   private final Quorum quorum;
   private Reconfiguration asked;
@@ -20,47 +20,50 @@ final class Succession {
   private Reconfiguration change;
   private boolean ended;
 
-  Succession(Core core, Quorum quorum) {
+  PlannedStepDown(Core core, Quorum quorum) {
     this.core = core;
     this.quorum = quorum;
   }
 
-  /** Why it can not begin, {@link Outcome#OK} when there is nothing to change, or null. */
+  /**
+   * Returns why the change cannot begin, {@link Outcome#OK} if it is a no-op, or null if it can.
+   */
   Outcome refusal(Reconfiguration wanted) {
     if (change != null || asked != null) {
       return Outcome.BUSY;
     }
     Membership members = quorum.members();
-    int rising = wanted.successor();
+    int candidate = wanted.successor();
     if (wanted.members() != null) {
       if (members.sameNodes(wanted.members())) {
         return Outcome.OK;
       }
-      if (!wanted.decidedOn(members)) {
+      if (!wanted.basedOn(members)) {
         return Outcome.CONFLICT;
       }
-      rising = members.added(wanted.members());
-      boolean learned = rising == 0 || members.learns(rising);
+      candidate = members.added(wanted.members());
+      boolean learned = candidate == 0 || members.learns(candidate);
       if (!members.mayBecome(wanted.members()) || !learned) {
         return Outcome.INVALID;
       }
       if (!wanted.members().votes(core.self)) {
-        return Outcome.BUSY; // another one must lead first
+        return Outcome.BUSY; // leadership must be transferred first
       }
       if (!wanted.members().majority(node -> node == core.self || caughtUp(node))) {
-        return Outcome.BUSY; // one that lost its disk may vote in name only: none would lead
+        return Outcome
+            .BUSY; // a voter that lost its disk cannot vote, so the election might never end
       }
-    } else if (rising == core.self) {
+    } else if (candidate == core.self) {
       return Outcome.OK;
-    } else if (!members.votes(rising)) {
+    } else if (!members.votes(candidate)) {
       return Outcome.INVALID;
-    } else if (!quorum.is(rising, peer -> !peer.copying() && peer.applied >= askedApplied)) {
+    } else if (!quorum.is(candidate, peer -> !peer.copying() && peer.applied >= askedApplied)) {
       return Outcome.BUSY; // it would lose the election, or be slow to serve
     }
-    return rising == 0 || caughtUp(rising) ? null : Outcome.BUSY;
+    return candidate == 0 || caughtUp(candidate) ? null : Outcome.BUSY;
   }
 
-  /** Keeps the request until those who matter have answered that round of heartbeats. */
+  /** Holds the request until the members that it relies on have answered the heartbeat round. */
   void ask(Reconfiguration wanted, long round) {
     asked = wanted;
     askedRound = round;
@@ -68,7 +71,9 @@ final class Succession {
     askedNanos = core.now();
   }
 
-  /** The request when it may begin now, or null. Ends one that nobody answers for. */
+  /**
+   * Returns the request if it may begin now, otherwise null. Fails a request that has timed out.
+   */
   Reconfiguration confirmed() {
     Reconfiguration wanted = asked;
     if (wanted == null) {
@@ -90,37 +95,37 @@ final class Succession {
     return wanted;
   }
 
-  /** Whether it has the barrier and lacks no more than may be under way. */
+  /** Whether the node has stored the barrier and lags by at most the accept window. */
   private boolean caughtUp(int node) {
-    long least = core.journal.decided() - core.settings.acceptWindow();
+    long least = core.journal.committed() - core.settings.acceptWindow();
     return quorum.is(
         node,
         peer ->
-            peer.barrierTerm == core.term() && peer.decided >= least && peer.round >= askedRound);
+            peer.barrierTerm == core.term() && peer.committed >= least && peer.round >= askedRound);
   }
 
-  /** One that has applied what this replica can not, or 0. */
-  int successorFurtherOn() {
+  /** Returns a successor that has applied more than this replica, or 0. */
+  int successorAhead() {
     return successor(peer -> peer.applied > core.applies.applied());
   }
 
-  /** The voter that has applied most among those that are such and fit to lead, or 0. */
-  int successor(Predicate<Progress> such) {
+  /** Returns the caught-up voter with the highest applied index that passes the filter, or 0. */
+  int successor(Predicate<Progress> predicate) {
     return quorum.otherVoters().stream()
-        .filter(peer -> caughtUp(peer.replica) && such.test(peer))
+        .filter(peer -> caughtUp(peer.replica) && predicate.test(peer))
         .max(Comparator.comparingLong(peer -> peer.applied))
         .map(peer -> peer.replica)
         .orElse(0);
   }
 
-  /** Nothing more goes into the log: the term ends when all that is there is decided. */
+  /** Ends the term once all entries are committed. The caller has paused the proposals. */
   void begin(Reconfiguration wanted) {
     change = wanted;
-    endWhenQuiet();
+    endWhenDrained();
   }
 
-  void endWhenQuiet() {
-    if (change != null && !ended && core.journal.decided() == core.journal.last()) {
+  void endWhenDrained() {
+    if (change != null && !ended && core.journal.committed() == core.journal.last()) {
       Reconfiguration begun = change;
       change = null;
       core.loop.execute(() -> {
@@ -133,7 +138,7 @@ final class Succession {
     }
   }
 
-  /** Leadership is over, for whatever reason. */
+  /** Fails any pending request when leadership ends. */
   void end() {
     ended = true;
     if (asked != null) {

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the leader's members get into their logs: new entries, those that they lack and ask for, and
- * where these are trimmed, a copy of the whole chunk.
+ * Replicates the leader's log. Sends new entries and those that a member requests, or a full copy
+ * if the requested entries are trimmed.
  */
-final class Feed {
+final class Replicator {
   private final Core core;
   private final Quorum quorum;
   private final List<LogEntry> unsent = new ArrayList<>();
@@ -15,24 +15,24 @@ final class Feed {
   private long start;
   private boolean ended;
 
-  Feed(Core core, Quorum quorum) {
+  Replicator(Core core, Quorum quorum) {
     this.core = core;
     this.quorum = quorum;
   }
 
-  /** Entries of this term begin at that index. */
+  /** Sets the first index of this term's segment. */
   void open(long barrierStart) {
     start = barrierStart;
   }
 
-  /** Sends the entry, in one message with others of the loop turn: all, unless that is too much. */
+  /** Queues the entry. Entries of one loop iteration share a message, up to a size limit. */
   void add(LogEntry entry) {
     if (unsent.isEmpty()) {
       core.loop.execute(this::sendUnsent);
     }
     unsent.add(entry);
     unsentBytes += entry.payload().length;
-    if (unsentBytes >= EntryGather.MOST_BYTES) {
+    if (unsentBytes >= EntryCollector.MAX_BYTES) {
       sendUnsent();
     }
   }
@@ -60,17 +60,17 @@ final class Feed {
             core.term(),
             start,
             core.journal.last(),
-            core.journal.decided(),
-            core.decidedBits(),
+            core.journal.committed(),
+            core.committedBits(),
             entries));
   }
 
   /**
-   * Sends what a member lacks, as far as it is certain. When it asks for nothing, it has no room
-   * for what the log brings, and a copy has to do, which needs no more than there is now.
+   * Sends the requested entries whose content is final. An empty request means that the member has
+   * no space to apply the log. It gets a full copy, which needs space only for live data.
    *
-   * @param closing the end of the older segment while that is being closed, else 0: up to there
-   *     entries are certain though not decided
+   * @param closing the end of the previous segment while it is being closed, otherwise 0; entries
+   *     up to it are final although not yet committed
    */
   void supply(Progress peer, long[] indices, long closing) {
     if (indices.length == 0) {
@@ -83,19 +83,19 @@ final class Feed {
     List<Long> wanted = new ArrayList<>();
     for (long index : indices) {
       if (index <= core.journal.snapshot().index()) {
-        peer.stuck = index <= peer.decided || (peer.stuck && peer.copying());
+        peer.stuck = index <= peer.committed || (peer.stuck && peer.copying());
         startCopy(peer);
         return;
       }
       Slot slot = core.journal.slot(index);
       boolean certain =
           slot != null
-              && (slot.decided || slot.header.segment() == core.term() || index <= closing);
+              && (slot.committed || slot.header.segment() == core.term() || index <= closing);
       if (certain) {
         wanted.add(index);
       }
     }
-    new EntryGather(
+    new EntryCollector(
             core.journal,
             wanted,
             entries -> {
@@ -106,7 +106,7 @@ final class Feed {
         .start();
   }
 
-  // ---- copies of the whole chunk
+  // ---- full copies
 
   private void startCopy(Progress peer) {
     if (!peer.copying()) {
@@ -116,7 +116,7 @@ final class Feed {
     }
   }
 
-  /** With every heartbeat. */
+  /** Called with every heartbeat. */
   void tick() {
     for (Progress peer : quorum.peers()) {
       if (peer.copy != null && peer.copy.broken()) {
@@ -135,21 +135,22 @@ final class Feed {
     }
   }
 
-  /** The member has told how far it is: a copy may have become needless. */
+  /** Drops the member's copy if its latest status shows that it no longer needs one. */
   void advanced(Progress peer) {
     if (peer.copy == null) {
       return;
     }
-    boolean overtaken = !peer.stuck && peer.decided >= peer.copy.snapshot();
+    boolean overtaken = !peer.stuck && peer.committed >= peer.copy.snapshot();
     if (peer.copy.finished() || overtaken) {
       peer.copy = null;
     }
   }
 
   /**
-   * The log above this index must not be trimmed, because a member that keeps up needs it.
+   * Returns the index above which the log must be retained for members that are keeping up.
    *
-   * @param urgent the log is nearly full: only the most advanced majority counts, if there is one
+   * @param urgent whether the log is nearly full, so that only the most advanced majority counts,
+   *     if one is active
    */
   long trimLimit(boolean urgent) {
     if (urgent && quorum.majority(quorum::active)) {
@@ -169,10 +170,10 @@ final class Feed {
     if (!peer.keepsUp(core.now(), quorum.silenceNanos())) {
       return Long.MAX_VALUE;
     }
-    return peer.copying() ? peer.copy.keepsLogAbove() : peer.decided;
+    return peer.copying() ? peer.copy.keepsLogAbove() : peer.committed;
   }
 
-  /** Leadership is over. */
+  /** Called when leadership ends. */
   void end() {
     ended = true;
     for (Progress peer : quorum.peers()) {

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Collects entries, from memory or back from the log, to answer one request for them: the first of
- * those wanted, as many as one message takes. The asker asks again for the rest.
+ * Collects requested entries from memory or from the log, as many as fit in one message. The
+ * requester asks again for the rest.
  */
-final class EntryGather {
-  /** Of payloads in a message; the last entry may go beyond. The network takes twice as much. */
-  static final int MOST_BYTES = 4 << 20;
+final class EntryCollector {
+  /** Payload bytes per message, which the last entry may exceed. The network allows twice this. */
+  static final int MAX_BYTES = 4 << 20;
 
   private final Journal journal;
   private final List<Long> wanted = new ArrayList<>();
@@ -19,13 +19,15 @@ final class EntryGather {
   private int missing;
 
   /**
-   * @param held entries that the journal has
+   * Creates a collector.
+   *
+   * @param held indexes of entries that the journal holds
    */
-  EntryGather(Journal journal, List<Long> held, Consumer<LogEntry[]> done) {
+  EntryCollector(Journal journal, List<Long> held, Consumer<LogEntry[]> done) {
     this.journal = journal;
     long bytes = 0;
     for (long index : held) {
-      if (bytes < MOST_BYTES) {
+      if (bytes < MAX_BYTES) {
         bytes += journal.slot(index).header.payloadBytes();
         wanted.add(index);
       }
@@ -35,7 +37,7 @@ final class EntryGather {
     this.missing = wanted.size();
   }
 
-  /** An entry that goes away meanwhile lets the answer fall silent; the asker asks again. */
+  /** If an entry is removed meanwhile, no reply is sent and the requester asks again. */
   void start() {
     for (int i = 0; i < entries.length; i++) {
       int at = i;
