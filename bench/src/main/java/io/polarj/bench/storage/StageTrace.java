@@ -13,7 +13,7 @@ import io.polarj.storage.protocol.ReadReply;
 import io.polarj.storage.protocol.ReadRequest;
 import io.polarj.storage.protocol.WriteReply;
 import io.polarj.storage.protocol.WriteRequest;
-import io.polarj.storage.raft.RaftMessage;
+import io.polarj.storage.raft.message.RaftMessage;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

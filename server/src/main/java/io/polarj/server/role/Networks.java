@@ -31,7 +31,7 @@ import io.polarj.server.monitor.SnapshotCodec;
 import io.polarj.server.security.ClusterSecurity;
 import io.polarj.storage.chunkserver.PeerCodec;
 import io.polarj.storage.protocol.StorageCodec;
-import io.polarj.storage.raft.RaftCodec;
+import io.polarj.storage.raft.message.RaftCodec;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;

@@ -22,7 +22,7 @@ import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.StorageCodec;
 import io.polarj.storage.raft.InjectedBug;
-import io.polarj.storage.raft.RaftReplica;
+import io.polarj.storage.raft.replica.RaftReplica;
 import io.polarj.storage.store.DiskOptions;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.polarj.storage.chunkserver.ChunkServer;
 import io.polarj.storage.chunkserver.ChunkServerConfig;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.protocol.ChunkId;
-import io.polarj.storage.raft.RaftReplica;
+import io.polarj.storage.raft.replica.RaftReplica;
 import io.polarj.storage.store.Disk;
 import io.polarj.storage.store.DiskFormatter;
 import io.polarj.storage.store.DiskReplica;

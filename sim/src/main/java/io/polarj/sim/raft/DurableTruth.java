@@ -1,6 +1,6 @@
 package io.polarj.sim.raft;
 
-import io.polarj.storage.raft.EntryHeader;
+import io.polarj.storage.raft.log.EntryHeader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
 package io.polarj.sim.raft;
 
 import io.polarj.sim.history.Violation;
-import io.polarj.storage.raft.EntryHeader;
-import io.polarj.storage.raft.Membership;
-import io.polarj.storage.raft.RaftReplica;
+import io.polarj.storage.raft.log.EntryHeader;
+import io.polarj.storage.raft.log.Membership;
+import io.polarj.storage.raft.replica.RaftReplica;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.polarj.sim.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.storage.raft.Outcome;
-import io.polarj.storage.raft.RaftMessage;
+import io.polarj.storage.raft.message.RaftMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.Outcome;
-import io.polarj.storage.raft.RaftMessage;
+import io.polarj.storage.raft.message.RaftMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,9 +2,9 @@ package io.polarj.storage.block;
 
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.protocol.ChunkId;
-import io.polarj.storage.raft.Era;
 import io.polarj.storage.raft.InjectedBug;
-import io.polarj.storage.raft.SnapshotSet;
+import io.polarj.storage.raft.apply.Era;
+import io.polarj.storage.raft.log.SnapshotSet;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

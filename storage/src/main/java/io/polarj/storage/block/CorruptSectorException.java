@@ -1,6 +1,6 @@
 package io.polarj.storage.block;
 
-import io.polarj.storage.raft.DamagedDataException;
+import io.polarj.storage.raft.apply.DamagedDataException;
 import java.io.IOException;
 
 /**

@@ -3,7 +3,7 @@ package io.polarj.storage.block;
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.storage.disk.Checksum;
 import io.polarj.storage.disk.DiskGeometry;
-import io.polarj.storage.raft.Era;
+import io.polarj.storage.raft.apply.Era;
 
 /**
  * Writes and discards what belongs to some era of one chunk.

@@ -2,7 +2,7 @@ package io.polarj.storage.block;
 
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.storage.disk.DiskGeometry;
-import io.polarj.storage.raft.Era;
+import io.polarj.storage.raft.apply.Era;
 import java.io.IOException;
 
 /**

@@ -1,8 +1,8 @@
 package io.polarj.storage.block;
 
-import io.polarj.storage.raft.ChunkStore;
-import io.polarj.storage.raft.Era;
-import io.polarj.storage.raft.SnapshotSet;
+import io.polarj.storage.raft.apply.ChunkStore;
+import io.polarj.storage.raft.apply.Era;
+import io.polarj.storage.raft.log.SnapshotSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.polarj.storage.chunkserver;
 
 import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.protocol.StorageLimits;
-import io.polarj.storage.raft.Membership;
-import io.polarj.storage.raft.RaftReplica;
+import io.polarj.storage.raft.log.Membership;
+import io.polarj.storage.raft.replica.RaftReplica;
 import io.polarj.storage.store.Disk;
 import java.util.HashMap;
 import java.util.List;

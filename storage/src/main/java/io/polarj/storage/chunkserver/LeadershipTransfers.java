@@ -3,7 +3,7 @@ package io.polarj.storage.chunkserver;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.raft.Outcome;
-import io.polarj.storage.raft.RaftReplica;
+import io.polarj.storage.raft.replica.RaftReplica;
 import io.polarj.storage.store.Disk;
 import java.util.Collection;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.polarj.storage.chunkserver;
 
 import io.polarj.platform.net.Message;
-import io.polarj.storage.raft.RaftMessage;
+import io.polarj.storage.raft.message.RaftMessage;
 import java.util.List;
 import java.util.Objects;
 

@@ -8,7 +8,7 @@ import io.polarj.platform.net.Message;
 import io.polarj.platform.net.MessageHandler;
 import io.polarj.platform.net.Network;
 import io.polarj.storage.protocol.GroupMember;
-import io.polarj.storage.raft.RaftMessage;
+import io.polarj.storage.raft.message.RaftMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package io.polarj.storage.chunkserver;
 
 import io.polarj.storage.protocol.ChunkId;
-import io.polarj.storage.raft.RaftReplica;
-import io.polarj.storage.raft.ReplicaStatus;
+import io.polarj.storage.raft.replica.RaftReplica;
+import io.polarj.storage.raft.replica.ReplicaStatus;
 import java.util.Map;
 import java.util.TreeSet;
 

@@ -98,7 +98,7 @@ public record RaftSettings(
     public Set<InjectedBug> injectedBugs = Set.of();
   }
 
-  boolean injects(InjectedBug bug) {
+  public boolean injects(InjectedBug bug) {
     return injectedBugs.contains(bug);
   }
 }

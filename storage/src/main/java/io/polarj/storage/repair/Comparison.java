@@ -2,8 +2,8 @@ package io.polarj.storage.repair;
 
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.storage.disk.DiskGeometry;
-import io.polarj.storage.raft.Membership;
-import io.polarj.storage.raft.ReplicaStatus;
+import io.polarj.storage.raft.log.Membership;
+import io.polarj.storage.raft.replica.ReplicaStatus;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package io.polarj.storage.repair;
 
-import io.polarj.storage.raft.Membership;
+import io.polarj.storage.raft.log.Membership;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;

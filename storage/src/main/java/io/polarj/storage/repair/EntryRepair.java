@@ -1,8 +1,8 @@
 package io.polarj.storage.repair;
 
 import io.polarj.platform.loop.Timer;
-import io.polarj.storage.raft.EntryHeader;
-import io.polarj.storage.raft.LogEntry;
+import io.polarj.storage.raft.log.EntryHeader;
+import io.polarj.storage.raft.log.LogEntry;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;

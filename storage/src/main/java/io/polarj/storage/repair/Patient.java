@@ -4,7 +4,7 @@ import io.polarj.storage.block.ChunkBlocks;
 import io.polarj.storage.block.ChunkSectors;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.protocol.ChunkId;
-import io.polarj.storage.raft.RaftReplica;
+import io.polarj.storage.raft.replica.RaftReplica;
 import io.polarj.storage.store.DiskReplica;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -5,7 +5,7 @@ import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.ChunkReport;
 import io.polarj.storage.raft.InjectedBug;
-import io.polarj.storage.raft.RaftReplica;
+import io.polarj.storage.raft.replica.RaftReplica;
 import io.polarj.storage.store.Disk;
 import io.polarj.storage.store.DiskReplica;
 import java.util.ArrayDeque;

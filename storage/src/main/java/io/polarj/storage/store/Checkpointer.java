@@ -3,7 +3,7 @@ package io.polarj.storage.store;
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.raft.InjectedBug;
-import io.polarj.storage.raft.LogEntry;
+import io.polarj.storage.raft.log.LogEntry;
 import io.polarj.storage.wal.Wal;
 import java.io.IOException;
 import java.nio.ByteBuffer;

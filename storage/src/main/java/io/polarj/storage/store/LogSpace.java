@@ -1,6 +1,6 @@
 package io.polarj.storage.store;
 
-import io.polarj.storage.raft.EntryHeader;
+import io.polarj.storage.raft.log.EntryHeader;
 import io.polarj.storage.wal.Wal;
 
 /**

@@ -19,7 +19,7 @@ import io.polarj.storage.protocol.ReadRequest;
 import io.polarj.storage.protocol.Status;
 import io.polarj.storage.protocol.StorageMessage;
 import io.polarj.storage.protocol.VolumeLabel;
-import io.polarj.storage.raft.ReplicaStatus;
+import io.polarj.storage.raft.replica.ReplicaStatus;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

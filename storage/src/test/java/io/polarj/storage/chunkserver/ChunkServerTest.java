@@ -27,7 +27,7 @@ import io.polarj.storage.protocol.Status;
 import io.polarj.storage.protocol.TransferLeadership;
 import io.polarj.storage.protocol.WriteReply;
 import io.polarj.storage.protocol.WriteRequest;
-import io.polarj.storage.raft.RaftMessage;
+import io.polarj.storage.raft.message.RaftMessage;
 import io.polarj.storage.store.DiskFormatter;
 import java.util.ArrayList;
 import java.util.List;

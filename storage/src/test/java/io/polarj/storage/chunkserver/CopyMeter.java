@@ -5,7 +5,7 @@ import io.polarj.platform.net.Link;
 import io.polarj.platform.net.Message;
 import io.polarj.platform.net.MessageHandler;
 import io.polarj.platform.net.Network;
-import io.polarj.storage.raft.RaftMessage;
+import io.polarj.storage.raft.message.RaftMessage;
 
 /** Counts what full copies bring over the networks of all nodes. */
 final class CopyMeter {

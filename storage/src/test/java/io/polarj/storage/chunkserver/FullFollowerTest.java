@@ -12,7 +12,7 @@ import io.polarj.storage.protocol.Status;
 import io.polarj.storage.protocol.WriteReply;
 import io.polarj.storage.protocol.WriteRequest;
 import io.polarj.storage.raft.RaftProbe;
-import io.polarj.storage.raft.ReplicaStatus;
+import io.polarj.storage.raft.replica.ReplicaStatus;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,7 @@ import io.polarj.storage.protocol.ChunkReport;
 import io.polarj.storage.protocol.ReadReply;
 import io.polarj.storage.protocol.Status;
 import io.polarj.storage.raft.RaftSettings;
-import io.polarj.storage.raft.ReplicaStatus;
+import io.polarj.storage.raft.replica.ReplicaStatus;
 import io.polarj.storage.repair.ScrubSettings;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.platform.net.Address;
 import io.polarj.storage.protocol.GroupMember;
-import io.polarj.storage.raft.Membership;
+import io.polarj.storage.raft.log.Membership;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

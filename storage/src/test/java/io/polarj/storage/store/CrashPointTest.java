@@ -3,12 +3,12 @@ package io.polarj.storage.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.platform.random.RandomStream;
-import io.polarj.storage.raft.AppliedEntries;
-import io.polarj.storage.raft.EntryHeader;
-import io.polarj.storage.raft.HardState;
-import io.polarj.storage.raft.LogEntry;
-import io.polarj.storage.raft.Membership;
-import io.polarj.storage.raft.Snapshot;
+import io.polarj.storage.raft.log.AppliedEntries;
+import io.polarj.storage.raft.log.EntryHeader;
+import io.polarj.storage.raft.log.HardState;
+import io.polarj.storage.raft.log.LogEntry;
+import io.polarj.storage.raft.log.Membership;
+import io.polarj.storage.raft.log.Snapshot;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -7,10 +7,10 @@ import io.polarj.storage.fixture.MemoryDevice;
 import io.polarj.storage.fixture.StepLoop;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.GroupMember;
-import io.polarj.storage.raft.EntryHeader;
-import io.polarj.storage.raft.EntryKind;
-import io.polarj.storage.raft.LogEntry;
 import io.polarj.storage.raft.RequestId;
+import io.polarj.storage.raft.log.EntryHeader;
+import io.polarj.storage.raft.log.EntryKind;
+import io.polarj.storage.raft.log.LogEntry;
 import java.io.IOException;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import io.polarj.platform.random.RandomStream;
 import io.polarj.storage.disk.DiskFormatException;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.fixture.MemoryDevice;
-import io.polarj.storage.raft.LogEntry;
+import io.polarj.storage.raft.log.LogEntry;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,0 +1,53 @@
+package io.polarj.storage.raft.log;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.zip.CRC32C;
+
+/** A log entry with its payload, which must not be modified. */
+public record LogEntry(EntryHeader header, byte[] payload) {
+  public static final byte[] EMPTY = new byte[0];
+
+  public LogEntry {
+    if (payload.length != header.payloadBytes()) {
+      throw new IllegalArgumentException(
+          "entry "
+              + header.index()
+              + " says "
+              + header.payloadBytes()
+              + " bytes, has "
+              + payload.length);
+    }
+  }
+
+  public static LogEntry noop(long index, long segment, long ballot) {
+    return new LogEntry(EntryHeader.noop(index, segment, ballot), EMPTY);
+  }
+
+  public long index() {
+    return header.index();
+  }
+
+  /** Whether the payload matches the checksum in the header. */
+  public boolean intact() {
+    return crcOf(payload) == header.crc();
+  }
+
+  public static int crcOf(byte[] bytes) {
+    if (bytes.length == 0) {
+      return 0;
+    }
+    CRC32C crc = new CRC32C();
+    crc.update(bytes, 0, bytes.length);
+    return (int) crc.getValue();
+  }
+
+  /** A collision-resistant digest, with which a full copy detects identical pieces. */
+  public static byte[] digestOf(byte[] bytes) {
+    try {
+      return MessageDigest.getInstance("SHA-256").digest(bytes);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("SHA-256 is not available", e);
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package io.polarj.storage.raft.replica;
+
+import io.polarj.storage.raft.InjectedBug;
+
+/**
+ * Trims the prefix of a replica's log that its blocks hold durably.
+ *
+ * <p>INV-RAFT-11: nothing is trimmed between a vote or a restart and the next leader's barrier. The
+ * entries that a voter has reported thus stay available to the merge. A new leader, which may be
+ * the only holder of entries below its barrier, retains them until a majority has them.
+ */
+final class Trimmer {
+  private final Core core;
+  private boolean trimming;
+
+  /** The newest term whose leader has finished its merge or, if it is this replica, is serving. */
+  private long mergedTerm;
+
+  Trimmer(Core core) {
+    this.core = core;
+  }
+
+  void merged(long term) {
+    mergedTerm = term;
+  }
+
+  /** Trims the log if it holds more applied entries than the settings allow. */
+  void trimIfLong() {
+    long excess =
+        core.applies.applied() - core.journal.snapshot().index() - core.settings.retainedEntries();
+    if (excess >= core.settings.trimBatch()) {
+      trimUpTo(core.applies.applied() - core.settings.retainedEntries(), false);
+    }
+  }
+
+  void trimUpTo(long wanted, boolean urgent) {
+    long upTo = Math.min(Math.min(core.applies.applied(), wanted), core.roles.trimLimit(urgent));
+    if (trimming || !mayTrim() || upTo <= core.journal.snapshot().index()) {
+      return;
+    }
+    trimming = true;
+    core.journal.record(1);
+    if (core.injects(InjectedBug.TRIM_BEFORE_DURABLE)) {
+      core.journal.trim(upTo, () -> trimming = false);
+      return;
+    }
+    core.store.sync(error -> {
+      if (!core.roles.alive()) {
+        return;
+      }
+      if (error != null) {
+        core.roles.fail(error);
+        return;
+      }
+      long index = Math.min(upTo, core.roles.trimLimit(urgent));
+      if (!mayTrim() || index <= core.journal.snapshot().index()) {
+        trimming = false;
+        return;
+      }
+      core.journal.trim(index, () -> trimming = false);
+    });
+  }
+
+  private boolean mayTrim() {
+    return core.roles.alive() && mergedTerm == core.term();
+  }
+}
