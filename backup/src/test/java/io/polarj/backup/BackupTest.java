@@ -214,8 +214,8 @@ class BackupTest {
     Path undo = root.resolve("source" + Tablespaces.path(Tablespaces.UNDO));
     long large = Files.size(undo);
     transaction.rollback();
-    engine.purgeBound(() -> Long.MAX_VALUE);
-    engine.purgeNow();
+    engine.bounds().purgeBound(() -> Long.MAX_VALUE);
+    engine.diagnostics().purgeNow();
     engine.kernel().flushAndCheckpoint();
     archive.catchUp();
     engine.kernel().maintainSpace();

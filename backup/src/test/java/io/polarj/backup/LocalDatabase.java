@@ -11,7 +11,6 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
-import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
@@ -124,12 +123,12 @@ final class LocalDatabase implements AutoCloseable {
   /** As on a primary, all redo is held until the archive has started. */
   private void reopen() {
     engine = PrimaryEngine.openHeld(files, config);
-    engine.flushBound(FlushBound.NONE);
+    engine.bounds().flushBound(FlushBound.NONE);
   }
 
   RedoArchive archive(Repository repository, long maxHeldBytes) {
     RedoArchive archive = new RedoArchive(engine.kernel(), files, repository, maxHeldBytes);
-    engine.redoRetention(RedoRetention.NONE);
+    engine.bounds().releaseStartupRedoHold();
     return archive;
   }
 

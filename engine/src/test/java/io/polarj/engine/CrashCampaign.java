@@ -18,6 +18,7 @@ import io.polarj.engine.instance.Blobs;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.instance.ReplicaEngine;
+import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
@@ -218,13 +219,15 @@ public final class CrashCampaign {
     List<Thread> watchers = new ArrayList<>();
     ReplicaEngine replica = null;
     if (seed % 2 == 1) {
-      engine.redoRetention(() -> 0);
-      engine.flushBound(() -> 0);
+      RedoRetention untilJoined = () -> 0;
+      engine.kernel().holdRedo(untilJoined);
+      engine.bounds().flushBound(() -> 0);
       ReplicaEngine joined = ReplicaEngine.open(fileSystem.readOnlyMount(), CONFIG);
       replica = joined;
       PrimaryEngine primary = engine;
-      engine.flushBound(joined::appliedLsn);
-      engine.redoRetention(joined::appliedLsn);
+      engine.bounds().flushBound(joined::appliedLsn);
+      engine.kernel().holdRedo(joined::appliedLsn);
+      engine.kernel().releaseRedo(untilJoined);
       watchers.add(start(failures, over, () -> follow(primary, joined, over)));
       watchers.add(start(failures, over, () -> read(joined, over)));
     }
@@ -519,9 +522,9 @@ public final class CrashCampaign {
       }
       settle(tables, defined, where + " definitions");
       requireSound(engine, where);
-      engine.purgeNow();
+      engine.diagnostics().purgeNow();
       requireSound(engine, where + " purged");
-      Map<String, Integer> leaked = engine.unreachablePages();
+      Map<String, Integer> leaked = engine.diagnostics().unreachablePages();
       require(leaked.isEmpty(), "%s: leaked pages %s", where, leaked);
       count(engine, "recovered");
     } finally {

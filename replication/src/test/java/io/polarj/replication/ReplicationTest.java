@@ -153,7 +153,7 @@ class ReplicationTest {
       Accounts.create(primary, 3, 100);
       Replica replica = cluster.replica();
       // The log can not get a third file, so it ends with the second.
-      primary.redoRetention(() -> 0);
+      primary.kernel().holdRedo(() -> 0);
       Path obstacle = Files.createDirectory(directory.resolve("redo/spare-000000000002"));
       String large = "x".repeat(99_000);
       assertThatThrownBy(
@@ -241,7 +241,7 @@ class ReplicationTest {
             primary.dropTable(Accounts.SCHEMA, Accounts.TABLE, 1);
             return null;
           });
-      primary.purgeNow();
+      primary.diagnostics().purgeNow();
       assertThat(files()).as("the reader's snapshot is older than the drop").contains(file(id));
       cluster.catchUp(replica);
       assertThatThrownBy(
@@ -255,7 +255,7 @@ class ReplicationTest {
           .containsExactly("second");
       long lsn = primary.kernel().durableLsn();
       assertThat(cluster.replication().awaitReplicas(lsn, LONG_NANOS)).isTrue();
-      primary.purgeNow();
+      primary.diagnostics().purgeNow();
       assertThat(files()).doesNotContain(file(id));
     }
   }
@@ -289,11 +289,11 @@ class ReplicationTest {
       for (int i = 0; i < 600; i++) {
         Accounts.run(primary, t -> Accounts.add(primary, t, 1 + random.nextInt(300), 1));
         if (i % 100 == 0) {
-          primary.purgeNow();
+          primary.diagnostics().purgeNow();
         }
       }
       cluster.catchUp(replica);
-      primary.purgeNow();
+      primary.diagnostics().purgeNow();
       assertThat(Accounts.sum(replica.engine(), reader, 0)).containsExactly(3000, 300);
       assertThat(Accounts.sum(replica.engine(), reader, 1)).containsExactly(3000, 300);
       reader.commit();
@@ -307,7 +307,7 @@ class ReplicationTest {
   void readerThatPurgeDoesNotWaitForGetsAnErrorAndNeverWrongRows() throws Exception {
     try (Cluster cluster = new Cluster(directory, SETTINGS)) {
       PrimaryEngine primary = cluster.primary();
-      primary.purgeHorizon().waitLimit(() -> Optional.of(Duration.ZERO));
+      primary.bounds().purgeHorizon().waitLimit(() -> Optional.of(Duration.ZERO));
       Accounts.create(primary, 100, 10);
       Replica replica = cluster.replica();
       Transaction reader = Cluster.begin(replica.engine());
@@ -317,7 +317,7 @@ class ReplicationTest {
       cluster.catchUp(replica);
       assertThat(cluster.replication().awaitReplicas(primary.durableCommitLsn(), LONG_NANOS))
           .isTrue();
-      primary.purgeNow();
+      primary.diagnostics().purgeNow();
       cluster.catchUp(replica);
       assertThatThrownBy(() -> Accounts.sum(replica.engine(), reader, 0))
           .isInstanceOf(EngineException.SnapshotTooOld.class);

@@ -6,7 +6,6 @@ import io.polarj.engine.api.Engine;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
-import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.FileSystem;
@@ -82,9 +81,9 @@ final class Site implements AutoCloseable {
             ? PrimaryEngine.openHeld(files, primaryConfig)
             : PrimaryEngine.create(files, primaryConfig);
     RedoSource source = RedoSource.start(primary, files, settings);
-    primary.flushBound(FlushBound.NONE);
-    primary.redoRetention(RedoRetention.NONE);
-    primary.purgeBound(() -> Long.MAX_VALUE);
+    primary.bounds().flushBound(FlushBound.NONE);
+    primary.bounds().releaseStartupRedoHold();
+    primary.bounds().purgeBound(() -> Long.MAX_VALUE);
     cleanup.push(source::close);
     cleanup.push(primary::abandon);
     shipper = () -> Optional.of(source);

@@ -119,7 +119,7 @@ class StandbyTest {
             source.primary.dropTable(Accounts.SCHEMA, "dropped", 60);
             source.primary.createTable(Accounts.definition("created"));
             write(source, 300);
-            source.primary.purgeNow();
+            source.primary.diagnostics().purgeNow();
             source.primary.kernel().flushAndCheckpoint();
           }
           return reply;
@@ -131,7 +131,7 @@ class StandbyTest {
 
   @Test
   void undoThatShrinksDuringTheCopyShrinksOnBothVolumes() throws Exception {
-    source.primary.purgeBound(() -> 0);
+    source.primary.bounds().purgeBound(() -> 0);
     for (int i = 0; i < 100; i++) {
       String value = String.valueOf(i % 10).repeat(60_000);
       Accounts.run(source.primary, t -> Accounts.setText(source.primary, t, 1, value));
@@ -141,7 +141,7 @@ class StandbyTest {
     standby.replies =
         reply -> {
           if (reply instanceof CopyPlan) {
-            source.primary.purgeBound(() -> Long.MAX_VALUE);
+            source.primary.bounds().purgeBound(() -> Long.MAX_VALUE);
             shrinkUndo();
           }
           return reply;
@@ -162,7 +162,7 @@ class StandbyTest {
   }
 
   private void shrinkUndo() {
-    source.primary.purgeNow();
+    source.primary.diagnostics().purgeNow();
     source.primary.kernel().flushAndCheckpoint();
     source.primary.kernel().maintainSpace();
   }
@@ -355,13 +355,13 @@ class StandbyTest {
     Accounts.run(source.primary, t -> Accounts.add(source.primary, t, 1, 5));
     long commitLsn = source.primary.durableCommitLsn();
     standby.readerAt(commitLsn);
-    source.primary.purgeNow();
-    assertThat(source.primary.purgedLsn()).isLessThan(commitLsn);
+    source.primary.diagnostics().purgeNow();
+    assertThat(source.primary.diagnostics().purgedLsn()).isLessThan(commitLsn);
     assertThat(Accounts.n(reader, old, 1)).isEqualTo(BALANCE);
     old.commit();
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
-        .until(() -> source.primary.purgedLsn() >= commitLsn);
+        .until(() -> source.primary.diagnostics().purgedLsn() >= commitLsn);
   }
 
   @Test

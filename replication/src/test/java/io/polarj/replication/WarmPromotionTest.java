@@ -75,7 +75,7 @@ final class WarmPromotionTest {
   void cachedPagesAreReusedAndTheirChangesReachStorage() throws Exception {
     try (Cluster cluster = new Cluster(directory, SETTINGS)) {
       Cluster.Replica replica = warmReplica(cluster);
-      cluster.primary().flushBound(() -> 0);
+      cluster.primary().bounds().flushBound(() -> 0);
       incrementAll(cluster.primary());
       cluster.catchUp(replica);
       WarmStart warm = cluster.promote(replica);

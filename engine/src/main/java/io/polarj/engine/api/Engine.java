@@ -107,7 +107,12 @@ public interface Engine extends TableStore, AutoCloseable {
   @Override
   void truncateTable(String schema, String table, int waitSeconds);
 
-  void renameTable(String schema, String table, String newSchema, String newTable, int waitSeconds);
+  /** Shorthand for {@link #renameTables} with one step. */
+  default void renameTable(
+      String schema, String table, String newSchema, String newTable, int waitSeconds) {
+    ObjectName from = new ObjectName(schema, table);
+    renameTables(List.of(new TableRename(from, new ObjectName(newSchema, newTable))), waitSeconds);
+  }
 
   /** Applies the renames in order as one atomic change: no node sees an intermediate state. */
   default void renameTables(List<TableRename> renames, int waitSeconds) {
@@ -193,8 +198,9 @@ public interface Engine extends TableStore, AutoCloseable {
   }
 
   /**
-   * Gives the table another definition, whose name and ids are ignored, and its rows converted to
-   * that. Throws {@code DuplicateKey}; the table is then as it was.
+   * Shorthand for {@link #alterTables} that copies a table to a new definition, whose name and ids
+   * are ignored, while writers are blocked. Throws {@code DuplicateKey}, which leaves the table
+   * unchanged.
    */
   default void rebuildTable(
       String schema,
@@ -202,12 +208,19 @@ public interface Engine extends TableStore, AutoCloseable {
       TableDef definition,
       UnaryOperator<Object[]> conversion,
       int waitSeconds) {
-    throw new EngineException.NotSupported("another definition of a table");
+    new SingleTableDdl(this, new ObjectName(schema, table), waitSeconds)
+        .rebuild(definition, conversion);
   }
 
-  void createIndex(String schema, String table, IndexDef definition, int waitSeconds);
+  /** Shorthand for {@link #alterTables} that adds one index. */
+  default void createIndex(String schema, String table, IndexDef definition, int waitSeconds) {
+    new SingleTableDdl(this, new ObjectName(schema, table), waitSeconds).createIndex(definition);
+  }
 
-  void dropIndex(String schema, String table, String index, int waitSeconds);
+  /** Shorthand for {@link #alterTables} that drops one secondary index. */
+  default void dropIndex(String schema, String table, String index, int waitSeconds) {
+    new SingleTableDdl(this, new ObjectName(schema, table), waitSeconds).dropIndex(index);
+  }
 
   /**
    * Cancels the lock wait or the build of the DDL statement that the thread runs, if any. The

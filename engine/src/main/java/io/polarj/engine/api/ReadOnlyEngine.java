@@ -2,7 +2,6 @@ package io.polarj.engine.api;
 
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.Collation;
-import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -50,33 +49,7 @@ public interface ReadOnlyEngine extends Engine {
   }
 
   @Override
-  default void renameTable(
-      String schema, String table, String newSchema, String newTable, int waitSeconds) {
-    throw refused();
-  }
-
-  @Override
   default void renameTables(List<TableRename> renames, int waitSeconds) {
-    throw refused();
-  }
-
-  @Override
-  default void rebuildTable(
-      String schema,
-      String table,
-      TableDef definition,
-      UnaryOperator<Object[]> conversion,
-      int waitSeconds) {
-    throw refused();
-  }
-
-  @Override
-  default void createIndex(String schema, String table, IndexDef definition, int waitSeconds) {
-    throw refused();
-  }
-
-  @Override
-  default void dropIndex(String schema, String table, String index, int waitSeconds) {
     throw refused();
   }
 

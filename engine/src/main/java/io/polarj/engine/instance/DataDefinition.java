@@ -37,7 +37,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -296,58 +295,6 @@ final class DataDefinition {
             new ObjectName(schema, table));
     tables.discard(id);
     purge.wake();
-  }
-
-  void rebuildTable(
-      String schema,
-      String table,
-      TableDef given,
-      UnaryOperator<Object[]> conversion,
-      long waitMillis) {
-    alterTable(
-        new ObjectName(schema, table), _ -> given.withName(schema, table), conversion, waitMillis);
-  }
-
-  void createIndex(String schema, String table, IndexDef given, long waitMillis) {
-    alterIndexes(
-        new ObjectName(schema, table),
-        (_, indexes) -> indexes.add(TableDefinitions.withId(given, 0)),
-        waitMillis);
-  }
-
-  void dropIndex(String schema, String table, String index, long waitMillis) {
-    alterIndexes(
-        new ObjectName(schema, table),
-        (def, indexes) -> indexes.remove(TableDefinitions.secondaryIndex(def, index)),
-        waitMillis);
-  }
-
-  private void alterIndexes(
-      ObjectName name, BiConsumer<TableDef, List<IndexDef>> edit, long waitMillis) {
-    UnaryOperator<TableDef> definition =
-        def -> {
-          List<IndexDef> indexes = new ArrayList<>(def.indexes());
-          edit.accept(def, indexes);
-          return def.withIndexes(indexes);
-        };
-    alterTable(name, definition, null, waitMillis);
-  }
-
-  private void alterTable(
-      ObjectName name,
-      UnaryOperator<TableDef> definition,
-      UnaryOperator<Object[]> conversion,
-      long waitMillis) {
-    statements.run(
-        waitMillis,
-        statement -> {
-          // The conversion of rebuildTable may count rows, so it must see each of them once.
-          statement.lock(
-              List.of(name),
-              conversion == null ? MetadataMode.SHARED_UPGRADABLE : MetadataMode.SHARED_NO_WRITE);
-          TableDef def = definition.apply(require(name.schema(), name.table()).def());
-          alterTables(List.of(new TableChange(name, def, conversion)), Verifier.NONE, waitMillis);
-        });
   }
 
   void renameTables(List<TableRename> steps, long waitMillis) {

@@ -35,7 +35,7 @@ final class DdlStatement implements AutoCloseable {
       Catalog catalog,
       MetadataLocks locks,
       DdlLockLog log,
-      Supplier<DefinitionBarrier> barrier) {}
+      Supplier<DdlBarrier> barrier) {}
 
   private final Services services;
   private final DdlRequest request;
@@ -147,7 +147,7 @@ final class DdlStatement implements AutoCloseable {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(limitSeconds);
     boolean preempted = false;
     while (true) {
-      DefinitionBarrier.LockState state =
+      DdlBarrier.LockState state =
           services.barrier.get().awaitLock(lockId, lsn, INTERRUPT_CHECK_NANOS);
       if (state.granted()) {
         return;

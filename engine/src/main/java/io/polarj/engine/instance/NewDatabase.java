@@ -95,7 +95,8 @@ final class NewDatabase {
       } finally {
         mtr.close();
       }
-      Dictionary dictionary = new Dictionary(PrimaryEngine.dictionaryTree(kernel), 0);
+      Dictionary dictionary =
+          new Dictionary(SystemPages.dictionaryTree(kernel, kernel.treeLatches()), 0);
       kernel.waitDurable(dictionary.markComplete());
       FormatUpgrade.raise(kernel, dictionary, level);
     }

@@ -39,8 +39,8 @@ final class PageMaintenance {
   void start(CatalogView catalog, RowLocks rowLocks) {
     Map<Integer, List<Integer>> roots = new TreeMap<>();
     // A change buffer root of 0 is the header, which is a root anyway.
-    roots.put(Tablespaces.DICTIONARY, List.of(PrimaryEngine.FIRST_PAGE, changeBufferRoot));
-    roots.put(Tablespaces.UNDO, List.of(PrimaryEngine.FIRST_PAGE));
+    roots.put(Tablespaces.DICTIONARY, List.of(SystemPages.DICTIONARY_ROOT, changeBufferRoot));
+    roots.put(Tablespaces.UNDO, List.of(SystemPages.UNDO_DIRECTORY));
     for (StoredTable table : catalog.byId().values()) {
       roots.put(table.spaceId(), table.indexes().stream().map(StoredIndex::rootPageNo).toList());
     }

@@ -9,7 +9,6 @@ import io.polarj.engine.api.ReadOnlyEngine;
 import io.polarj.engine.api.Statistics;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
-import io.polarj.engine.btree.BTree;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.changebuffer.ReplicaChangeBuffer;
 import io.polarj.engine.dictionary.CatalogCache;
@@ -106,15 +105,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     transactions = new Transactions(table, undo, this::snapshotLsn);
     locks = new ReplicaMetadataLocks(transactions.metadataLocks());
     transactions.lockWaitMillis(config.lockWaitSeconds() * 1000L);
-    dictionary =
-        new Dictionary(
-            new BTree(
-                kernel,
-                kernel.treeLatches(),
-                Tablespaces.DICTIONARY,
-                PrimaryEngine.FIRST_PAGE,
-                Dictionary.INDEX_ID),
-            0);
+    dictionary = new Dictionary(SystemPages.dictionaryTree(kernel, kernel.treeLatches()), 0);
     statistics = StatisticsStore.ofReplica(dictionary.tree());
     catalog = new CatalogCache();
     tables =

@@ -112,15 +112,6 @@ final class TableDefinitions {
         def.constraints());
   }
 
-  static int secondaryIndex(TableDef def, String name) {
-    for (int i = 1; i < def.indexes().size(); i++) {
-      if (def.indexes().get(i).name().equalsIgnoreCase(name)) {
-        return i;
-      }
-    }
-    throw new EngineException.NoSuchTable(def.schema(), def.name() + " index " + name);
-  }
-
   /** The table id in a file's name, or -1. */
   static long tableIdOf(String fileName) {
     if (!fileName.matches("t[0-9]{1,10}\\.pjt")) {

@@ -81,7 +81,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
       CheckpointParticipant participant,
       LogicalListener recoveryListener,
       FlushBound flushBound,
-      RedoRetention retention) {
+      RedoRetention initialRedoHold) {
     /** No transactions, no replicas. */
     public static final Environment ALONE =
         new Environment(
@@ -178,7 +178,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
             pending,
             this::innerMtr,
             environment.participant(),
-            environment.retention(),
+            environment.initialRedoHold(),
             checkpoint);
     logRecord(LogicalType.TIMELINE, checkpoint.timelines().current().id());
     throttle =
@@ -227,9 +227,14 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     return checkpointer.current().timelines();
   }
 
-  /** Keeps the redo that a standby or a backup still needs (E4). */
+  /** Keeps the redo that a replica, a standby or the archive still needs (E4). */
   public void holdRedo(RedoRetention hold) {
     checkpointer.hold(hold);
+  }
+
+  /** Removes a hold that was passed to {@link #holdRedo} or in the {@link Environment}. */
+  public void releaseRedo(RedoRetention hold) {
+    checkpointer.release(hold);
   }
 
   /** The local log, for shipping redo to standbys. */

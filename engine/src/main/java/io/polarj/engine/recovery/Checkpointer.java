@@ -32,7 +32,7 @@ public final class Checkpointer implements AutoCloseable {
   private final PendingRedo pending;
   private final Supplier<Mtr> mtrs;
   private final CheckpointParticipant participant;
-  private final RedoRetention retention;
+
   private final List<LongConsumer> listeners = new CopyOnWriteArrayList<>();
   private final List<RedoRetention> holds = new CopyOnWriteArrayList<>();
   private volatile Checkpoint current;
@@ -55,7 +55,7 @@ public final class Checkpointer implements AutoCloseable {
       PendingRedo pending,
       Supplier<Mtr> mtrs,
       CheckpointParticipant participant,
-      RedoRetention retention,
+      RedoRetention initialHold,
       Checkpoint current) {
     this.fileSystem = fileSystem;
     this.log = log;
@@ -64,7 +64,7 @@ public final class Checkpointer implements AutoCloseable {
     this.pending = pending;
     this.mtrs = mtrs;
     this.participant = participant;
-    this.retention = retention;
+    holds.add(initialHold);
     this.current = current;
     this.thread = log.threads().essential("checkpointer", this::takePeriodically);
   }
@@ -78,9 +78,13 @@ public final class Checkpointer implements AutoCloseable {
     listeners.add(listener);
   }
 
-  /** Adds a further reason to keep redo. */
+  /** Keeps the redo from the hold's LSN on, until the hold is released. */
   public void hold(RedoRetention hold) {
     holds.add(hold);
+  }
+
+  public void release(RedoRetention hold) {
+    holds.remove(hold);
   }
 
   public void start() {
@@ -157,7 +161,7 @@ public final class Checkpointer implements AutoCloseable {
 
   /** The oldest LSN from which recovery, a replica, a standby or the archive may read redo. */
   public long retainedLsn() {
-    long needed = Math.min(current.lsn(), retention.lsn());
+    long needed = current.lsn();
     for (RedoRetention hold : holds) {
       needed = Math.min(needed, hold.lsn());
     }

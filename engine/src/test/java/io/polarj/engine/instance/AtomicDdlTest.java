@@ -60,8 +60,8 @@ class AtomicDdlTest {
   }
 
   private ReplicaEngine startReplica() {
-    primary.flushBound(() -> 0);
-    primary.purgeBound(() -> 0);
+    primary.bounds().flushBound(() -> 0);
+    primary.bounds().purgeBound(() -> 0);
     ReplicaEngine replica = ReplicaEngine.open(files.readOnlyMount(), EngineConfig.small());
     replica.applyTo(flushLog());
     replica.serve();

@@ -78,7 +78,7 @@ public record Blobs(Engine engine, String name) {
   /** Rewrites row 0 until there are 6 MiB of undo, and stops purge until {@link #shrinkUndo}. */
   public void fillUndo() {
     PrimaryEngine primary = (PrimaryEngine) engine;
-    primary.purgeBound(() -> 0);
+    primary.bounds().purgeBound(() -> 0);
     for (int i = 0; i <= 32; i++) {
       putAll(1, 200_000, primary.kernel().newestLsn());
     }
@@ -86,8 +86,8 @@ public record Blobs(Engine engine, String name) {
 
   /** Does at once what the background threads do to shrink undo. */
   public static void shrinkUndo(PrimaryEngine primary) {
-    primary.purgeBound(() -> Long.MAX_VALUE);
-    primary.purgeNow();
+    primary.bounds().purgeBound(() -> Long.MAX_VALUE);
+    primary.diagnostics().purgeNow();
     primary.kernel().flushAndCheckpoint();
     primary.kernel().maintainSpace();
   }

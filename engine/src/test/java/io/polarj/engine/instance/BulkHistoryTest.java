@@ -67,7 +67,7 @@ class BulkHistoryTest {
           acknowledged[block] = generation;
           attempted[block] = generation;
         }
-        engine.purgeNow();
+        engine.diagnostics().purgeNow();
         assertThat(engine.check()).isEmpty();
       }
     }
@@ -75,13 +75,13 @@ class BulkHistoryTest {
 
   private void runUntilPowerFails(FaultyFileSystem volume, Random random) {
     PrimaryEngine engine = PrimaryEngine.open(volume, CONFIG);
-    engine.redoRetention(() -> 0);
-    engine.flushBound(() -> 0);
+    engine.kernel().holdRedo(() -> 0);
+    engine.bounds().flushBound(() -> 0);
     ReplicaEngine replica = ReplicaEngine.open(volume.readOnlyMount(), CONFIG);
     engine.kernel().takeCheckpoint();
     replica.applyTo(engine.kernel().durableLsn());
     replica.serve();
-    engine.flushBound(replica::appliedLsn);
+    engine.bounds().flushBound(replica::appliedLsn);
     volume.failAt(volume.changes() + 20 + random.nextInt(200));
     AtomicBoolean over = new AtomicBoolean();
     List<CompletableFuture<Void>> threads = new ArrayList<>();

@@ -62,7 +62,7 @@ class BulkWriteTest {
   @AfterEach
   void everythingHolds() {
     engine.awaitRollbackOfLosers();
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     assertThat(engine.check()).isEmpty();
     assertThat(engine.transactions().rowLocks().size()).isZero();
     engine.close();
@@ -336,7 +336,7 @@ class BulkWriteTest {
   @Test
   void purgeStopsWithinALargeTransactionAndResumesThere() {
     int rows = 70_000;
-    engine.purgeBound(() -> 0);
+    engine.bounds().purgeBound(() -> 0);
     run(
         engine,
         t -> {
@@ -345,9 +345,9 @@ class BulkWriteTest {
               .forEach(id -> batch.insert(new Object[] {id, id, null}));
           batch.finish();
         });
-    engine.purgeBound(() -> Long.MAX_VALUE);
-    engine.purgeNow();
-    engine.purgeBound(() -> 0);
+    engine.bounds().purgeBound(() -> Long.MAX_VALUE);
+    engine.diagnostics().purgeNow();
+    engine.bounds().purgeBound(() -> 0);
     run(engine, t -> change(t, rows, null).finish());
     int undoPages = engine.transactions().segments().pages().size();
 
@@ -358,7 +358,7 @@ class BulkWriteTest {
     assertThat(records()).isBetween(1L, rows / 4L);
 
     restart(new Random(1));
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     assertThat(records()).isZero();
   }
 

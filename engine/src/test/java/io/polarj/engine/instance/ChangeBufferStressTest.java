@@ -48,14 +48,14 @@ final class ChangeBufferStressTest {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
     primary = PrimaryEngine.create(fileSystem, CONFIG);
     load();
-    primary.redoRetention(() -> 0);
+    primary.kernel().holdRedo(() -> 0);
     primary.kernel().flushAndCheckpoint();
-    primary.flushBound(() -> 0);
+    primary.bounds().flushBound(() -> 0);
     try (ReplicaEngine replica = ReplicaEngine.open(fileSystem.readOnlyMount(), CONFIG)) {
       replica.applyTo(primary.kernel().durableLsn());
       replica.serve();
-      primary.flushBound(replica::appliedLsn);
-      primary.purgeBound(replica::oldestSnapshot);
+      primary.bounds().flushBound(replica::appliedLsn);
+      primary.bounds().purgeBound(replica::oldestSnapshot);
       Random random = new Random(0);
       CompletableFuture<Void> replicaReader = repeat(() -> compare(replica));
       List<CompletableFuture<Void>> others =
@@ -72,10 +72,12 @@ final class ChangeBufferStressTest {
       } finally {
         done.set(true);
         // Without the bound, a reader on the replica could load a page that is ahead of it.
-        replicaReader.whenComplete((_, _) -> primary.flushBound(() -> Long.MAX_VALUE)).join();
+        replicaReader
+            .whenComplete((_, _) -> primary.bounds().flushBound(() -> Long.MAX_VALUE))
+            .join();
         others.forEach(CompletableFuture::join);
       }
-      primary.purgeBound(() -> Long.MAX_VALUE);
+      primary.bounds().purgeBound(() -> Long.MAX_VALUE);
       assertThat(primary.check()).isEmpty();
       assertNothingIsLeftMarked();
       assertThat(primary.status().counters().get("Polarj_change_buffer_changes")).isPositive();
@@ -200,7 +202,7 @@ final class ChangeBufferStressTest {
   }
 
   private void assertNothingIsLeftMarked() {
-    primary.purgeNow();
+    primary.diagnostics().purgeNow();
     primary.changeBuffer().mergeAll();
     var table = primary.tables().of(primary.catalogCache().view().table(SCHEMA, TABLE)).data();
     assertThat(table.secondaries().getFirst().tree().check().records())

@@ -68,7 +68,7 @@ final class ChangeBufferTest {
           }
         });
     engine.createIndex(SCHEMA, TABLE, INDEX, 2); // A built index has free space in its leaves.
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
   }
 
   @AfterEach
@@ -148,20 +148,20 @@ final class ChangeBufferTest {
   private void assertSound() {
     assertIndex(engine);
     assertThat(engine.check()).isEmpty();
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     engine.changeBuffer().mergeAll();
     assertThat(counter("bytes") + counter("leaves")).isZero();
     assertThat(tree().check().records()).isEqualTo(expected.size());
     assertIndex(engine);
     assertThat(engine.check()).isEmpty();
-    assertThat(engine.unreachablePages()).isEmpty();
+    assertThat(engine.diagnostics().unreachablePages()).isEmpty();
   }
 
   @Test
   void changesAndTheirPurgeDoNotReadTheLeaves() {
     cold(() -> {
       changeRows(0);
-      engine.purgeNow();
+      engine.diagnostics().purgeNow();
       assertThat(counter("changes")).as("four writes and two removals").isEqualTo(6);
       assertThat(expected.keySet()).noneMatch(this::leafIsCached);
       assertIndex(engine);
@@ -179,7 +179,7 @@ final class ChangeBufferTest {
     List<Long> before = Fixture.ids(engine, reader, BY_N, KeyRange.ALL, false, true);
     cold(() -> {
       changeRows(0);
-      engine.purgeNow();
+      engine.diagnostics().purgeNow();
       assertThat(counter("changes")).isEqualTo(4);
       assertThat(Fixture.ids(engine, reader, BY_N, KeyRange.ALL, false, true)).isEqualTo(before);
     });
@@ -207,7 +207,7 @@ final class ChangeBufferTest {
       run(engine, t -> setN(engine, t, 1000, 500L));
       run(engine, t -> setN(engine, t, 1000, 1_000_000L));
       holdsPurge.rollback();
-      engine.purgeNow();
+      engine.diagnostics().purgeNow();
       assertThat(counter("changes")).isEqualTo(6);
     });
     assertSound();
@@ -249,7 +249,7 @@ final class ChangeBufferTest {
         });
     cold(() -> {
       holdsPurge.rollback();
-      engine.purgeNow();
+      engine.diagnostics().purgeNow();
     });
     assertSound();
     assertThat(tree().check().leaves()).isLessThan(leaves - 1);
@@ -371,7 +371,7 @@ final class ChangeBufferTest {
 
   @Test
   void aReplicaReadsShadowPagesAndStillAppliesTheMerge() {
-    engine.redoRetention(() -> 0);
+    engine.kernel().holdRedo(() -> 0);
     engine.kernel().flushAndCheckpoint();
     try (ReplicaEngine replica = attach()) {
       assertIndex(replica); // It now caches the leaves that the primary evicts.
@@ -379,7 +379,7 @@ final class ChangeBufferTest {
         int current = round;
         cold(() -> {
           changeRows(current);
-          engine.purgeNow();
+          engine.diagnostics().purgeNow();
           follow(replica);
           long shadows = counter(replica, "shadow_pages");
           assertIndex(replica);
@@ -399,7 +399,7 @@ final class ChangeBufferTest {
 
   @Test
   void aPromotedReplicaMergesIntoItsCachedLeaves() {
-    engine.redoRetention(() -> 0);
+    engine.kernel().holdRedo(() -> 0);
     engine.kernel().flushAndCheckpoint();
     try (ReplicaEngine replica = attach()) {
       cold(() -> {
@@ -410,8 +410,8 @@ final class ChangeBufferTest {
       });
       engine.abandon();
       engine = PrimaryEngine.openHeld(fileSystem, ON, replica.kernel().warmStart(() -> {}));
-      engine.flushBound(() -> Long.MAX_VALUE);
-      engine.purgeBound(() -> Long.MAX_VALUE);
+      engine.bounds().flushBound(() -> Long.MAX_VALUE);
+      engine.bounds().purgeBound(() -> Long.MAX_VALUE);
       assertSound();
       assertThat(engine.kernel().pool().inheritedCount()).isPositive();
       cold(() -> changeRows(1));
@@ -426,7 +426,7 @@ final class ChangeBufferTest {
     engine.abandon();
     fileSystem = new FaultyFileSystem();
     engine = PrimaryEngine.create(fileSystem, OFF);
-    engine.redoRetention(() -> 0);
+    engine.kernel().holdRedo(() -> 0);
     Fixture.createTable(engine);
     engine.dropIndex(SCHEMA, TABLE, "by_n", 2);
     run(engine, t -> expected.forEach((n, id) -> insert(engine, t, id, n, null)));
@@ -435,7 +435,7 @@ final class ChangeBufferTest {
     try (ReplicaEngine replica = attach()) {
       engine.abandon();
       engine = PrimaryEngine.open(fileSystem, ON);
-      engine.redoRetention(() -> 0);
+      engine.kernel().holdRedo(() -> 0);
       assertIndex(engine);
       cold(() -> {
         changeRows(0);
@@ -450,7 +450,7 @@ final class ChangeBufferTest {
   void changesOfADroppedIndexDoNotReachTheNextUserOfItsPages() {
     cold(() -> {
       changeRows(0);
-      engine.purgeNow();
+      engine.diagnostics().purgeNow();
       engine.dropIndex(SCHEMA, TABLE, "by_n", 2);
       run(engine, t -> setN(engine, t, ROWS, 700L));
       expected.put(700L, expected.remove(500L));
@@ -468,7 +468,7 @@ final class ChangeBufferTest {
       changeRows(0);
       engine.dropTable(SCHEMA, TABLE, 2);
       engine.createSchema("advances_the_purge_horizon");
-      engine.purgeNow();
+      engine.diagnostics().purgeNow();
       assertThat(engine.kernel().spaceExists(space)).isFalse();
       assertThat(engine.check()).isEmpty();
     });

@@ -148,7 +148,7 @@ class EngineCrashTest {
       assertThat(List.of(outcome.acknowledged(), outcome.attempted())).as(where).contains(found);
       assertThat(contents(engine, 1)).as(where).isEqualTo(found);
       assertThat(engine.check()).as(where).isEmpty();
-      engine.purgeNow();
+      engine.diagnostics().purgeNow();
       assertThat(engine.check()).as(where + " purged").isEmpty();
       assertThat(engine.transactions().segments().historyLength()).as(where).isZero();
       return new Outcome(found, found);

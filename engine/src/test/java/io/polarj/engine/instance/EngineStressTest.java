@@ -66,7 +66,7 @@ class EngineStressTest {
       reader.join();
     }
     assertThat(failures).isEmpty();
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     assertThat(engine.check()).isEmpty();
     assertThat(engine.transactions().rowLocks().size()).isZero();
     assertThat(engine.transactions().segments().historyLength()).isZero();

@@ -40,7 +40,7 @@ class FullImageUndoTest {
 
   @AfterEach
   void purgeLeavesOneEntry() {
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     run(
         engine,
         t -> assertThat(table(t).secondaries().getFirst().tree().check().records()).isOne());

@@ -101,7 +101,7 @@ class FullTextIndexTest {
       } else {
         writer.rollback();
       }
-      engine.purgeNow();
+      engine.diagnostics().purgeNow();
       assertPostingsMatchRows(reader);
       reader.commit();
     }
@@ -136,7 +136,7 @@ class FullTextIndexTest {
 
   /** Includes delete-marked entries. */
   private long entriesAfterPurge() {
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     Transaction transaction = Fixture.begin(engine);
     TableData table = ((EngineTable) Fixture.open(engine, transaction)).data();
     TreeCursor entries = table.secondaries().getFirst().tree().ascending(null, null);

@@ -78,7 +78,7 @@ final class FullVolumeTest {
               () -> engine.rebuildTable(Fixture.SCHEMA, Fixture.TABLE, table, row -> row, 2))
           .isInstanceOf(EngineException.NoSpace.class);
       assertThat(engine.catalog().tables(Fixture.SCHEMA)).containsExactly(table);
-      assertThat(engine.unreachablePages()).isEmpty();
+      assertThat(engine.diagnostics().unreachablePages()).isEmpty();
       volume.makeRoom();
       engine.createIndex(Fixture.SCHEMA, Fixture.TABLE, index, 2);
       assertThat(engine.check()).isEmpty();
@@ -127,7 +127,7 @@ final class FullVolumeTest {
       long value = i;
       run(engine, transaction -> setN(engine, transaction, 0, value));
       if (i % 50 == 0) {
-        engine.purgeNow(); // or the undo would need room
+        engine.diagnostics().purgeNow(); // or the undo would need room
       }
       assertThat(value(engine, 0)).isEqualTo(value);
     }
@@ -222,7 +222,7 @@ final class FullVolumeTest {
           return seen[0] == before;
         });
     reader.commit();
-    CompletableFuture<Void> purge = later(engine::purgeNow);
+    CompletableFuture<Void> purge = later(engine.diagnostics()::purgeNow);
     later(() -> engine.kernel().flushAndCheckpoint()).get(60, TimeUnit.SECONDS);
     assertThat(writer).isNotDone();
     assertThat(purge).isNotDone();

@@ -32,12 +32,12 @@ class IncrementalCatalogTest {
   @BeforeEach
   void start() {
     SCHEMAS.forEach(primary::createSchema);
-    primary.flushBound(() -> 0);
-    primary.purgeBound(() -> 0);
+    primary.bounds().flushBound(() -> 0);
+    primary.bounds().purgeBound(() -> 0);
     replica = ReplicaEngine.open(files.readOnlyMount(), EngineConfig.small());
     replica.applyTo(flushLog());
     replica.serve();
-    primary.flushBound(replica::appliedLsn);
+    primary.bounds().flushBound(replica::appliedLsn);
   }
 
   @AfterEach

@@ -169,12 +169,12 @@ class InstantColumnsTest {
   @ValueSource(longs = {1, 2, 3})
   void snapshotsRollbacksAndReplicasSeeEveryVersion(long seed) {
     random = new Random(seed);
-    engine.flushBound(() -> 0);
-    engine.redoRetention(() -> 0);
+    engine.bounds().flushBound(() -> 0);
+    engine.kernel().holdRedo(() -> 0);
     try (ReplicaEngine replica = ReplicaEngine.open(files.readOnlyMount(), EngineConfig.small())) {
       replica.applyTo(engine.kernel().durableLsn());
       replica.serve();
-      engine.flushBound(replica::appliedLsn);
+      engine.bounds().flushBound(replica::appliedLsn);
       Map<Transaction, Map<Long, Map<String, Object>>> snapshots = new HashMap<>();
       for (int step = 0; step < 25; step++) {
         Fixture.run(engine, t -> writeSome(t, rows));
@@ -193,9 +193,9 @@ class InstantColumnsTest {
         assertRows(engine, reader, model);
         reader.commit();
       });
-      engine.flushBound(() -> Long.MAX_VALUE);
+      engine.bounds().flushBound(() -> Long.MAX_VALUE);
     }
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     assertThat(engine.check()).isEmpty();
   }
 
@@ -212,7 +212,7 @@ class InstantColumnsTest {
       alter(this::editRandomly);
       Fixture.run(engine, t -> assertRows(engine, t, rows));
       engine.awaitRollbackOfLosers();
-      engine.purgeNow();
+      engine.diagnostics().purgeNow();
       assertThat(engine.check()).isEmpty();
     }
   }
@@ -226,7 +226,7 @@ class InstantColumnsTest {
             write(t, rows, id);
           }
         });
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     long lsn = engine.kernel().newestLsn();
     long rowsRead = engine.status().counters().get("Innodb_rows_read");
     alter(columns -> columns.addFirst(ColumnDef.of("first", TYPES.getFirst(), true)));

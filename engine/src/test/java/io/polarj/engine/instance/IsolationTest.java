@@ -68,7 +68,7 @@ class IsolationTest {
 
   @AfterEach
   void everythingHolds() {
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     assertThat(engine.check()).isEmpty();
     assertThat(engine.transactions().rowLocks().size()).isZero();
     engine.close();
@@ -89,7 +89,7 @@ class IsolationTest {
           delete(engine, t, 2);
           insert(engine, t, 4, 15L, "u4");
         });
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     reader.beginStatement();
     assertThat(n(engine, reader, 1)).isEqualTo(10L);
     assertThat(ids(engine, reader, 0, KeyRange.ALL)).containsExactly(1L, 2L, 3L);
@@ -332,13 +332,13 @@ class IsolationTest {
       run(engine, t -> setN(engine, t, 1, value));
     }
     run(engine, t -> delete(engine, t, 2));
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     assertThat(engine.transactions().segments().historyLength()).isGreaterThanOrEqualTo(51);
     assertThat(n(engine, old, 1)).isEqualTo(10L);
     assertThat(n(engine, old, 2)).isEqualTo(20L);
     assertThat(ids(engine, old, 1, KeyRange.ALL)).containsExactly(1L, 2L, 3L);
     old.commit();
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     assertThat(engine.transactions().segments().historyLength()).isZero();
     TableRows rows = new TableRows(engine);
     assertThat(rows.stored(0)).isEqualTo(2);
@@ -354,7 +354,7 @@ class IsolationTest {
     delete(engine, t, 2);
     insert(engine, t, 2, 23L, "u2b");
     t.rollback();
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     assertThat(engine.transactions().segments().historyLength()).isZero();
     TableRows rows = new TableRows(engine);
     for (int index = 0; index < 3; index++) {
@@ -460,7 +460,7 @@ class IsolationTest {
                 .isInstanceOf(EngineException.NoSuchTable.class));
     engine.createTable(Fixture.table(TABLE));
     run(engine, t -> insert(engine, t, 1, 1L, "a"));
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     Awaitility.await().until(() -> !engine.fileSystem().exists("/data/t" + id + ".pjt"));
   }
 

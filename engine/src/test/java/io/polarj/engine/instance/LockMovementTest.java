@@ -115,7 +115,7 @@ class LockMovementTest {
           }
         }
       }
-      engine.purgeNow();
+      engine.diagnostics().purgeNow();
     }
     holder.rollback();
   }
@@ -131,10 +131,10 @@ class LockMovementTest {
     assertThat(lockedKeys()).containsExactly("X,REC_NOT_GAP 20");
 
     delaysPurge.commit();
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     assertThat(lockedKeys()).containsExactly("X,GAP 30");
     assertThat(toggle(30)).isTrue();
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     assertThat(lockedKeys()).containsExactly("X supremum pseudo-record");
     assertThat(toggle(20)).isFalse();
     holder.commit();
@@ -161,7 +161,7 @@ class LockMovementTest {
       LongStream.range(0, 100)
           .filter(id -> id != 50)
           .forEach(id -> assertThat(toggle(id)).isTrue());
-      engine.purgeNow();
+      engine.diagnostics().purgeNow();
       assertThat(engine.lockMonitor().waits().waiters().getFirst().blockers()).hasSize(1);
     }
     holder.commit();

@@ -50,9 +50,9 @@ class OnlineDdlCrashTest {
         ObservedDdl.alter(after, change.of(after), _ -> {});
       }
       assertThat(Ledger.read(after)).as(where).isIn(ledger.committed, ledger.attempted);
-      after.purgeNow();
+      after.diagnostics().purgeNow();
       assertThat(after.check()).as(where).isEmpty();
-      assertThat(after.unreachablePages()).as(where).isEmpty();
+      assertThat(after.diagnostics().unreachablePages()).as(where).isEmpty();
     }
     return writes;
   }

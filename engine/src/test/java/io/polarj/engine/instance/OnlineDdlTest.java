@@ -71,10 +71,10 @@ class OnlineDdlTest {
   private void assertSound(Ledger ledger) {
     assertThat(Ledger.read(engine)).isEqualTo(ledger.committed);
     assertThat(engine.check()).isEmpty();
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     assertThat(engine.purgeStatus().orElseThrow().backlog()).isZero();
     assertThat(engine.check()).isEmpty();
-    assertThat(engine.unreachablePages()).isEmpty();
+    assertThat(engine.diagnostics().unreachablePages()).isEmpty();
   }
 
   @ParameterizedTest
@@ -96,7 +96,7 @@ class OnlineDdlTest {
           if (ledger.tryWrites(state.equals(START) ? 1300 : 20)) {
             writable.add(state);
           }
-          engine.purgeNow();
+          engine.diagnostics().purgeNow();
         });
     PHASES.forEach(phase -> assertThat(writable).anyMatch(state -> state.contains(phase)));
     assertThat(writable).anyMatch(state -> state.matches(".*reading rows \\([1-9]\\d%\\)"));
@@ -294,12 +294,12 @@ class OnlineDdlTest {
   @EnumSource
   void replicaReadsTheOldTableUntilTheCommitAndThenTheNewOne(Change change) {
     Ledger ledger = new Ledger(engine, true, 500, 1);
-    engine.flushBound(() -> 0);
-    engine.redoRetention(() -> 0);
+    engine.bounds().flushBound(() -> 0);
+    engine.kernel().holdRedo(() -> 0);
     try (ReplicaEngine replica = ReplicaEngine.open(files.readOnlyMount(), EngineConfig.small())) {
       follow(replica);
       replica.serve();
-      engine.flushBound(replica::appliedLsn);
+      engine.bounds().flushBound(replica::appliedLsn);
       alter(
           change,
           state -> {
@@ -338,7 +338,7 @@ class OnlineDdlTest {
     Fixture.run(engine, t -> assertThat(Fixture.n(engine, t, 1)).isNull());
     assertThat(engine.check()).isEmpty();
     delaysPurge.commit();
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     assertThat(engine.purgeStatus().orElseThrow().backlog()).isZero();
   }
 

@@ -73,7 +73,7 @@ final class OutOfSpaceRecoveryTest {
 
   private void assertSound() {
     assertThat(engine.check()).isEmpty();
-    assertThat(engine.unreachablePages()).isEmpty();
+    assertThat(engine.diagnostics().unreachablePages()).isEmpty();
   }
 
   @Test
@@ -175,7 +175,7 @@ final class OutOfSpaceRecoveryTest {
     Transaction transaction = table.begin();
     table.put(transaction, 0, 10 << 20, 1);
     transaction.rollback();
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     engine.kernel().flushAndCheckpoint();
     volume.fill();
     table.putAll(1, 9 << 20, 2);
@@ -193,7 +193,7 @@ final class OutOfSpaceRecoveryTest {
     Savepoint statement = transaction.savepoint();
     table.putAll(transaction, 4, BLOB, 2);
     engine.kernel().flushAndCheckpoint();
-    engine.redoRetention(() -> RedoFormat.FIRST_LSN);
+    engine.kernel().holdRedo(() -> RedoFormat.FIRST_LSN);
     volume.fill();
 
     transaction.interrupt();
@@ -235,7 +235,7 @@ final class OutOfSpaceRecoveryTest {
     Blobs table = Blobs.create(engine, "t");
     table.putAll(1, 3000, 0);
     engine.kernel().flushAndCheckpoint();
-    engine.purgeBound(() -> 0);
+    engine.bounds().purgeBound(() -> 0);
     disks.refuseNewDataBlocks();
     Transaction transaction = table.begin();
     assertThatThrownBy(

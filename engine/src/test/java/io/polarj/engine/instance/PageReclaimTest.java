@@ -81,7 +81,7 @@ final class PageReclaimTest {
   }
 
   private long reclaimed() {
-    assertThat(engine.unreachablePages()).isEmpty();
+    assertThat(engine.diagnostics().unreachablePages()).isEmpty();
     assertThat(engine.check()).isEmpty();
     return engine.status().counters().get("Polarj_reclaimed_pages");
   }
@@ -159,7 +159,7 @@ final class PageReclaimTest {
     leak(space, PageType.OVERFLOW);
     engine.close();
     engine = PrimaryEngine.open(fileSystem, CONFIG);
-    assertThat(engine.unreachablePages()).hasSize(1);
+    assertThat(engine.diagnostics().unreachablePages()).hasSize(1);
     assertThat(DatabaseHeader.NO_LEAKS.read(engine.kernel())).isZero();
     engine.kernel().waitDurable(engine.kernel().newestLsn());
     restart();

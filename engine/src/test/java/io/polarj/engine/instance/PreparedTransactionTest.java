@@ -47,7 +47,7 @@ class PreparedTransactionTest {
 
   @AfterEach
   void checkAndClose() {
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     assertThat(engine.check()).isEmpty();
     engine.close();
   }

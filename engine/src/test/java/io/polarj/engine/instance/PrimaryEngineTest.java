@@ -216,7 +216,7 @@ class PrimaryEngineTest {
           assertThat(rows).isEqualTo(4);
           assertThat(table.rowCountEstimate()).isEqualTo(3);
         });
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     assertThat(engine.check()).isEmpty();
   }
 
@@ -245,7 +245,7 @@ class PrimaryEngineTest {
     undone.rollback();
     assertThat(getLong(old)).isEqualTo(length(0));
     old.commit();
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     assertThat(engine.check()).isEmpty();
     Transaction open = begin(engine);
     putLong(open, 1, 5, true);
@@ -254,7 +254,7 @@ class PrimaryEngineTest {
     reopen();
     run(engine, t -> assertThat(getLong(t)).isEqualTo(length(12)));
     engine.awaitRollbackOfLosers();
-    engine.purgeNow();
+    engine.diagnostics().purgeNow();
     assertThat(engine.check()).isEmpty();
     assertThat(engine.transactions().segments().historyLength()).isZero();
   }
@@ -285,14 +285,15 @@ class PrimaryEngineTest {
   @Test
   void pagesThatACrashLeftUnusedAreCountedAndNotCalledDamage() {
     run(engine, t -> insert(engine, t, 900, 1L, "x"));
-    assertThat(engine.unreachablePages()).isEmpty();
+    assertThat(engine.diagnostics().unreachablePages()).isEmpty();
     int space = Math.toIntExact(engine.catalog().table(Fixture.SCHEMA, Fixture.TABLE).id());
     Mtr mtr = engine.kernel().begin();
     mtr.allocate(space, PageType.BTREE_LEAF);
     mtr.allocate(space, PageType.OVERFLOW);
     mtr.commit();
     assertThat(engine.check()).isEmpty();
-    assertThat(engine.unreachablePages()).containsExactly(Map.entry("/data/t" + space + ".pjt", 2));
+    assertThat(engine.diagnostics().unreachablePages())
+        .containsExactly(Map.entry("/data/t" + space + ".pjt", 2));
   }
 
   @Test

@@ -54,9 +54,9 @@ class ReplicaEngineTest {
 
   /** Bounds first, then apply, then serve: from then on no page here is from the future. */
   private void join() throws Exception {
-    primary.redoRetention(() -> 0);
+    primary.kernel().holdRedo(() -> 0);
     replica = ReplicaEngine.open(new LocalFileSystem(directory, true), EngineConfig.small());
-    primary.flushBound(replica::appliedLsn);
+    primary.bounds().flushBound(replica::appliedLsn);
     primary.kernel().takeCheckpoint();
     catchUp();
     replica.serve();
@@ -64,7 +64,7 @@ class ReplicaEngineTest {
 
   @AfterEach
   void close() {
-    primary.flushBound(() -> Long.MAX_VALUE);
+    primary.bounds().flushBound(() -> Long.MAX_VALUE);
     replica.close();
     primary.close();
   }
@@ -99,10 +99,10 @@ class ReplicaEngineTest {
   void snapshotOnTheReplicaStaysWhileRedoIsApplied() {
     Transaction reader = begin(replica);
     assertThat(n(replica, reader, 1)).isEqualTo(10L);
-    primary.purgeBound(replica::oldestSnapshot);
+    primary.bounds().purgeBound(replica::oldestSnapshot);
     run(primary, t -> setN(primary, t, 1, 11L));
     run(primary, t -> delete(primary, t, 2));
-    primary.purgeNow();
+    primary.diagnostics().purgeNow();
     catchUp();
     assertThat(n(replica, reader, 1)).isEqualTo(10L);
     assertThat(ids(replica, reader, 1, KeyRange.ALL)).containsExactly(1L, 2L, 3L);
@@ -115,7 +115,7 @@ class ReplicaEngineTest {
     Transaction reader = begin(replica);
     reader.openSnapshot();
     run(primary, t -> delete(primary, t, 2));
-    primary.purgeNow();
+    primary.diagnostics().purgeNow();
     catchUp();
     assertThatThrownBy(() -> ids(replica, reader, 0, KeyRange.ALL))
         .isInstanceOf(EngineException.SnapshotTooOld.class);
@@ -158,7 +158,7 @@ class ReplicaEngineTest {
   /** A crash or a replica may stop at any LSN: whoever still has the table has its file. */
   @Test
   void fileOfADroppedTableStaysAsLongAsTheLogMayEndBeforeItsRemoval() {
-    primary.purgeBound(() -> 0);
+    primary.bounds().purgeBound(() -> 0);
     primary.dropTable(SCHEMA, TABLE, 1);
     replica.applyTo(primary.dictionary().dropped().getFirst().lsn());
     assertThat(replica.catalog().tables(SCHEMA)).isEmpty();
@@ -166,7 +166,7 @@ class ReplicaEngineTest {
 
   @Test
   void readerOfADroppedIndexIsToldThatTheTableChanged() {
-    primary.purgeBound(replica::oldestSnapshot);
+    primary.bounds().purgeBound(replica::oldestSnapshot);
     run(
         primary,
         t -> {
@@ -197,43 +197,47 @@ class ReplicaEngineTest {
 
   @Test
   void newerCommitsAreNotReadThroughADefinitionFromBeforeThem() {
-    primary.purgeBound(replica::oldestSnapshot);
+    primary.bounds().purgeBound(replica::oldestSnapshot);
     Transaction early = begin(replica);
     Table before = open(replica, early);
     // Others write while the DDL waits for the replicas.
-    primary.definitionBarrier(lsn -> {
-      run(primary, t -> insert(primary, t, 4, 40L, "u4"));
-      primary.kernel().waitDurable(primary.kernel().newestLsn());
-      // The redo is applied, the catalog not loaded yet.
-      replica.kernel().applyTo(primary.kernel().durableLsn());
-      run(replica, t -> assertThat(ids(replica, t, 1, KeyRange.ALL)).hasSize(3));
-      run(replica, t -> assertThat(ids(replica, t, 0, KeyRange.ALL)).hasSize(3));
-      catchUp();
-      run(replica, t -> assertThat(ids(replica, t, 0, KeyRange.ALL)).hasSize(4));
-      assertThat(ids(before, early, 1)).isEqualTo(ids(before, early, 0)).hasSize(3);
-    });
+    primary
+        .bounds()
+        .ddlBarrier(lsn -> {
+          run(primary, t -> insert(primary, t, 4, 40L, "u4"));
+          primary.kernel().waitDurable(primary.kernel().newestLsn());
+          // The redo is applied, the catalog not loaded yet.
+          replica.kernel().applyTo(primary.kernel().durableLsn());
+          run(replica, t -> assertThat(ids(replica, t, 1, KeyRange.ALL)).hasSize(3));
+          run(replica, t -> assertThat(ids(replica, t, 0, KeyRange.ALL)).hasSize(3));
+          catchUp();
+          run(replica, t -> assertThat(ids(replica, t, 0, KeyRange.ALL)).hasSize(4));
+          assertThat(ids(before, early, 1)).isEqualTo(ids(before, early, 0)).hasSize(3);
+        });
     primary.dropIndex(SCHEMA, TABLE, "by_n", 1);
     early.commit();
   }
 
   @Test
   void emptiedTableIsNotSeenFullBesideALaterCommit() {
-    primary.purgeBound(replica::oldestSnapshot);
+    primary.bounds().purgeBound(replica::oldestSnapshot);
     primary.createTable(Fixture.table("log"));
     catchUp();
-    primary.definitionBarrier(lsn -> {
-      run(
-          primary,
-          t -> primary.openTable(t, SCHEMA, "log").insert(t, Fixture.row(1, 1L, "emptied")));
-      primary.kernel().waitDurable(primary.kernel().newestLsn());
-      replica.kernel().applyTo(primary.kernel().durableLsn());
-      run(
-          replica,
-          t -> {
-            assertThat(ids(replica, t, 0, KeyRange.ALL)).hasSize(3);
-            assertThat(ids(replica.openTable(t, SCHEMA, "log"), t, 0)).isEmpty();
-          });
-    });
+    primary
+        .bounds()
+        .ddlBarrier(lsn -> {
+          run(
+              primary,
+              t -> primary.openTable(t, SCHEMA, "log").insert(t, Fixture.row(1, 1L, "emptied")));
+          primary.kernel().waitDurable(primary.kernel().newestLsn());
+          replica.kernel().applyTo(primary.kernel().durableLsn());
+          run(
+              replica,
+              t -> {
+                assertThat(ids(replica, t, 0, KeyRange.ALL)).hasSize(3);
+                assertThat(ids(replica.openTable(t, SCHEMA, "log"), t, 0)).isEmpty();
+              });
+        });
     primary.truncateTable(SCHEMA, TABLE, 1);
   }
 
@@ -278,7 +282,7 @@ class ReplicaEngineTest {
               }
             });
     Random random = new Random(3);
-    primary.purgeBound(replica::oldestSnapshot);
+    primary.bounds().purgeBound(replica::oldestSnapshot);
     run(primary, t -> setN(primary, t, 1, 0L));
     for (long k = 1; k <= 600 && failures.isEmpty(); k++) {
       long commit = k;

@@ -136,7 +136,7 @@ class RollbackRaceTest {
     Transaction loser = begin(engine);
     changes.accept(loser);
     List<UndoSegments.Recovered> found = new ArrayList<>();
-    UndoSegments.open(engine.transactions().undoLog(), PrimaryEngine.FIRST_PAGE, found);
+    UndoSegments.open(engine.transactions().undoLog(), SystemPages.UNDO_DIRECTORY, found);
     return () -> engine.transactions().rollBackLoser(found.get(0).losers().get(0));
   }
 }

@@ -37,7 +37,7 @@ class StatisticsTest {
 
   @AfterEach
   void close() {
-    primary.flushBound(() -> Long.MAX_VALUE);
+    primary.bounds().flushBound(() -> Long.MAX_VALUE);
     primary.close();
   }
 
@@ -76,7 +76,7 @@ class StatisticsTest {
   @Test
   void smallTableIsCountedExactlyWithoutItsDeletedRows() {
     load(0, 3000, 7, 20);
-    primary.purgeBound(() -> 0);
+    primary.bounds().purgeBound(() -> 0);
     run(primary, t -> delete(primary, t, 5));
     TableStatistics statistics = analyze();
     assertThat(statistics.rows()).isEqualTo(2999);
@@ -94,7 +94,7 @@ class StatisticsTest {
   @Test
   void largeTableIsEstimatedFromFewPages() {
     load(0, 20_000, 1000, 300);
-    primary.purgeNow(); // Background purge would add its own page requests.
+    primary.diagnostics().purgeNow(); // Background purge would add its own page requests.
     long before = primary.status().counters().get("Innodb_buffer_pool_read_requests");
     TableStatistics statistics = analyze();
     long pageReads = primary.status().counters().get("Innodb_buffer_pool_read_requests") - before;
@@ -133,10 +133,10 @@ class StatisticsTest {
   void replicaFollowsWhileReadersAndWritersStayOpen() throws Exception {
     load(0, 100, 7, 0);
     TableStatistics first = analyze();
-    primary.redoRetention(() -> 0);
+    primary.kernel().holdRedo(() -> 0);
     try (ReplicaEngine replica =
         ReplicaEngine.open(new LocalFileSystem(directory, true), EngineConfig.small())) {
-      primary.flushBound(replica::appliedLsn);
+      primary.bounds().flushBound(replica::appliedLsn);
       primary.kernel().takeCheckpoint();
       primary.kernel().waitDurable(primary.kernel().newestLsn());
       replica.applyTo(primary.kernel().durableLsn());

@@ -47,7 +47,7 @@ final class UndoShrinkTest {
 
   private void assertSound() {
     assertThat(engine.check()).isEmpty();
-    assertThat(engine.unreachablePages()).isEmpty();
+    assertThat(engine.diagnostics().unreachablePages()).isEmpty();
   }
 
   @Test
@@ -92,10 +92,11 @@ final class UndoShrinkTest {
     create(FormatLevel.NEWEST);
     table.fillUndo();
     long held = engine.kernel().flushAndCheckpoint();
-    engine.redoRetention(() -> held);
+    RedoRetention hold = () -> held;
+    engine.kernel().holdRedo(hold);
     Blobs.shrinkUndo(engine);
     assertThat(undoBytes()).isGreaterThan(LARGE);
-    engine.redoRetention(RedoRetention.NONE);
+    engine.kernel().releaseRedo(hold);
     engine.kernel().maintainSpace();
     assertThat(undoBytes()).isLessThanOrEqualTo(SMALL);
   }
@@ -127,7 +128,7 @@ final class UndoShrinkTest {
     engine = PrimaryEngine.open(files, CONFIG);
     files.failAt(files.changes() + write);
     try {
-      engine.purgeNow();
+      engine.diagnostics().purgeNow();
       engine.kernel().maintainSpace();
       Blobs loser = table.on(engine);
       loser.put(loser.begin(), 0, 10, 1);
@@ -148,7 +149,7 @@ final class UndoShrinkTest {
     try (ReplicaEngine replica = ReplicaEngine.open(files.readOnlyMount(), CONFIG)) {
       catchUp(replica);
       replica.serve();
-      engine.redoRetention(replica::appliedLsn);
+      engine.kernel().holdRedo(replica::appliedLsn);
       Blobs copy = table.on(replica);
       Transaction old = replica.begin(IsolationLevel.REPEATABLE_READ, true);
       copy.contents(old);

@@ -1,7 +1,7 @@
 package io.polarj.replication.primary;
 
 import io.polarj.engine.error.EngineException;
-import io.polarj.engine.instance.DefinitionBarrier;
+import io.polarj.engine.instance.DdlBarrier;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.platform.loop.EventLoop;
@@ -101,12 +101,13 @@ public final class PrimaryReplication implements AutoCloseable {
       boolean replicasMayExist,
       ReplicationSettings settings) {
     PrimaryReplication replication = new PrimaryReplication(engine, loop, settings, sqlAddress);
-    engine.flushBound(() -> replication.bounds.flushLsn());
-    engine.redoRetention(() -> replication.bounds.retainLsn());
-    engine.purgeHorizon().addRemoteHold(() -> replication.bounds.purgeHold());
-    engine.purgeBound(() -> replication.bounds.flushLsn());
-    engine.definitionBarrier(replication.new DdlBarrier());
-    engine.onDurable(_ -> replication.scheduleAnnouncement());
+    engine.bounds().flushBound(() -> replication.bounds.flushLsn());
+    engine.kernel().holdRedo(() -> replication.bounds.retainLsn());
+    engine.bounds().releaseStartupRedoHold();
+    engine.bounds().purgeHorizon().addRemoteHold(() -> replication.bounds.purgeHold());
+    engine.bounds().purgeBound(() -> replication.bounds.flushLsn());
+    engine.bounds().ddlBarrier(replication.new ReplicaDdlBarrier());
+    engine.kernel().onDurable(_ -> replication.scheduleAnnouncement());
     loop.execute(() -> replication.announcer.start(replicasMayExist));
     network.listen(listen, replication.announcer::onMessage);
     return replication;
@@ -197,7 +198,7 @@ public final class PrimaryReplication implements AutoCloseable {
     }
   }
 
-  private final class DdlBarrier implements DefinitionBarrier {
+  private final class ReplicaDdlBarrier implements DdlBarrier {
     @Override
     public LockState awaitLock(long lockId, long lsn, long timeoutNanos) {
       if (closed) {

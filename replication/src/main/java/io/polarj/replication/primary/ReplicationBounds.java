@@ -1,6 +1,6 @@
 package io.polarj.replication.primary;
 
-import io.polarj.engine.instance.DefinitionBarrier.LockState;
+import io.polarj.engine.instance.DdlBarrier.LockState;
 import io.polarj.engine.lock.ReplicaMetadataLocks.Blocked;
 import io.polarj.engine.trx.PurgeHold;
 import java.util.ArrayList;

@@ -117,7 +117,7 @@ public final class RedoSource implements AutoCloseable {
       PrimaryEngine engine, FileSystem fileSystem, ShippingSettings settings) throws IOException {
     RedoSource source = new RedoSource(new PrimarySource(engine), fileSystem, settings);
     engine.kernel().holdRedo(source::retainedLsn);
-    engine.purgeHorizon().addRemoteHold(source::purgeHold);
+    engine.bounds().purgeHorizon().addRemoteHold(source::purgeHold);
     engine.kernel().log().addListener(_ -> source.wake());
     return source;
   }

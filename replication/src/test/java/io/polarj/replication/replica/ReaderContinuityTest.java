@@ -35,8 +35,8 @@ class ReaderContinuityTest {
   void openASnapshotAndCommitPastIt(@TempDir Path directory) throws Exception {
     files = new LocalFileSystem(directory, false);
     primary = PrimaryEngine.create(files, EngineConfig.small());
-    primary.purgeBound(() -> 0);
-    primary.redoRetention(() -> 0);
+    primary.bounds().purgeBound(() -> 0);
+    primary.kernel().holdRedo(() -> 0);
     Accounts.create(primary, LAST, 1);
     primary.kernel().flushAndCheckpoint();
     applier =

@@ -5,7 +5,6 @@ import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.page.PageId;
-import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.replay.BaseCopy;
 import io.polarj.engine.replay.StandbyKernel;
 import io.polarj.engine.replay.StandbyMarker;
@@ -68,12 +67,12 @@ public final class OfflineEngine {
       }
       engine = PrimaryEngine.openHeld(access.fileSystem(), settings.primaryEngine(data));
 
-      engine.flushBound(FlushBound.NONE);
-      engine.purgeBound(() -> Long.MAX_VALUE);
+      engine.bounds().flushBound(FlushBound.NONE);
+      engine.bounds().purgeBound(() -> Long.MAX_VALUE);
       // Only a running primary knows how much redo the archive and the standbys still need.
       if (settings.get(Keys.BACKUP_ARCHIVE).isEmpty()
           && !StandbyRoles.hasStandbys(access.fileSystem())) {
-        engine.redoRetention(RedoRetention.NONE);
+        engine.bounds().releaseStartupRedoHold();
       }
       engine.awaitRollbackOfLosers();
       inspection.accept(engine.catalog());

@@ -107,7 +107,10 @@ final class SqlFront {
       Address writesGoTo) {
     if (engine instanceof PrimaryEngine primary) {
       primary.spillSpace(node.spillSpace());
-      primary.purgeHorizon().waitLimit(() -> ReplicationVariables.purgeWaitLimit(globals.values()));
+      primary
+          .bounds()
+          .purgeHorizon()
+          .waitLimit(() -> ReplicationVariables.purgeWaitLimit(globals.values()));
       primary.statisticsRefresher().start(() -> Variables.refreshesStatistics(globals.values()));
     }
     ServerInfo info =

@@ -34,9 +34,9 @@ class StandbyPlanningTest {
         "CREATE TABLE b (n INT, k INT, id INT PRIMARY KEY)",
         "INSERT INTO a VALUES (1, 'x', 1, 10), (2, 'y', 2, 20), (3, 'z', 3, 30)",
         "INSERT INTO b VALUES (7, 1, 1), (8, 2, 2), (9, 3, 3)");
-    primary.redoRetention(() -> 0);
+    primary.kernel().holdRedo(() -> 0);
     standby = ReplicaEngine.open(new LocalFileSystem(directory, true), EngineConfig.small());
-    primary.flushBound(standby::appliedLsn);
+    primary.bounds().flushBound(standby::appliedLsn);
     primary.kernel().takeCheckpoint();
     catchUp();
     standby.serve();
@@ -44,7 +44,7 @@ class StandbyPlanningTest {
 
   @AfterEach
   void stop() {
-    primary.flushBound(() -> Long.MAX_VALUE);
+    primary.bounds().flushBound(() -> Long.MAX_VALUE);
     standby.close();
     primary.close();
   }

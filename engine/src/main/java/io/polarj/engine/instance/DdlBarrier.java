@@ -8,9 +8,9 @@ import java.util.List;
  * latch.
  */
 @FunctionalInterface
-public interface DefinitionBarrier {
+public interface DdlBarrier {
   /** For a primary without replicas. */
-  DefinitionBarrier NONE = _ -> {};
+  DdlBarrier NONE = _ -> {};
 
   /**
    * The state of a DDL lock across all replicas.

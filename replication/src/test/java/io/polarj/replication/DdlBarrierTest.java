@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When a statement that changes a definition returns, no replica answers from the old one (R6). */
-class DefinitionBarrierTest {
+class DdlBarrierTest {
   private static final ReplicationSettings SETTINGS = ReplicationSettings.defaults();
   private static final ReplicationSettings SHORT_LEASE = SETTINGS.withLease(600, 100, 50);
   private static final String SCHEMA = Accounts.SCHEMA;

@@ -1,0 +1,44 @@
+package io.polarj.engine.instance;
+
+import io.polarj.engine.buffer.FlushBound;
+import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.trx.PurgeHorizon;
+import java.util.function.LongSupplier;
+
+/**
+ * The limits that replicas, standbys and the redo archive impose on a primary's engine. After
+ * {@link PrimaryEngine#openHeld}, flushing and purge are blocked until their bounds are set, and
+ * redo removal until {@link #releaseStartupRedoHold}. Thread-safe.
+ */
+public final class EngineBounds {
+  private final PrimaryComponents components;
+
+  EngineBounds(PrimaryComponents components) {
+    this.components = components;
+  }
+
+  /** Sets the LSN up to which pages may be flushed (R3). */
+  public void flushBound(FlushBound bound) {
+    components.hooks.flushBound = bound;
+  }
+
+  /** Sets an LSN that purge never passes, whatever its wait limit; Long.MAX_VALUE for none. */
+  public void purgeBound(LongSupplier bound) {
+    components.purge.remoteBound(bound);
+  }
+
+  /** Where replicas and standbys register their snapshots (R5). */
+  public PurgeHorizon purgeHorizon() {
+    return components.purge.horizon();
+  }
+
+  /** Lets redo be removed. Add every {@link Kernel#holdRedo hold} before this call (E4). */
+  public void releaseStartupRedoHold() {
+    components.kernel.releaseRedo(PrimaryComponents.STARTUP_REDO_HOLD);
+  }
+
+  /** Sets the barrier at which DDL waits for the replicas (R6). */
+  public void ddlBarrier(DdlBarrier barrier) {
+    components.hooks.ddlBarrier = barrier;
+  }
+}

@@ -1,0 +1,85 @@
+package io.polarj.engine.instance;
+
+import io.polarj.engine.api.EngineStatus;
+import io.polarj.engine.check.EngineCheck;
+import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.table.EngineTable;
+import io.polarj.engine.trx.Transactions;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Status counters, consistency checks and manual purge of a primary's engine. Thread-safe. */
+public final class EngineDiagnostics {
+  private final PrimaryComponents components;
+
+  EngineDiagnostics(PrimaryComponents components) {
+    this.components = components;
+  }
+
+  EngineStatus status() {
+    Kernel kernel = components.kernel;
+    Transactions transactions = components.transactions;
+    Map<String, Long> counters = new LinkedHashMap<>(kernel.pool().counters());
+    EngineTable.RowCounts rows = components.tables.counts();
+    counters.put("Innodb_rows_read", rows.read().sum());
+    counters.put("Innodb_rows_inserted", rows.inserted().sum());
+    counters.put("Innodb_rows_updated", rows.updated().sum());
+    counters.put("Innodb_rows_deleted", rows.deleted().sum());
+    counters.putAll(transactions.rowLocks().counters());
+    counters.putAll(components.maintenance.counters());
+    counters.put("Innodb_history_list_length", (long) transactions.segments().historyLength());
+    counters.put("Innodb_buffer_pool_pages_flushed", kernel.pagesWritten());
+    counters.put("Innodb_log_writes", kernel.logWrites());
+    counters.put("Handler_commit", transactions.commits());
+    counters.put("Handler_rollback", transactions.rollbacks());
+    Map<String, String> errors = kernel.threads().errors();
+    counters.put("Polarj_failing_background_threads", (long) errors.size());
+    return new EngineStatus(
+        kernel.newestLsn(),
+        kernel.durableLsn(),
+        kernel.checkpointLsn(),
+        kernel.newestLsn(),
+        counters,
+        kernel.writeFailure(),
+        errors);
+  }
+
+  List<String> check() {
+    return components.purge.paused(newCheck()::run);
+  }
+
+  /**
+   * The number of pages per file that are neither used nor free once reclaiming has ended. No table
+   * may change meanwhile.
+   */
+  public Map<String, Integer> unreachablePages() {
+    components.maintenance.reclaimer.await();
+    EngineCheck check = newCheck();
+    components.purge.paused(check::run);
+    return check.unreachablePages();
+  }
+
+  private EngineCheck newCheck() {
+    return new EngineCheck(
+        components.fileSystem,
+        components.dictionary,
+        components.transactions,
+        components.tables,
+        components.kernel,
+        components.maintenance.changeBuffer,
+        components.maintenance.undoShrinker);
+  }
+
+  /** Runs a round of purge on this thread. Returns the number of transactions purged. */
+  public int purgeNow() {
+    // Snapshots, and therefore purge, never pass the durable LSN.
+    components.kernel.waitDurable(components.kernel.newestLsn());
+    return components.purge.runOnce();
+  }
+
+  /** Row versions that were replaced at or below this LSN may have been purged. */
+  public long purgedLsn() {
+    return components.purge.bound();
+  }
+}

@@ -1,0 +1,243 @@
+package io.polarj.engine.instance;
+
+import io.polarj.engine.alter.SortSpace;
+import io.polarj.engine.buffer.FlushBound;
+import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.dictionary.CatalogCache;
+import io.polarj.engine.dictionary.Dictionary;
+import io.polarj.engine.dictionary.StoredTable;
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.kernel.WarmStart;
+import io.polarj.engine.mtr.LogicalPayload;
+import io.polarj.engine.mtr.Mtr;
+import io.polarj.engine.recovery.CheckpointParticipant;
+import io.polarj.engine.recovery.RedoRetention;
+import io.polarj.engine.space.SpaceReserve;
+import io.polarj.engine.statistics.StatisticsStore;
+import io.polarj.engine.table.AutoIncrement;
+import io.polarj.engine.table.EngineTable;
+import io.polarj.engine.table.RowHistory;
+import io.polarj.engine.table.TableData;
+import io.polarj.engine.table.TableRegistry;
+import io.polarj.engine.trx.BackgroundRollbacks;
+import io.polarj.engine.trx.PreparedTransactions;
+import io.polarj.engine.trx.Purge;
+import io.polarj.engine.trx.TransactionTable;
+import io.polarj.engine.trx.Transactions;
+import io.polarj.engine.trx.UndoLog;
+import io.polarj.engine.trx.UndoSegments;
+import io.polarj.pfs.file.FileSystem;
+import io.polarj.platform.spill.SpillSpace;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Assembles, starts and stops the components of a primary's engine, in dependency order. */
+final class PrimaryComponents {
+  /** Keeps all redo of an engine that was opened held, until the real holds are in place. */
+  static final RedoRetention STARTUP_REDO_HOLD = () -> 0;
+
+  final FileSystem fileSystem;
+  final Hooks hooks;
+  final Kernel kernel;
+  final Dictionary dictionary;
+  final PageMaintenance maintenance;
+  final Transactions transactions;
+  final CatalogCache catalog;
+  final TableRegistry tables;
+  final Purge purge;
+  final PreparedTransactions prepared;
+  final BackgroundRollbacks rollbacks;
+  final DdlRunner ddlStatements;
+  final DataDefinition ddl;
+  final StatisticsStore statistics;
+
+  /** The dependencies of the kernel and of DDL that are created after them. */
+  static final class Hooks implements CheckpointParticipant {
+    volatile FlushBound flushBound;
+    volatile DdlBarrier ddlBarrier = DdlBarrier.NONE;
+    private volatile Transactions transactions;
+    private volatile DdlLockLog ddlLocks;
+
+    @Override
+    public void writeState(Mtr mtr) {
+      ddlLocks.writeState(mtr, transactions::logState);
+    }
+
+    @Override
+    public byte[] payload() {
+      return LogicalPayload.of(transactions.table().nextId());
+    }
+  }
+
+  /** Recovers the database. If {@code held}, flushing, purge and redo removal start blocked. */
+  static PrimaryComponents open(
+      FileSystem fileSystem, EngineConfig config, boolean held, WarmStart warm) {
+    Hooks hooks = new Hooks();
+    hooks.flushBound = held ? () -> 0 : FlushBound.NONE;
+    RecoveredTransactions recovered = new RecoveredTransactions();
+    Kernel.Environment environment =
+        new Kernel.Environment(
+            hooks,
+            (_, _, type, payload) -> recovered.logical(type, payload),
+            () -> hooks.flushBound.lsn(),
+            held ? STARTUP_REDO_HOLD : RedoRetention.NONE);
+    Kernel kernel = Kernel.open(fileSystem, config.kernel(), environment, warm);
+    try {
+      recovered.checkpoint(kernel.checkpoint().payload());
+      PrimaryComponents components =
+          new PrimaryComponents(fileSystem, config, held, kernel, hooks, recovered);
+      components.start();
+      return components;
+    } catch (RuntimeException e) {
+      kernel.abandon();
+      throw e;
+    }
+  }
+
+  private PrimaryComponents(
+      FileSystem fileSystem,
+      EngineConfig config,
+      boolean held,
+      Kernel kernel,
+      Hooks hooks,
+      RecoveredTransactions recovered) {
+    this.fileSystem = fileSystem;
+    this.kernel = kernel;
+    this.hooks = hooks;
+    dictionary =
+        new Dictionary(
+            SystemPages.dictionaryTree(kernel, kernel.treeLatches()), kernel.recoveredLsn());
+    dictionary.requireComplete();
+    kernel.formatLevel(); // Refuses the level of a later release.
+    maintenance = new PageMaintenance(kernel, config);
+    UndoLog undo = new UndoLog(Tablespaces.UNDO, kernel);
+    List<UndoSegments.Recovered> found = new ArrayList<>(1);
+    UndoSegments segments = UndoSegments.open(undo, SystemPages.UNDO_DIRECTORY, found);
+    TransactionTable table = transactionTable(found.get(0), recovered.nextId());
+    transactions = new Transactions(table, undo, segments, new KernelLog(kernel));
+    transactions.lockWaitMillis(config.lockWaitSeconds() * 1000L);
+    catalog = new CatalogCache();
+    dictionary.publishAll(catalog, dictionary.version());
+    tables =
+        new TableRegistry(
+            transactions, kernel, kernel.treeLatches(), this::autoIncrement, dictionary::has, true);
+    tables.changeBuffer(maintenance.changeBuffer);
+    RowHistory history = new RowHistory(this::tableById, table);
+    transactions.rowChanges(history);
+    purge = new Purge(transactions, history);
+    if (held) {
+      purge.remoteBound(() -> 0);
+    }
+    transactions.onEnd(purge::wake);
+    prepared = new PreparedTransactions(transactions, kernel::newestLsn);
+    rollbacks = transactions.backgroundRollbacks();
+    prepared
+        .recover(found.get(0).losers(), lock -> tableById(lock.tableId()).index(lock.indexId()))
+        .forEach(transactions::rollBackLater);
+
+    hooks.ddlLocks = new DdlLockLog(kernel);
+    ddlStatements =
+        new DdlRunner(
+            new DdlStatement.Services(
+                kernel,
+                catalog,
+                transactions.metadataLocks(),
+                hooks.ddlLocks,
+                () -> hooks.ddlBarrier));
+    ddl =
+        new DataDefinition(
+            kernel,
+            transactions,
+            dictionary,
+            catalog,
+            tables,
+            maintenance.treePages,
+            purge,
+            ddlStatements,
+            SortSpace.of(SpillSpace.inSystemDirectory(), config.bufferPoolBytes()));
+    statistics = StatisticsStore.ofPrimary(dictionary.tree(), kernel);
+    hooks.transactions = transactions;
+  }
+
+  private void start() {
+    kernel.start();
+    SpaceReserve.use(() -> ddl.cleanUp(fileSystem));
+    purge.afterRound(this::releaseSpace);
+    rollbacks.start();
+    purge.start();
+    maintenance.start(catalog.view(), transactions.rowLocks());
+  }
+
+  private void releaseSpace() {
+    ddl.removeDroppedFiles();
+    maintenance.afterPurge(transactions.segments());
+    if (rollbacks.idle() && prepared.none()) {
+      kernel.reserve().releaseInheritedClaims();
+    }
+  }
+
+  private TransactionTable transactionTable(UndoSegments.Recovered found, long recoveredNextId) {
+    List<Long> active = found.losers().stream().map(UndoSegments.Loser::trxId).toList();
+    TransactionTable table =
+        new TransactionTable(
+            Math.max(recoveredNextId, found.maxTrxId() + 1), active, kernel.recoveredLsn());
+    for (UndoSegments.Ended ended : found.ended()) {
+      table.recall(ended.trxId(), ended.endLsn());
+    }
+    return table;
+  }
+
+  private AutoIncrement autoIncrement(long tableId) {
+    return new AutoIncrement(
+        dictionary.autoIncrement(tableId), bound -> dictionary.autoIncrement(tableId, bound));
+  }
+
+  private TableData tableById(long id) {
+    EngineTable open = tables.opened(id);
+    if (open != null) {
+      return open.data();
+    }
+    StoredTable stored = catalog.view().byId().get(id);
+    return stored == null ? null : tables.of(stored).data();
+  }
+
+  /** Stops the background work, then flushes all pages and takes a final checkpoint. */
+  void close() {
+    rollbacks.close();
+    purge.close();
+    try {
+      maintenance.close();
+      if (kernel.healthy()) {
+        tables.storeExactAutoIncrements();
+      }
+    } finally {
+      kernel.close();
+    }
+  }
+
+  /** See {@link PrimaryEngine#halt}. */
+  void halt(boolean idle) {
+    rollbacks.stop();
+    purge.stop();
+    kernel.waitForRoomNoMore();
+    try {
+      if (idle && kernel.healthy()) {
+        tables.storeExactAutoIncrements();
+        kernel.log().waitDurable(kernel.newestLsn());
+      }
+    } finally {
+      kernel.log().fail(new EngineException.NotServing("it is no longer the primary"));
+    }
+  }
+
+  /** Stops without writing anything more. */
+  void abandon() {
+    rollbacks.stop();
+    purge.stop();
+    maintenance.abandon();
+    kernel.abandon();
+    rollbacks.close();
+    purge.close();
+  }
+}
