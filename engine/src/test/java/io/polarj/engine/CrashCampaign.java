@@ -40,19 +40,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A command: {@code CrashCampaign --seeds a..b [--minutes m]}. Each seed is an engine that loses
- * its power three times under writers on many threads, online and other DDL and (odd seeds) a
- * replica with readers; after each loss everything is compared with what was acknowledged and
- * checked, and no page may stay leaked. Most starts use the change buffer, and the writers evict
- * pages to feed it. Every third seed shrinks a large undo file meanwhile. The threads are real, so
- * a seed draws the same work but not the same interleaving. Ends with status 1 at the first
- * finding.
+ * The command {@code CrashCampaign --seeds a..b [--minutes m]}. For each seed, an engine loses
+ * power three times under concurrent writers, DDL and, for odd seeds, a replica with readers. After
+ * each failure, the data is checked and compared with the acknowledged commits, and no page may
+ * stay leaked.
+ *
+ * <p>Most starts use the change buffer, and the writers evict pages to feed it. Every third seed
+ * also shrinks a large undo file. The threads are real, so a seed determines the work but not the
+ * interleaving. Exits with status 1 at the first finding.
  */
 public final class CrashCampaign {
   private static final EngineConfig CONFIG =
       new EngineConfig(2L << 20, 256 << 10, 4 << 20, 1 << 20, 50, 2);
   private static final int WORKERS = 3;
-  private static final int LIVES = 3;
+  private static final int RUNS = 3;
   private static final long KEYS = 60;
   private static final String SCHEMA = "c";
   private static final List<String> COUNTERS =
@@ -62,7 +63,7 @@ public final class CrashCampaign {
           "Polarj_change_buffer_shadow_pages",
           "Polarj_reclaimed_pages");
 
-  /** What a worker's keys must be: after its last acknowledged commit, or with the one after it. */
+  /** A worker's allowed states: after its last acknowledged commit, or after the next one. */
   private static final class Outcome<T> {
     TreeMap<T, Long> acknowledged = new TreeMap<>();
     TreeMap<T, Long> attempted = new TreeMap<>();
@@ -121,7 +122,7 @@ public final class CrashCampaign {
         "seeds %d..%d, %d crashes, %d commits, %d replica reads, %d s: nothing found%n",
         from,
         seed - 1,
-        (seed - from) * LIVES,
+        (seed - from) * RUNS,
         commits.get(),
         scans.get(),
         (System.nanoTime() - begin) / 1_000_000_000L);
@@ -141,13 +142,13 @@ public final class CrashCampaign {
     shape.acknowledged = OnlineAlterations.shape(first.createTable(table.withIndexes(indexes)));
     Blobs.create(first, "long");
     first.close();
-    for (int life = 0; life < LIVES; life++) {
+    for (int life = 0; life < RUNS; life++) {
       if (shrinksUndo()) {
         try (PrimaryEngine engine = PrimaryEngine.open(fileSystem, CONFIG)) {
           new Blobs(engine, "long").fillUndo();
         }
       }
-      live(fileSystem, random);
+      runUntilPowerFails(fileSystem, random);
       fileSystem = fileSystem.afterPowerLoss(random);
       verify(fileSystem, config(random), "life " + life);
     }
@@ -203,7 +204,7 @@ public final class CrashCampaign {
     return new Object[] {id, n, unique, filler};
   }
 
-  private void live(FaultyFileSystem fileSystem, Random random) throws Exception {
+  private void runUntilPowerFails(FaultyFileSystem fileSystem, Random random) throws Exception {
     int maxWrites = shrinksUndo() ? 2500 : random.nextBoolean() ? 150 : 900;
     fileSystem.failAt(fileSystem.changes() + 1 + random.nextInt(maxWrites));
     long undoBytes = undoBytes(fileSystem);
@@ -213,7 +214,7 @@ public final class CrashCampaign {
     try {
       engine = PrimaryEngine.open(fileSystem, config(random));
     } catch (EngineException.StorageFailure e) {
-      return; // The power went during recovery.
+      return; // The power failed during recovery.
     }
     List<Thread> threads = new ArrayList<>();
     List<Thread> watchers = new ArrayList<>();
@@ -237,7 +238,7 @@ public final class CrashCampaign {
       threads.add(start(failures, over, () -> write(engine, worker, new Random(drawn), over)));
     }
     long drawn = random.nextLong();
-    threads.add(start(failures, over, () -> define(engine, new Random(drawn), over)));
+    threads.add(start(failures, over, () -> runDdl(engine, new Random(drawn), over)));
     // Rebuilds use up most of the writes before the power fails, so half of the seeds have none.
     if (seed % 4 >= 2) {
       Random alterations = new Random(random.nextLong());
@@ -279,7 +280,7 @@ public final class CrashCampaign {
           try {
             work.run();
           } catch (EngineException.StorageFailure | EngineException.NotServing e) {
-            // The power is gone. A rollback then stops with NotServing.
+            // The power has failed. A rollback then stops with NotServing.
           } catch (Throwable e) {
             failures.add(e);
             over.set(true);
@@ -352,8 +353,10 @@ public final class CrashCampaign {
     }
   }
 
-  /** Definitions of small tables; the value is 10 times the rows plus the number of indexes. */
-  private void define(PrimaryEngine engine, Random random, AtomicBoolean over) {
+  /**
+   * Runs DDL on small tables. The modelled value is 10 times the rows plus the number of indexes.
+   */
+  private void runDdl(PrimaryEngine engine, Random random, AtomicBoolean over) {
     for (int i = 0; i < 40 && !over.get(); i++) {
       String name = "d" + random.nextInt(3);
       Long now = tables.acknowledged.get(name);
@@ -432,14 +435,14 @@ public final class CrashCampaign {
           replica.serve();
           serving = true;
         } catch (IllegalStateException e) {
-          // No state record was met yet.
+          // No TRX_STATE record has been applied yet.
           Thread.onSpinWait();
         }
       }
     }
   }
 
-  /** In one snapshot every index says the same as the rows. */
+  /** Checks that every index agrees with the rows in one snapshot. */
   private void read(ReplicaEngine replica, AtomicBoolean over) {
     while (!over.get()) {
       if (!replica.ready()) {
@@ -503,12 +506,12 @@ public final class CrashCampaign {
         require(contents(table, transaction, index).equals(found), "%s: index %d", where, index);
       }
       transaction.rollback();
-      settle(shape, OnlineAlterations.shape(table.def()), where + " online DDL");
+      resolve(shape, OnlineAlterations.shape(table.def()), where + " online DDL");
       for (int i = 0; i < WORKERS; i++) {
         int worker = i;
         TreeMap<Long, Long> own = new TreeMap<>(found);
         own.keySet().removeIf(key -> key % WORKERS != worker);
-        settle(rows.get(i), own, where + " worker " + worker);
+        resolve(rows.get(i), own, where + " worker " + worker);
       }
       engine.awaitRollbackOfLosers();
       TreeMap<String, Long> defined = new TreeMap<>();
@@ -520,10 +523,10 @@ public final class CrashCampaign {
           defined.put(def.name(), count * 10L + def.indexes().size());
         }
       }
-      settle(tables, defined, where + " definitions");
-      requireSound(engine, where);
+      resolve(tables, defined, where + " definitions");
+      requireConsistent(engine, where);
       engine.diagnostics().purgeNow();
-      requireSound(engine, where + " purged");
+      requireConsistent(engine, where + " purged");
       Map<String, Integer> leaked = engine.diagnostics().unreachablePages();
       require(leaked.isEmpty(), "%s: leaked pages %s", where, leaked);
       count(engine, "recovered");
@@ -532,12 +535,12 @@ public final class CrashCampaign {
     }
   }
 
-  private static void requireSound(PrimaryEngine engine, String where) {
+  private static void requireConsistent(PrimaryEngine engine, String where) {
     List<String> findings = engine.check();
     require(findings.isEmpty(), "%s: %s", where, findings);
   }
 
-  private static <T> void settle(Outcome<T> outcome, TreeMap<T, Long> found, String where) {
+  private static <T> void resolve(Outcome<T> outcome, TreeMap<T, Long> found, String where) {
     require(
         found.equals(outcome.acknowledged) || found.equals(outcome.attempted),
         "%s%nfound        %s%nacknowledged %s%nattempted    %s",

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** A table {id BIGINT primary key, n BIGINT (index by_n), u VARBINARY} and what is done with it. */
+/** A table {id BIGINT primary key, n BIGINT (index by_n), u VARBINARY} and its operations. */
 public final class Accounts {
   static final String SCHEMA = "s";
   static final String TABLE = "accounts";
@@ -47,7 +47,7 @@ public final class Accounts {
         Map.of("ENGINE", "InnoDB"));
   }
 
-  /** Makes the table with {@code count} accounts of {@code balance}, ids from 1. */
+  /** Creates the table with {@code count} accounts of {@code balance}, with ids from 1. */
   public static void create(Engine engine, int count, long balance) {
     engine.createSchema(SCHEMA);
     engine.createTable(definition(TABLE));
@@ -73,8 +73,8 @@ public final class Accounts {
     transaction.commit();
   }
 
-  /** Until no deadlock or lock wait gets in the way. */
-  static void runAgain(Engine engine, Consumer<Transaction> work) {
+  /** Retries the transaction after a deadlock or a lock wait timeout. */
+  static void runWithRetries(Engine engine, Consumer<Transaction> work) {
     while (true) {
       try {
         run(engine, work);

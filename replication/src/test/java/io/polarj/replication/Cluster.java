@@ -41,14 +41,14 @@ final class Cluster implements AutoCloseable {
   private InProcessNetwork network;
   private LocalFileSystem files;
 
-  /** A replica with all that is its own. */
+  /** A replica with its loop, network and mount. */
   record Replica(ReplicaNode node, ThreadLoop loop, InProcessNetwork network, ReadOnlyGuard files)
       implements AutoCloseable {
     Engine engine() {
       return node.engine();
     }
 
-    /** Asks until the replica refuses to answer; returns why. */
+    /** Polls until the replica refuses a read, and returns the reason. */
     String awaitRefusal() {
       while (true) {
         try {
@@ -60,7 +60,7 @@ final class Cluster implements AutoCloseable {
       }
     }
 
-    /** As a crash: nobody is told. */
+    /** Stops without notifying the primary, as in a crash. */
     void kill() throws IOException {
       node.abandon();
       end();
@@ -108,7 +108,7 @@ final class Cluster implements AutoCloseable {
     restartPrimary(crash, () -> {});
   }
 
-  /** The same, with something done while there is no primary. */
+  /** Also runs an action while there is no primary. */
   void restartPrimary(boolean crash, Runnable meanwhile) throws IOException {
     stopPrimary(crash);
     meanwhile.run();
@@ -154,7 +154,7 @@ final class Cluster implements AutoCloseable {
             own,
             () -> PRIMARY,
             new ReplicaLink.Identity(id, "replica-" + id, "replica-" + id + ":3306"),
-            // Pages come and go: what is read from storage needs its pending redo.
+            // A small pool forces evictions, so pages are read from storage and need pending redo.
             EngineConfig.small().withBufferPoolBytes(1 << 20),
             settings);
     Replica replica = new Replica(node, own, ownNetwork, guard);
@@ -167,7 +167,7 @@ final class Cluster implements AutoCloseable {
     replicas.remove(replica);
   }
 
-  /** Returns when the replica has everything that is committed now. */
+  /** Waits until the replica has applied all current commits. */
   void catchUp(Replica replica) throws InterruptedException {
     engine.kernel().waitDurable(engine.kernel().newestLsn());
     long lsn = engine.kernel().durableLsn();

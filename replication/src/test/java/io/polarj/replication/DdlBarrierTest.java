@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When a statement that changes a definition returns, no replica answers from the old one (R6). */
+/** Once a DDL statement has returned, no replica serves the old definition (R6). */
 class DdlBarrierTest {
   private static final ReplicationSettings SETTINGS = ReplicationSettings.defaults();
   private static final ReplicationSettings SHORT_LEASE = SETTINGS.withLease(600, 100, 50);
@@ -33,7 +33,7 @@ class DdlBarrierTest {
 
   @TempDir Path directory;
 
-  /** Holds the reads of redo back while it is closed. */
+  /** Blocks reads of redo while it is closed. */
   private static final class Gate implements Consumer<String>, AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
     private final Semaphore arrived = new Semaphore(0);
@@ -67,7 +67,7 @@ class DdlBarrierTest {
   }
 
   @Test
-  void everyDefinitionIsOnEveryReplicaWhenItsStatementReturns() throws Exception {
+  void ddlIsVisibleOnEveryReplicaWhenItReturns() throws Exception {
     try (Cluster cluster = new Cluster(directory, SETTINGS)) {
       PrimaryEngine primary = cluster.primary();
       List<Catalog> replicas =
@@ -104,7 +104,7 @@ class DdlBarrierTest {
   }
 
   @Test
-  void definitionWaitsForAReplicaThatHasNotAppliedItYet() throws Exception {
+  void ddlWaitsForAReplicaThatHasNotAppliedIt() throws Exception {
     try (Cluster cluster = new Cluster(directory, SETTINGS);
         Gate gate = new Gate()) {
       cluster.primary().createSchema(SCHEMA);
@@ -117,7 +117,7 @@ class DdlBarrierTest {
             return replica.engine().catalog().table(SCHEMA, TABLE) != null;
           });
       gate.arrived.acquire();
-      // Its lease is renewed all the time, so this would wait for ever.
+      // The replica keeps renewing its lease, so this would wait indefinitely.
       assertThatThrownBy(() -> there.get(300, TimeUnit.MILLISECONDS))
           .isInstanceOf(TimeoutException.class);
       assertThat(cluster.primary().catalog().table(SCHEMA, TABLE)).isNotNull();
@@ -127,7 +127,7 @@ class DdlBarrierTest {
   }
 
   @Test
-  void deadReplicaDelaysADefinitionOnlyUntilItsLeaseHasEnded() throws Exception {
+  void deadReplicaDelaysDdlOnlyUntilItsLeaseExpires() throws Exception {
     try (Cluster cluster = new Cluster(directory, SHORT_LEASE)) {
       cluster.primary().createSchema(SCHEMA);
       Replica dead = cluster.replica();
@@ -144,7 +144,7 @@ class DdlBarrierTest {
   }
 
   @Test
-  void replicaThatADefinitionDidNotWaitForGivesOutNoOldOne() throws Exception {
+  void replicaThatDdlDidNotWaitForServesNoOldDefinition() throws Exception {
     try (Cluster cluster = new Cluster(directory, SHORT_LEASE.withLimits(300, 256L << 20));
         Gate gate = new Gate()) {
       cluster.primary().createSchema(SCHEMA);
@@ -161,7 +161,7 @@ class DdlBarrierTest {
   }
 
   @Test
-  void primaryThatStopsMeanwhileAnswersWithAnError() throws Exception {
+  void ddlFailsIfThePrimaryStopsDuringTheWait() throws Exception {
     try (Cluster cluster = new Cluster(directory, SETTINGS);
         Gate gate = new Gate()) {
       cluster.primary().createSchema(SCHEMA);
@@ -184,9 +184,9 @@ class DdlBarrierTest {
     }
   }
 
-  /** What the primary is told that a replica has applied is what its readers find (R1, R3). */
+  /** The LSN that a replica reports as applied is visible to its readers (R1, R3). */
   @Test
-  void appliedLsnIsToldOnlyWhenItsRedoHasBeenReadAndApplied() throws Exception {
+  void appliedLsnIsReportedOnlyAfterItsRedoIsApplied() throws Exception {
     try (Cluster cluster = new Cluster(directory, SETTINGS);
         Gate gate = new Gate()) {
       Accounts.create(cluster.primary(), 3, 100);

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** Counts and refuses every attempt to change anything (R2); over a mount that could write. */
+/** Wraps a writable mount, and counts and refuses every attempt to change it (R2). */
 final class ReadOnlyGuard implements FileSystem {
   private final FileSystem inner;
   private final AtomicInteger attempts = new AtomicInteger();
@@ -23,7 +23,7 @@ final class ReadOnlyGuard implements FileSystem {
     this(inner, _ -> {});
   }
 
-  /** {@code reads} is told the path of each blocking read before it happens, and may delay it. */
+  /** {@code reads} receives the path of each blocking read before it happens, and may delay it. */
   ReadOnlyGuard(FileSystem inner, Consumer<String> reads) {
     this.inner = inner;
     this.reads = reads;

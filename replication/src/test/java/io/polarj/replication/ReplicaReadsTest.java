@@ -31,7 +31,7 @@ class ReplicaReadsTest {
 
   private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean over = new AtomicBoolean();
-  private final AtomicLong looks = new AtomicLong();
+  private final AtomicLong reads = new AtomicLong();
 
   private interface Work {
     void run() throws Exception;
@@ -76,7 +76,7 @@ class ReplicaReadsTest {
         thread.join();
       }
       assertThat(failures).isEmpty();
-      assertThat(looks.get()).isPositive();
+      assertThat(reads.get()).isPositive();
       for (Replica replica : replicas) {
         cluster.catchUp(replica);
         checkSum(replica, 1);
@@ -92,7 +92,7 @@ class ReplicaReadsTest {
       if (from == to) {
         continue;
       }
-      Accounts.runAgain(
+      Accounts.runWithRetries(
           primary,
           t -> {
             Accounts.add(primary, t, Math.min(from, to), from < to ? -amount : amount);
@@ -106,7 +106,7 @@ class ReplicaReadsTest {
     try {
       assertThat(Accounts.sum(replica.engine(), transaction, index))
           .containsExactly(ACCOUNTS * BALANCE, ACCOUNTS);
-      looks.incrementAndGet();
+      reads.incrementAndGet();
     } finally {
       transaction.rollback();
     }
@@ -132,7 +132,7 @@ class ReplicaReadsTest {
       // Commit k adds a row with n = k somewhere and sets row 1 to k: a prefix has both or neither.
       for (int k = 1; k <= 700 && failures.isEmpty(); k++) {
         long n = k;
-        long row = 1000 + (k * 7919L) % 100_003; // in no order: pages split in their middle
+        long row = 1000 + (k * 7919L) % 100_003; // Unordered keys split pages in the middle.
         Accounts.run(
             primary,
             t -> {

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A primary and replicas over one directory: what is committed is seen, whoever restarts. */
+/** A primary and replicas over one directory. Commits stay visible across restarts of any node. */
 class ReplicationTest {
   private static final ReplicationSettings SETTINGS =
       ReplicationSettings.defaults().withLease(600, 100, 50);
@@ -62,7 +62,7 @@ class ReplicationTest {
   }
 
   @Test
-  void writesAndDefinitionsAreRefusedOnAReplica() throws Exception {
+  void writesAndDdlAreRefusedOnAReplica() throws Exception {
     try (Cluster cluster = new Cluster(directory, SETTINGS)) {
       Accounts.create(cluster.primary(), 1, 1);
       Engine engine = cluster.replica().engine();
@@ -93,7 +93,7 @@ class ReplicationTest {
   }
 
   @Test
-  void killedReplicaDisturbsNobodyForLongerThanItsLease() throws Exception {
+  void killedReplicaDelaysThePrimaryOnlyForItsLease() throws Exception {
     try (Cluster cluster = new Cluster(directory, SETTINGS)) {
       Accounts.create(cluster.primary(), 100, 100);
       Replica dead = cluster.replica();
@@ -120,7 +120,7 @@ class ReplicationTest {
   }
 
   @Test
-  void replicasGoOnWhenThePrimaryIsKilledAndStartedAgain() throws Exception {
+  void replicasContinueAfterThePrimaryCrashesAndRestarts() throws Exception {
     ReplicationSettings patient = SETTINGS.withLease(4_000, 300, 100);
     try (Cluster cluster = new Cluster(directory, patient)) {
       Accounts.create(cluster.primary(), 100, 100);
@@ -139,7 +139,7 @@ class ReplicationTest {
       open.commit();
       assertThat(replica.node().status().attachments()).isEqualTo(2);
       assertThat(replica.node().status().rejoins()).isZero();
-      // The grace after the start ends before the engine can write its pages and close.
+      // The grace period must end before the engine can flush its pages and close.
       assertThat(
               cluster.replication().awaitReplicas(cluster.primary().durableCommitLsn(), LONG_NANOS))
           .isTrue();
@@ -152,7 +152,7 @@ class ReplicationTest {
       PrimaryEngine primary = cluster.primary();
       Accounts.create(primary, 3, 100);
       Replica replica = cluster.replica();
-      // The log can not get a third file, so it ends with the second.
+      // The log cannot get a third file, so it ends with the second.
       primary.kernel().holdRedo(() -> 0);
       Path obstacle = Files.createDirectory(directory.resolve("redo/spare-000000000002"));
       String large = "x".repeat(99_000);
@@ -178,7 +178,7 @@ class ReplicationTest {
   }
 
   @Test
-  void replicaOfAPrimaryThatIsGoneStopsAnsweringAndComesBackWithIt() throws Exception {
+  void replicaStopsServingWithoutAPrimaryAndResumesWhenItReturns() throws Exception {
     try (Cluster cluster = new Cluster(directory, SETTINGS)) {
       Accounts.create(cluster.primary(), 2000, 100);
       Replica replica = cluster.replica();
@@ -200,7 +200,7 @@ class ReplicationTest {
   }
 
   @Test
-  void replicaThatRanOutOfMemoryStartsAgainFromTheCheckpoint() throws Exception {
+  void replicaThatRanOutOfMemoryRestartsFromTheCheckpoint() throws Exception {
     AtomicBoolean scarce = new AtomicBoolean();
     try (Cluster cluster = new Cluster(directory, SETTINGS)) {
       Accounts.create(cluster.primary(), 3, 100);
@@ -224,8 +224,7 @@ class ReplicationTest {
   }
 
   @Test
-  void droppedTableIsTakenAwayFromReadersWithAClearErrorAndItsFileWaitsForReplicas()
-      throws Exception {
+  void readersOfADroppedTableGetAnErrorAndItsFileWaitsForReplicas() throws Exception {
     try (Cluster cluster = new Cluster(directory, SETTINGS)) {
       PrimaryEngine primary = cluster.primary();
       Accounts.create(primary, 100, 1);

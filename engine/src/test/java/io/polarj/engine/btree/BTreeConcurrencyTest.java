@@ -36,7 +36,7 @@ class BTreeConcurrencyTest {
     return new BTree(mtrs, latches, 1, root, 1);
   }
 
-  /** Wide keys, so that there are many splits and merges; the first byte is the owner. */
+  /** Wide keys cause many splits and merges. The first byte identifies the owning thread. */
   private static byte[] key(int owner, int number) {
     byte[] key = new byte[200 + number % 300];
     ByteBuffer.wrap(key).putInt(number * 2_654_435).put((byte) owner);
@@ -56,14 +56,14 @@ class BTreeConcurrencyTest {
   }
 
   @Test
-  void writersOfTheirOwnKeysAndScannersSeeASoundTree() throws Exception {
+  void concurrentWritersAndScannersSeeAValidTree() throws Exception {
     MemoryPages pages = new MemoryPages(false);
     TreeCheck.Report report = stress(create(pages, new TreeLatches()), 12_000, 25);
     assertThat(pages.pagesInUse()).isEqualTo(report.pages().size() + report.overflowPages().size());
   }
 
   @Test
-  void theSameHoldsOnTheKernelWithASmallPool() throws Exception {
+  void concurrentWritersAndScannersSeeAValidTreeInASmallPool() throws Exception {
     KernelSettings settings = KernelSettings.small();
     try (LocalFileSystem fileSystem = new LocalFileSystem(directory, false)) {
       Kernel.format(fileSystem, settings, 1, 2);
@@ -118,7 +118,7 @@ class BTreeConcurrencyTest {
     return null;
   }
 
-  /** Keys that nobody touches are seen in every scan, each once and in order. */
+  /** Every scan must return the unmodified keys, each once and in order. */
   private static Void scan(BTree tree, int scans, boolean reverse) {
     for (int round = 0; round < scans; round++) {
       TreeCursor cursor = reverse ? tree.descending(null, null) : tree.ascending(null, null);
@@ -138,9 +138,11 @@ class BTreeConcurrencyTest {
     return null;
   }
 
-  /** A root that is now a leaf, now not: whoever latches it must know which. */
+  /**
+   * The root alternates between leaf and inner page, and each descent must latch it accordingly.
+   */
   @Test
-  void rootThatGrowsAndShrinksUnderWritersStaysOne() throws Exception {
+  void rootStaysValidWhileWritersSplitAndMergeIt() throws Exception {
     BTree tree = create(new MemoryPages(false), new TreeLatches());
     List<Callable<Void>> tasks = new ArrayList<>();
     for (int t = 0; t < THREADS; t++) {
@@ -163,9 +165,9 @@ class BTreeConcurrencyTest {
     assertThat(report.records()).isZero();
   }
 
-  /** Without it a writer could take a root for a leaf that has just become an inner page. */
+  /** Otherwise a writer could treat a root that has just become an inner page as a leaf. */
   @Test
-  void everyStepDownATreeIsTakenUnderItsLatch() {
+  void everyDescentHoldsTheTreeLatch() {
     MemoryPages pages = new MemoryPages(false);
     TreeLatches latches = new TreeLatches();
     BTree tree = create(pages, latches);
@@ -192,7 +194,7 @@ class BTreeConcurrencyTest {
     assertThat(unguarded).hasValue(0);
   }
 
-  /** The open shared latch stands for a descent of another thread, which a split would await. */
+  /** The held shared latch simulates another thread's descent, which a split must not wait for. */
   @Test
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void leavesSplitAndMergeWhileAnotherThreadHoldsTheTreeLatch() {

@@ -63,11 +63,9 @@ class BTreeRecoveryTest {
 
   private record Change(byte[] key, byte[] value, long lsn) {}
 
-  /**
-   * After a stop at any point the tree is sound and holds exactly the changes of the redo's prefix.
-   */
+  /** After a crash at any point, the tree is valid and holds exactly a prefix of the redo. */
   @Test
-  void aStopLeavesExactlyTheChangesBelowTheRecoveredLsn() throws IOException {
+  void aCrashLeavesExactlyTheChangesBelowTheRecoveredLsn() throws IOException {
     long seed = 21;
     Random random = new Random(seed);
     TreeMap<byte[], byte[]> model = new TreeMap<>(Arrays::compareUnsigned);

@@ -44,7 +44,7 @@ class BTreeTest {
     return value.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** A long key, so that few fit into a page and trees get high. */
+  /** A long key, so that few fit into a page and the tree grows tall. */
   private static byte[] wideKey(int number, int length) {
     byte[] key = new byte[length];
     Arrays.fill(key, (byte) 'k');
@@ -53,7 +53,7 @@ class BTreeTest {
     return key;
   }
 
-  private TreeCheck.Report soundReport() {
+  private TreeCheck.Report validReport() {
     TreeCheck.Report report = tree.check();
     assertThat(report.findings()).isEmpty();
     return report;
@@ -68,25 +68,25 @@ class BTreeTest {
   }
 
   @Test
-  void emptyTreeHasNothing() {
+  void emptyTreeHasNoRecords() {
     assertThat(tree.get(key(1))).isNull();
     assertThat(tree.remove(key(1))).isFalse();
     assertThat(tree.update(key(1), key(1))).isFalse();
     assertThat(keys(tree.ascending(null, null))).isEmpty();
     assertThat(keys(tree.descending(null, null))).isEmpty();
     assertThat(tree.estimate(null, null)).isZero();
-    assertThat(soundReport().height()).isEqualTo(1);
+    assertThat(validReport().height()).isEqualTo(1);
   }
 
   @Test
-  void insertRefusesAKeyThatIsThere() {
+  void insertRefusesAnExistingKey() {
     assertThat(tree.insert(key(1), text("one"))).isTrue();
     assertThat(tree.insert(key(1), text("two"))).isFalse();
     assertThat(tree.get(key(1))).isEqualTo(text("one"));
   }
 
   @Test
-  void emptyKeysAndValuesAreKeysAndValues() {
+  void emptyKeysAndValuesAreStored() {
     assertThat(tree.insert(new byte[0], new byte[0])).isTrue();
     assertThat(tree.insert(key(0), new byte[0])).isTrue();
     assertThat(tree.get(new byte[0])).isEmpty();
@@ -121,7 +121,7 @@ class BTreeTest {
     for (int i = 0; i < 20_000; i++) {
       tree.insert(key(i), value);
     }
-    TreeCheck.Report report = soundReport();
+    TreeCheck.Report report = validReport();
     assertThat(report.records()).isEqualTo(20_000);
     assertThat(report.leafFillPercent()).isBetween(92, 94);
     assertThat(pages.structureChanges()).isPositive();
@@ -134,7 +134,7 @@ class BTreeTest {
         tree.insert(key(run * 1_000_000 + i), new byte[100]);
       }
     }
-    assertThat(soundReport().leafFillPercent()).isGreaterThanOrEqualTo(90);
+    assertThat(validReport().leafFillPercent()).isGreaterThanOrEqualTo(90);
   }
 
   @Test
@@ -143,7 +143,7 @@ class BTreeTest {
     for (int i = 20_000; i > 0; i--) {
       tree.insert(key(i), value);
     }
-    assertThat(soundReport().leafFillPercent()).isGreaterThanOrEqualTo(90);
+    assertThat(validReport().leafFillPercent()).isGreaterThanOrEqualTo(90);
   }
 
   @Test
@@ -151,21 +151,21 @@ class BTreeTest {
     List<Integer> numbers = new ArrayList<>(IntStream.range(0, 20_000).boxed().toList());
     Collections.shuffle(numbers, new Random(1));
     numbers.forEach(i -> tree.insert(key(i), new byte[100]));
-    TreeCheck.Report report = soundReport();
+    TreeCheck.Report report = validReport();
     assertThat(report.leafFillPercent()).isBetween(60, 80);
     assertThat(keys(tree.ascending(null, null))).hasSize(20_000);
   }
 
   @Test
-  void removingEverythingGivesThePagesBackAndLowersTheRoot() {
+  void removingAllRecordsFreesThePagesAndLowersTheRoot() {
     for (int i = 0; i < 3_000; i++) {
       tree.insert(wideKey(i, 1_000), text("v" + i));
     }
-    assertThat(soundReport().height()).isGreaterThanOrEqualTo(3);
+    assertThat(validReport().height()).isGreaterThanOrEqualTo(3);
     for (int i = 0; i < 3_000; i++) {
       assertThat(tree.remove(wideKey((i * 7) % 3_000, 1_000))).isTrue();
     }
-    TreeCheck.Report report = soundReport();
+    TreeCheck.Report report = validReport();
     assertThat(report.height()).isEqualTo(1);
     assertThat(report.records()).isZero();
     assertThat(pages.pagesInUse()).isEqualTo(1);
@@ -173,13 +173,13 @@ class BTreeTest {
   }
 
   @Test
-  void longValuesLiveInChainsAndAreFreedWithTheirRecord() {
+  void longValuesUseOverflowChainsAndAreFreedWithTheirRecord() {
     byte[] value = new byte[3 << 20];
     new Random(5).nextBytes(value);
     tree.insert(key(1), text("before"));
     tree.insert(key(2), value);
     assertThat(tree.get(key(2))).isEqualTo(value);
-    TreeCheck.Report report = soundReport();
+    TreeCheck.Report report = validReport();
     assertThat(report.overflowPages())
         .hasSize((value.length + OverflowChain.PAGE_DATA - 1) / OverflowChain.PAGE_DATA);
     byte[] other = Arrays.copyOf(value, 100_000);
@@ -228,7 +228,7 @@ class BTreeTest {
   }
 
   @Test
-  void aFullVolumeLeavesTheTreeAsItWas() {
+  void aFullVolumeLeavesTheTreeUnchanged() {
     pages.limitPages(12);
     int inserted = 0;
     while (true) {
@@ -245,15 +245,15 @@ class BTreeTest {
     assertThatThrownBy(() -> tree.put(present, new byte[1 << 20]))
         .isInstanceOf(EngineException.NoSpace.class);
     assertThat(tree.get(present)).hasSize(500);
-    assertThat(soundReport().records()).isEqualTo(inserted);
-    assertThat(soundReport().pages()).hasSizeGreaterThanOrEqualTo(pages.pagesInUse());
+    assertThat(validReport().records()).isEqualTo(inserted);
+    assertThat(validReport().pages()).hasSizeGreaterThanOrEqualTo(pages.pagesInUse());
     pages.limitPages(40);
     assertThat(tree.put(present, new byte[10_000])).isPositive();
-    soundReport();
+    validReport();
   }
 
   @Test
-  void estimatesAreExactInOneLeafAndNearInMany() {
+  void estimatesAreExactInOneLeafAndCloseAcrossMany() {
     for (int i = 0; i < 100; i++) {
       tree.insert(key(i), new byte[10]);
     }
@@ -268,14 +268,14 @@ class BTreeTest {
   }
 
   @Test
-  void bulkAppendBuildsAFullTreeAndRefusesDisorder() {
+  void bulkAppendBuildsAFullTreeAndRefusesUnsortedKeys() {
     List<Map.Entry<byte[], byte[]>> sorted = new ArrayList<>();
     for (int i = 0; i < 30_000; i++) {
       byte[] value = i % 5_000 == 17 ? new byte[9_000] : new byte[60];
       sorted.add(Map.entry(key(i), value));
     }
     assertThat(tree.bulkAppend(sorted.iterator(), 90)).isEqualTo(30_000);
-    TreeCheck.Report report = soundReport();
+    TreeCheck.Report report = validReport();
     assertThat(report.records()).isEqualTo(30_000);
     assertThat(report.leafFillPercent()).isBetween(88, 91);
     assertThat(tree.get(key(17))).hasSize(9_000);
@@ -284,7 +284,7 @@ class BTreeTest {
         .isInstanceOf(IllegalArgumentException.class);
     assertThat(tree.bulkAppend(List.of(Map.entry(key(40_000), new byte[1])).iterator(), 90))
         .isEqualTo(1);
-    assertThat(soundReport().records()).isEqualTo(30_001);
+    assertThat(validReport().records()).isEqualTo(30_001);
     assertThat(pages.replayDifferences()).isEmpty();
   }
 
@@ -300,11 +300,11 @@ class BTreeTest {
       assertThat(up.key()).isEqualTo(wideKey(i, 300));
       assertThat(down.next()).isTrue();
       assertThat(down.key()).isEqualTo(wideKey(3_998 - i, 300));
-      // Behind the one and not yet reached by the other: merges there, splits here.
+      // One cursor has passed these keys and the other has not. Removals merge, and inserts split.
       tree.remove(wideKey(i, 300));
       tree.insert(wideKey(3_999 - i, 300), new byte[200]);
     }
-    soundReport();
+    validReport();
   }
 
   @Test
@@ -340,7 +340,7 @@ class BTreeTest {
   void replayingTheOperationsGivesTheSamePages() {
     new ModelRun(99, tree, 3_000).run();
     assertThat(pages.replayDifferences()).isEmpty();
-    TreeCheck.Report report = soundReport();
+    TreeCheck.Report report = validReport();
     assertThat(pages.pagesInUse()).isEqualTo(report.pages().size() + report.overflowPages().size());
   }
 

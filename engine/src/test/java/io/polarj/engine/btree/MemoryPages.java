@@ -23,9 +23,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
- * Pages in memory behind the {@link Mtr} interface, strict about its rules: changes need the
- * exclusive latch, released pages are not touched, shared does not become exclusive. It keeps the
- * operations of every committed group, so that a test can replay them and compare.
+ * An in-memory {@link Mtr} implementation that enforces the interface's rules: changes need the
+ * exclusive latch, released pages are not accessed, and latches are not upgraded. It records the
+ * operations of every committed group, so that a test can replay and compare them.
  */
 final class MemoryPages implements MtrSource {
   private static final ValueLayout.OfShort SHORT =
@@ -82,7 +82,7 @@ final class MemoryPages implements MtrSource {
     return log.size();
   }
 
-  /** Applies the log to empty pages and returns the ids of those that differ from what is here. */
+  /** Replays the log on empty pages and returns the ids of those that differ from the live ones. */
   synchronized List<String> replayDifferences() {
     Map<Long, MemorySegment> replayed = new LinkedHashMap<>();
     for (Logged logged : log) {

@@ -20,9 +20,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /**
- * R4 through the tree itself: readers of a replica go down and scan a leaf at a time, with a pool
- * much smaller than the tree, while splits and merges are applied. Keys that nobody touches must be
- * in every scan; a reader that meets half a structure change loses the keys that moved.
+ * Tests R4 through the tree. Readers on a replica scan leaf by leaf, with a pool much smaller than
+ * the tree, while splits and merges are applied. Every scan must return the unmodified keys. A
+ * reader that saw half a structure change would miss the keys that moved.
  */
 class ReplicaTreeTest {
   private static final int SPACE = 10;
@@ -35,7 +35,7 @@ class ReplicaTreeTest {
   private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean over = new AtomicBoolean();
 
-  /** Untouched keys end with 0; wide, so that there are many leaves and splits. */
+  /** Unmodified keys end with 0. Keys are wide, so that there are many leaves and splits. */
   private static byte[] key(int number, int kind) {
     byte[] key = new byte[300];
     ByteBuffer.wrap(key).putInt(number).put((byte) kind);
@@ -118,7 +118,7 @@ class ReplicaTreeTest {
     primary.close();
   }
 
-  /** Fills a stretch of the tree, or empties it again. */
+  /** Fills a range of the tree, or empties it again. */
   private static void change(Kernel primary, BTree tree, Random random, int round) {
     int from = random.nextInt(KEYS - 60);
     for (int i = from; i < from + 60; i++) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Which pages the flusher is told to write, tick by tick. */
+/** Which pages are selected for flushing on each tick. */
 class FlushPaceTest {
   private static final long TARGET_AGE = 1 << 20;
   private static final int TARGET_DIRTY = 100;

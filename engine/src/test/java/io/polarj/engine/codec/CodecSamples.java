@@ -14,9 +14,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 
-/** Column types with random values of each and the order those values have in SQL. */
+/** Column types, with random values of each and their order in SQL. */
 final class CodecSamples {
-  /** A type; {@code lossy}: what is read back from a key may differ from the value. */
+  /** A column type and the SQL order of its values. */
   record Sample(ColumnType type, Comparator<Object> order) {
     @Override
     public String toString() {
@@ -110,7 +110,7 @@ final class CodecSamples {
     return (Comparator) Comparator.naturalOrder();
   }
 
-  /** Often near the edges, so that equal and neighbouring values occur. */
+  /** A random value, often near the type's limits, so that equal and adjacent values occur. */
   static Object value(ColumnType type, Random random) {
     return switch (type.kind()) {
       case TINYINT -> number(type, 8, random);

@@ -44,10 +44,7 @@ class KeyCodecTest {
     return Integer.signum(order);
   }
 
-  /**
-   * (sample NULL, sample, BIGINT): the order of the keys is the order of the values, column by
-   * column.
-   */
+  /** For keys of (nullable sample, sample, BIGINT), byte order equals the order of the values. */
   @Test
   void keysOrderAsTheirValues() {
     for (Sample sample : CodecSamples.all()) {
@@ -90,7 +87,7 @@ class KeyCodecTest {
   }
 
   @Test
-  void decodableColumnsComeBackFromSecondaryKeysAndTheClusteredKeyIsTheTail() {
+  void secondaryKeysYieldTheirDecodableColumnsAndTheClusteredKey() {
     for (Sample sample : CodecSamples.all()) {
       IndexDef primary = primary(1, 0);
       IndexDef index = index("i", false, 2, 0);
@@ -231,7 +228,7 @@ class KeyCodecTest {
   }
 
   @Test
-  void aKeyThatIsCutShortIsCorruption() {
+  void aTruncatedKeyIsCorruption() {
     IndexDef primary = primary(0);
     KeyCodec codec = new KeyCodec(table(List.of(column(BIGINT, false)), primary), primary);
     assertThatThrownBy(() -> codec.row(new byte[3])).isInstanceOf(EngineException.Corruption.class);

@@ -35,7 +35,7 @@ class RowCodecTest {
   }
 
   @Test
-  void rowsOfAllTypesComeBackAsTheyWere() {
+  void rowsOfAllTypesRoundTrip() {
     List<ColumnDef> columns = columns();
     RowCodec codec = new RowCodec(columns);
     for (long seed = 0; seed < 500; seed++) {
@@ -75,7 +75,7 @@ class RowCodecTest {
   }
 
   @Test
-  void rowsThatAreCutShortAreCorruption() {
+  void truncatedRowsAreCorruption() {
     List<ColumnDef> columns = List.of(ColumnDef.of("a", ColumnType.varchar(100), true));
     RowCodec codec = new RowCodec(columns);
     byte[] encoded = codec.encode(new Object[] {"hello"}, 0);

@@ -24,12 +24,15 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A file system in memory that can lose power. What was written and not synced is lost, kept or
- * torn: data files between pages of 16 KiB (S3), others between blocks of 4 KiB, as {@link
- * #afterPowerLoss} draws it; names, sizes and allocations are durable at once, as PolarFS promises.
- * From the {@link #failAt}-th change on every change fails. It can be {@link #full}: then what
- * needs room is refused, and a refused write may have got to the disk in part. Reads of data files
- * can fail for a while. Any thread.
+ * An in-memory file system that can lose power. Thread-safe.
+ *
+ * <p>{@link #afterPowerLoss} randomly loses, keeps or tears each unsynced write. Data files tear
+ * between 16 KiB pages (S3), and other files between 4 KiB blocks. Names, sizes and allocations are
+ * durable immediately, as in PolarFS.
+ *
+ * <p>Every change from the {@link #failAt}-th on fails. While the volume is {@link #full},
+ * operations that need space are refused, and a refused write may have been applied in part. Reads
+ * of data files can also fail temporarily.
  */
 public final class FaultyFileSystem implements FileSystem {
   /** Sees each write before it happens. */
@@ -98,12 +101,12 @@ public final class FaultyFileSystem implements FileSystem {
     refusesNewDataBlocks = true;
   }
 
-  /** So many reads of data files fail from now on. */
+  /** Makes the next {@code count} reads of data files fail. */
   public void failReads(int count) {
     failingReads.set(count);
   }
 
-  private void takeRoom(String path) throws PfsException {
+  private void requireSpace(String path) throws PfsException {
     if (full) {
       throw new PfsException(Errno.ENOSPC, path + ": the disks are full");
     }
@@ -124,7 +127,7 @@ public final class FaultyFileSystem implements FileSystem {
     return mount;
   }
 
-  /** The volume as it is found after the power came back. */
+  /** The state of the volume after a power failure. */
   public synchronized FaultyFileSystem afterPowerLoss(Random random) {
     NavigableMap<String, Node> after = new ConcurrentSkipListMap<>();
     for (Map.Entry<String, Node> entry : files.entrySet()) {
@@ -152,7 +155,7 @@ public final class FaultyFileSystem implements FileSystem {
       throw new PfsException(Errno.EROFS, path);
     }
     if (++changes >= failAt) {
-      throw new PfsException(Errno.EIO, path + ": the power is gone");
+      throw new PfsException(Errno.EIO, path + ": the power has failed");
     }
   }
 
@@ -163,7 +166,7 @@ public final class FaultyFileSystem implements FileSystem {
       if (!modes.contains(OpenMode.CREATE)) {
         throw new PfsException(Errno.ENOENT, path);
       }
-      takeRoom(path);
+      requireSpace(path);
       change(path);
       node = new Node();
       files.put(path, node);
@@ -308,7 +311,7 @@ public final class FaultyFileSystem implements FileSystem {
         node.writtenSectors.set(first, end);
         node.unsynced.add(new Unsynced((int) offset, bytes));
       }
-      takeRoom(path);
+      requireSpace(path);
       change(path);
       synchronized (node) {
         grow((int) offset + bytes.length);
@@ -352,7 +355,7 @@ public final class FaultyFileSystem implements FileSystem {
 
     @Override
     public void allocate(long offset, long length) throws IOException {
-      takeRoom(path);
+      requireSpace(path);
       change(path);
       synchronized (node) {
         grow((int) (offset + length));
@@ -361,7 +364,7 @@ public final class FaultyFileSystem implements FileSystem {
 
     @Override
     public void allocateKeepingSize(long offset, long length) throws IOException {
-      takeRoom(path);
+      requireSpace(path);
       change(path);
     }
 

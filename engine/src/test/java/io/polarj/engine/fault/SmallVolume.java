@@ -1,4 +1,4 @@
-// A PolarFS volume in memory that can really be filled up.
+// An in-memory PolarFS volume that is small enough to fill.
 package io.polarj.engine.fault;
 
 import io.polarj.pfs.device.VolumeDevice;
@@ -25,7 +25,7 @@ import java.util.Set;
 
 public final class SmallVolume implements AutoCloseable {
   private static final int BLOCK = 16384;
-  private static final String BESIDE = "/beside";
+  private static final String FILLER = "/beside";
 
   private record Memory(MemorySegment bytes) implements VolumeDevice {
     @Override
@@ -52,7 +52,7 @@ public final class SmallVolume implements AutoCloseable {
 
     @Override
     public void close() {
-      // The memory goes with the test.
+      // The memory is garbage-collected.
     }
   }
 
@@ -74,10 +74,10 @@ public final class SmallVolume implements AutoCloseable {
     return mounted;
   }
 
-  /** A file beside the database takes every block that is left. */
+  /** Creates a filler file that takes every free block. */
   public void fill() throws IOException {
     try (PolarFile file =
-        mounted.open(BESIDE, Set.of(OpenMode.READ, OpenMode.WRITE, OpenMode.CREATE))) {
+        mounted.open(FILLER, Set.of(OpenMode.READ, OpenMode.WRITE, OpenMode.CREATE))) {
       for (long step = 1 << 20; step >= BLOCK; ) {
         try {
           file.allocate(file.size(), step);
@@ -91,9 +91,9 @@ public final class SmallVolume implements AutoCloseable {
     }
   }
 
-  /** That file goes. */
+  /** Removes the filler file. */
   public void makeRoom() throws IOException {
-    mounted.unlink(BESIDE);
+    mounted.unlink(FILLER);
   }
 
   @Override

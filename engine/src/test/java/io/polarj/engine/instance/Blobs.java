@@ -84,7 +84,7 @@ public record Blobs(Engine engine, String name) {
     }
   }
 
-  /** Does at once what the background threads do to shrink undo. */
+  /** Synchronously does the background threads' work of shrinking undo. */
   public static void shrinkUndo(PrimaryEngine primary) {
     primary.bounds().purgeBound(() -> Long.MAX_VALUE);
     primary.diagnostics().purgeNow();

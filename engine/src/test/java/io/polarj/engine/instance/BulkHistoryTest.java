@@ -30,14 +30,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Each writer inserts, rewrites or deletes all rows of its block in one batch, until the power
  * fails. A locking reader of the secondary index, a replica and the recovered engine must find
- * every block whole and of one generation. Generation 0 is an empty block.
+ * every block complete and of one generation. Generation 0 is an empty block.
  */
 class BulkHistoryTest {
   private static final EngineConfig CONFIG =
       new EngineConfig(2L << 20, 1 << 20, 4 << 20, 2 << 20, 50, 50);
   private static final int BLOCKS = 3;
   private static final long BLOCK_ROWS = 600;
-  private static final int LIVES = 3;
+  private static final int RUNS = 3;
 
   private final long[] acknowledged = new long[BLOCKS];
   private final long[] attempted = new long[BLOCKS];
@@ -48,14 +48,14 @@ class BulkHistoryTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void blocksStayWholeForEveryReaderAndAcrossPowerFailures(long seed) {
+  void blocksChangeAtomicallyForEveryReaderAndAcrossPowerFailures(long seed) {
     Random random = new Random(seed);
     FaultyFileSystem volume = new FaultyFileSystem();
     try (PrimaryEngine engine = PrimaryEngine.create(volume, CONFIG)) {
       Fixture.createTable(engine);
       engine.dropIndex(Fixture.SCHEMA, Fixture.TABLE, "by_u", 1);
     }
-    for (int life = 0; life < LIVES; life++) {
+    for (int life = 0; life < RUNS; life++) {
       runUntilPowerFails(volume, random);
       volume = volume.afterPowerLoss(random);
       try (PrimaryEngine engine = PrimaryEngine.open(volume, CONFIG)) {

@@ -60,7 +60,7 @@ class BulkWriteTest {
   }
 
   @AfterEach
-  void everythingHolds() {
+  void checkConsistency() {
     engine.awaitRollbackOfLosers();
     engine.diagnostics().purgeNow();
     assertThat(engine.check()).isEmpty();
@@ -371,7 +371,7 @@ class BulkWriteTest {
     return engine.tables().opened(tableId).data().clustered().tree();
   }
 
-  /** A purge that is told to stop while it works on its second batch. */
+  /** A purge that is stopped during its second batch. */
   private final class StoppingPurge implements RowChanges {
     final Purge purge = new Purge(engine.transactions(), this);
     private final RowHistory history =

@@ -186,7 +186,7 @@ final class ChangeBufferStressTest {
     }
   }
 
-  /** Index-only, so that a stale entry is not hidden by a look at its row. */
+  /** Index-only, so that a row lookup cannot hide a stale entry. */
   private static List<String> scan(
       Engine engine, Transaction transaction, int index, KeyRange range, ReadMode mode) {
     Table table = open(engine, transaction);

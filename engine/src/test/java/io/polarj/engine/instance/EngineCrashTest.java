@@ -37,15 +37,15 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /**
- * Power goes at a random write or sync (E2, E5): what was acknowledged is there afterwards, nothing
- * is there by half, every index agrees with its table.
+ * The power fails at a random write or sync (E2, E5). Afterwards every acknowledged commit is
+ * present, no transaction is partly applied, and every index agrees with its table.
  */
 class EngineCrashTest {
   private static final EngineConfig CONFIG =
       new EngineConfig(2L << 20, 256 << 10, 4 << 20, 1 << 20, 50, 2);
   private static final long KEYS = 40;
 
-  /** What the table must be: after the last acknowledged commit, or also with the one after it. */
+  /** The table's allowed states: after the last acknowledged commit, or after the next one. */
   private record Outcome(TreeMap<Long, Long> acknowledged, TreeMap<Long, Long> attempted) {}
 
   @Test
@@ -58,14 +58,15 @@ class EngineCrashTest {
       first.close();
       Outcome outcome = new Outcome(new TreeMap<>(), new TreeMap<>());
       for (int life = 0; life < 3; life++) {
-        outcome = live(fileSystem, random, outcome.acknowledged());
+        outcome = runUntilPowerFails(fileSystem, random, outcome.acknowledged());
         fileSystem = fileSystem.afterPowerLoss(random);
         outcome = verify(fileSystem, outcome, "seed " + seed + " life " + life);
       }
     }
   }
 
-  private Outcome live(FaultyFileSystem fileSystem, Random random, TreeMap<Long, Long> start) {
+  private Outcome runUntilPowerFails(
+      FaultyFileSystem fileSystem, Random random, TreeMap<Long, Long> start) {
     TreeMap<Long, Long> acknowledged = new TreeMap<>(start);
     TreeMap<Long, Long> attempted = new TreeMap<>(start);
     fileSystem.failAt(fileSystem.changes() + 1 + random.nextInt(random.nextBoolean() ? 60 : 600));
@@ -93,7 +94,7 @@ class EngineCrashTest {
         }
       }
     } catch (EngineException.StorageFailure e) {
-      // The power is gone.
+      // The power has failed.
     } finally {
       if (engine != null) {
         engine.abandon();
@@ -123,7 +124,7 @@ class EngineCrashTest {
     Row current =
         table.get(transaction, table.def().primary(), new Object[] {key}, ReadMode.FOR_UPDATE);
     assertThat(current == null).isEqualTo(!state.containsKey(key));
-    // Long enough for overflow in the undo log and in the tree now and then.
+    // Occasionally long enough to overflow in the undo log and in the tree.
     String unique = key + "/" + "u".repeat(random.nextInt(20) == 0 ? 900 : 3);
     if (current == null) {
       table.insert(transaction, row(key, value, unique));
@@ -140,11 +141,11 @@ class EngineCrashTest {
   private Outcome verify(FaultyFileSystem fileSystem, Outcome outcome, String where) {
     PrimaryEngine engine = PrimaryEngine.open(fileSystem, CONFIG);
     try {
-      // Open for queries at once, while losers are rolled back.
-      TreeMap<Long, Long> atOnce = contents(engine, 0);
+      // The engine serves queries immediately, while losers are rolled back.
+      TreeMap<Long, Long> beforeRollback = contents(engine, 0);
       engine.awaitRollbackOfLosers();
       TreeMap<Long, Long> found = contents(engine, 0);
-      assertThat(atOnce).as(where).isEqualTo(found);
+      assertThat(beforeRollback).as(where).isEqualTo(found);
       assertThat(List.of(outcome.acknowledged(), outcome.attempted())).as(where).contains(found);
       assertThat(contents(engine, 1)).as(where).isEqualTo(found);
       assertThat(engine.check()).as(where).isEmpty();
@@ -158,7 +159,7 @@ class EngineCrashTest {
   }
 
   @Test
-  void whoFoundARowDeletedUnderLocksIsAnsweredOnlyWhenTheDeletionIsDurable() {
+  void lockingReadOfADeletedRowCommitsOnlyAfterTheDeletionIsDurable() {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
     PrimaryEngine engine = PrimaryEngine.create(fileSystem, CONFIG);
     Fixture.createTable(engine);
@@ -204,7 +205,7 @@ class EngineCrashTest {
   }
 
   @Test
-  void definitionsAreThereWholeOrNotAtAll() throws Exception {
+  void ddlIsAtomic() throws Exception {
     for (long seed = 1; seed <= Long.getLong("polarj.seeds", 8); seed++) {
       Random random = new Random(seed);
       FaultyFileSystem fileSystem = new FaultyFileSystem();
@@ -224,7 +225,7 @@ class EngineCrashTest {
           }
         }
       } catch (EngineException.StorageFailure e) {
-        // The power is gone.
+        // The power has failed.
       } finally {
         engine.abandon();
       }
@@ -234,7 +235,7 @@ class EngineCrashTest {
       if (found.size() == done.size()) {
         assertThat(found).as("seed %d", seed).isEqualTo(done);
       } else {
-        // The last statement may have got there without an answer: one table more or less.
+        // The last statement may have committed unacknowledged, adding or dropping one table.
         assertThat(Math.abs(found.size() - done.size())).as("seed %d", seed).isEqualTo(1);
       }
       assertThat(after.check()).as("seed %d", seed).isEmpty();
@@ -258,7 +259,7 @@ class EngineCrashTest {
       try {
         engine.dropSchema(SCHEMA, 1);
       } catch (EngineException.StorageFailure e) {
-        // The power is gone.
+        // The power has failed.
       } finally {
         engine.abandon();
       }
@@ -308,7 +309,7 @@ class EngineCrashTest {
         answered = true;
         changes = Math.max(changes, fileSystem.changes() - before);
       } catch (EngineException.StorageFailure e) {
-        // The power is gone.
+        // The power has failed.
       } finally {
         engine.abandon();
       }
@@ -326,7 +327,7 @@ class EngineCrashTest {
   }
 
   @Test
-  void tableCanBeMadeAfterACrashThatLeftTheFileOfOneAndNotItsId() throws Exception {
+  void tableCanBeCreatedAfterACrashLeftAnOrphanFileWithAnUnreservedId() throws Exception {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
     PrimaryEngine.create(fileSystem, CONFIG).close();
     String file = Tablespaces.path((int) Dictionary.FIRST_ID);
@@ -339,12 +340,12 @@ class EngineCrashTest {
   }
 
   @Test
-  void dropOfASchemaThatACrashInterruptedIsEndedAtTheNextStart() throws Exception {
+  void interruptedSchemaDropIsCompletedAtTheNextStart() throws Exception {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
     PrimaryEngine first = PrimaryEngine.create(fileSystem, CONFIG);
     Fixture.createTable(first);
     first.createTable(Fixture.table("second"));
-    // The row that decides, and nothing of what follows it.
+    // Write only the row that commits the drop.
     long lsn = first.dictionary().tree().put(("X" + SCHEMA).getBytes(), new byte[0]);
     first.kernel().waitDurable(lsn);
     first.abandon();
@@ -357,7 +358,7 @@ class EngineCrashTest {
   }
 
   @Test
-  void databaseWhoseMakingWasCutShortIsMadeAgain() throws Exception {
+  void interruptedDatabaseCreationIsRepeated() throws Exception {
     boolean cutShort = true;
     for (int place = 1; cutShort; place++) {
       FaultyFileSystem fileSystem = new FaultyFileSystem();
@@ -366,7 +367,7 @@ class EngineCrashTest {
         PrimaryEngine.create(fileSystem, CONFIG).abandon();
         cutShort = false;
       } catch (EngineException.StorageFailure e) {
-        // The power is gone.
+        // The power has failed.
       }
       FaultyFileSystem after = fileSystem.afterPowerLoss(new Random(place));
       PrimaryEngine engine =
@@ -380,7 +381,7 @@ class EngineCrashTest {
   }
 
   @Test
-  void damagedDatabaseIsNeverTakenForAnUnfinishedOne() throws Exception {
+  void damagedDatabaseIsNeverMistakenForAnUnfinishedOne() throws Exception {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
     PrimaryEngine.create(fileSystem, CONFIG).close();
     String dictionary = Tablespaces.path(Tablespaces.DICTIONARY);

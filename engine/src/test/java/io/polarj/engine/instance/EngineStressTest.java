@@ -23,7 +23,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** Money moves between accounts on many threads; no reader ever sees another sum. */
+/** Many threads transfer money between accounts. Every reader must see the same total. */
 class EngineStressTest {
   private static final int ACCOUNTS = 24;
   private static final long EACH = 100;

@@ -90,7 +90,7 @@ final class Fixture {
     return table.get(transaction, table.def().primary(), new Object[] {id}, ReadMode.FOR_UPDATE);
   }
 
-  /** What a scan of an index finds that locks each row. */
+  /** The ids that a locking scan of the index returns. */
   static List<Long> lockedIds(Engine engine, Transaction transaction, int index) {
     Table table = open(engine, transaction);
     return ids(
@@ -115,7 +115,7 @@ final class Fixture {
     open(engine, transaction).delete(transaction, locked(engine, transaction, id));
   }
 
-  /** n of that row as a plain read sees it, null when there is no row. */
+  /** The row's n in a consistent read, or null if there is no row. */
   static Long n(Engine engine, Transaction transaction, long id) {
     Table table = open(engine, transaction);
     Row row = table.get(transaction, table.def().primary(), new Object[] {id}, ReadMode.SNAPSHOT);
@@ -136,7 +136,7 @@ final class Fixture {
     return ids(open(engine, transaction), transaction, index, range, reverse, indexOnly);
   }
 
-  /** Of a table that was opened before. */
+  /** Scans a table that is already open. */
   static List<Long> ids(Table table, Transaction transaction, int index) {
     return ids(table, transaction, index, KeyRange.ALL, false, false);
   }

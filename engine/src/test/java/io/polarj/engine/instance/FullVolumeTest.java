@@ -1,4 +1,4 @@
-// A volume without room, and disks without room below it: both end, and the engine goes on.
+// The engine continues after a full volume, or full disks under it, have space again.
 package io.polarj.engine.instance;
 
 import static io.polarj.engine.instance.Fixture.begin;
@@ -35,7 +35,7 @@ final class FullVolumeTest {
   private record Write(String path, long offset, byte[] bytes) {}
 
   @Test
-  void fullVolumeRefusesWhatNeedsRoomAndTakesItOnceThereIsSome() throws Exception {
+  void fullVolumeRefusesGrowthUntilSpaceIsFreed() throws Exception {
     try (SmallVolume volume = new SmallVolume(32 << 20)) {
       PrimaryEngine engine = PrimaryEngine.create(volume.mounted(), CONFIG);
       Fixture.createTable(engine);
@@ -47,7 +47,7 @@ final class FullVolumeTest {
       assertThatThrownBy(() -> engine.createTable(Fixture.table("another")))
           .isInstanceOf(EngineException.NoSpace.class);
       engine.dropTable(Fixture.SCHEMA, "more", 2);
-      Awaitility.await().until(() -> takesAnother(engine));
+      Awaitility.await().until(() -> canCreateTable(engine));
       insertUntilRefused(engine);
       volume.makeRoom();
       run(engine, transaction -> insertLong(engine, transaction, -1));
@@ -86,8 +86,8 @@ final class FullVolumeTest {
     }
   }
 
-  /** Once the file of a dropped table is gone. */
-  private static boolean takesAnother(PrimaryEngine engine) {
+  /** Whether a new table fits, as it does once the file of a dropped table is removed. */
+  private static boolean canCreateTable(PrimaryEngine engine) {
     try {
       engine.createTable(Fixture.table("another"));
       return true;
@@ -96,7 +96,7 @@ final class FullVolumeTest {
     }
   }
 
-  /** n of that row as a new transaction sees it. */
+  /** The row's n as a new transaction sees it. */
   private static Long value(PrimaryEngine engine, long id) {
     Transaction transaction = begin(engine);
     Long value = n(engine, transaction, id);
@@ -120,14 +120,14 @@ final class FullVolumeTest {
     }
   }
 
-  /** Through several redo files, for which there is room only where old ones are. */
+  /** Writes several files of redo, which is possible only by recycling old ones. */
   private static void changeAndDelete(PrimaryEngine engine, long rows) {
     long begin = engine.kernel().newestLsn();
     for (long i = 1; engine.kernel().newestLsn() < begin + 3 * REDO_FILE; i++) {
       long value = i;
       run(engine, transaction -> setN(engine, transaction, 0, value));
       if (i % 50 == 0) {
-        engine.diagnostics().purgeNow(); // or the undo would need room
+        engine.diagnostics().purgeNow(); // Otherwise the undo would need more space.
       }
       assertThat(value(engine, 0)).isEqualTo(value);
     }
@@ -162,7 +162,7 @@ final class FullVolumeTest {
             write -> assertThat(write).usingRecursiveComparison().isEqualTo(refused.get(0)));
     assertThat(one).isNotDone();
     assertThat(other).isNotDone();
-    assertThat(value(engine, 1)).isOne(); // what is not durable is not seen
+    assertThat(value(engine, 1)).isOne(); // A commit that is not durable is invisible.
     assertThatThrownBy(() -> run(engine, next -> insert(engine, next, 3, 3L, "c")))
         .isInstanceOf(EngineException.NoSpace.class)
         .hasMessageContaining("no space for redo");
@@ -189,9 +189,9 @@ final class FullVolumeTest {
     engine.close();
   }
 
-  /** Else a volume that turned out to be full then would keep the checkpoint from making room. */
+  /** Otherwise, if the volume turned out to be full, the checkpoint could not free space. */
   @Test
-  void writersLeaveRedoForTheCheckpointWhileTheNextFileIsBeingMade() throws Exception {
+  void writersLeaveRedoForTheCheckpointWhileTheNextFileIsBeingCreated() throws Exception {
     FaultyFileSystem disks = new FaultyFileSystem();
     PrimaryEngine engine = PrimaryEngine.create(disks, CONFIG);
     Fixture.createTable(engine);
@@ -204,7 +204,7 @@ final class FullVolumeTest {
       }
     });
     Transaction reader = begin(engine);
-    assertThat(n(engine, reader, 1)).isNull(); // so that nothing is purged
+    assertThat(n(engine, reader, 1)).isNull(); // Keeps purge from running.
     CompletableFuture<Void> writer =
         later(() -> {
           for (long id = 1; id <= 3 * REDO_FILE / LONG; id++) {

@@ -67,7 +67,7 @@ class IsolationTest {
   }
 
   @AfterEach
-  void everythingHolds() {
+  void checkConsistency() {
     engine.diagnostics().purgeNow();
     assertThat(engine.check()).isEmpty();
     assertThat(engine.transactions().rowLocks().size()).isZero();
@@ -141,7 +141,7 @@ class IsolationTest {
   }
 
   @Test
-  void waitingWriterGoesOnWithTheOldRowAfterARollback() throws Exception {
+  void waitingWriterContinuesWithTheOldRowAfterARollback() throws Exception {
     Transaction first = begin(engine);
     delete(engine, first, 1);
     CompletableFuture<Void> second = later(() -> run(engine, t -> setN(engine, t, 1, 12L)));
@@ -169,7 +169,7 @@ class IsolationTest {
     }
   }
 
-  /** What a locking scan by n finds that waits for the first row while all that is done. */
+  /** The result of a locking scan by n that waits at the first row while the changes are made. */
   private List<Long> scannedDuring(Consumer<Transaction> changes) throws Exception {
     Transaction writer = begin(engine);
     setN(engine, writer, 1, 11L); // Locks the index entry too, so that the scan waits there.
@@ -190,19 +190,19 @@ class IsolationTest {
         scannedDuring(writer -> {
           setN(engine, writer, 1, moved);
           setN(engine, writer, 2, moved + 1);
-          setN(engine, writer, 3, 12L); // towards the scan, but not past it
+          setN(engine, writer, 3, 12L); // Towards the scan, but not past it.
         });
     assertThat(found).containsExactly(3L, 1L, 2L);
   }
 
   @Test
-  void lockingScanFindsRowsThatComeAheadWhileItWaits() throws Exception {
+  void lockingScanFindsRowsInsertedAheadWhileItWaits() throws Exception {
     assertThat(scannedDuring(writer -> insert(engine, writer, 4, 15L, "u4")))
         .containsExactly(1L, 4L, 2L, 3L);
   }
 
   @Test
-  void lockingScanFindsARowThatMovedAheadBeforeItCameThere() {
+  void lockingScanFindsARowThatMovedAheadBeforeTheScanReachedIt() {
     Transaction reader = begin(engine);
     Table table = Fixture.open(engine, reader);
     try (RowCursor rows =
@@ -214,7 +214,7 @@ class IsolationTest {
             false,
             ReadMode.FOR_UPDATE)) {
       assertThat(rows.next().getLong(0)).isEqualTo(1L);
-      run(engine, t -> setN(engine, t, 2, 35L)); // nobody waits for anybody
+      run(engine, t -> setN(engine, t, 2, 35L)); // No lock wait occurs.
       assertThat(rows.next().getLong(0)).isEqualTo(3L);
       assertThat(rows.next().getLong(0)).isEqualTo(2L);
       assertThat(rows.next()).isNull();
@@ -223,16 +223,16 @@ class IsolationTest {
   }
 
   @Test
-  void readCommittedLocksNoRowThatIsNotThere() {
+  void readCommittedLocksNoAbsentRow() {
     Transaction reader = engine.begin(IsolationLevel.READ_COMMITTED, false);
     assertThat(locked(engine, reader, 4)).isNull();
-    run(engine, t -> insert(engine, t, 4, 40L, "u4")); // would wait for the reader
+    run(engine, t -> insert(engine, t, 4, 40L, "u4")); // Would wait if the reader held a lock.
     assertThat(locked(engine, reader, 4).getLong(1)).isEqualTo(40L);
     reader.commit();
   }
 
   @Test
-  void readCommittedGivesBackWhatIsPassedOver() {
+  void readCommittedReleasesLocksOnUnmatchedRows() {
     for (IsolationLevel level : IsolationLevel.values()) {
       Transaction reader = engine.begin(level, false);
       locked(engine, reader, 1);
@@ -243,7 +243,7 @@ class IsolationTest {
       boolean given = !level.locksGaps();
       assertThat(reader.rowLocks()).as("%s", level).isEqualTo(given ? locks : locks + 1);
       if (given) {
-        run(engine, t -> setN(engine, t, 2, 21L)); // would wait for the reader
+        run(engine, t -> setN(engine, t, 2, 21L)); // Would wait if the reader held a lock.
       }
       reader.commit();
     }
@@ -280,7 +280,7 @@ class IsolationTest {
   }
 
   @Test
-  void deadlockRollsOneBackWholeAndLetsTheOtherGoOn() throws Exception {
+  void deadlockRollsBackOneTransactionAndTheOtherContinues() throws Exception {
     Transaction light = begin(engine);
     Transaction heavy = begin(engine);
     setN(engine, heavy, 3, 30L);
@@ -304,7 +304,7 @@ class IsolationTest {
   }
 
   @Test
-  void skipLockedPassesOverAndNowaitFails() {
+  void skipLockedSkipsAndNowaitFails() {
     Transaction holder = begin(engine);
     setN(engine, holder, 2, 21L);
     Transaction other = begin(engine);
@@ -362,7 +362,7 @@ class IsolationTest {
     }
   }
 
-  /** How many records the trees hold, marked ones too. */
+  /** Counts the records in the trees, including delete-marked ones. */
   private record TableRows(PrimaryEngine engine) {
     long stored(int index) {
       var data = engine.tables().of(engine.catalogCache().view().table(SCHEMA, TABLE)).data();
@@ -372,7 +372,7 @@ class IsolationTest {
   }
 
   @Test
-  void lockWaitEndsWithTheTimeoutAndTheTransactionGoesOn() {
+  void lockWaitTimesOutAndTheTransactionContinues() {
     Transaction holder = begin(engine);
     setN(engine, holder, 1, 11L);
     Transaction other = begin(engine);
@@ -429,7 +429,7 @@ class IsolationTest {
   }
 
   @Test
-  void oldSnapshotDoesNotReadThroughAYoungerIndexOrATruncatedTable() {
+  void oldSnapshotDoesNotReadThroughANewerIndexOrATruncatedTable() {
     Transaction old = begin(engine);
     old.openSnapshot();
     run(engine, t -> setN(engine, t, 1, 11L));
@@ -449,7 +449,7 @@ class IsolationTest {
   }
 
   @Test
-  void droppedTableIsGoneWithItsFileOnceNobodyNeedsIt() throws Exception {
+  void fileOfADroppedTableIsRemovedOnceNoSnapshotNeedsIt() throws Exception {
     long id = engine.catalog().table(SCHEMA, TABLE).id();
     engine.renameTable(SCHEMA, TABLE, SCHEMA, "t2", 1);
     engine.dropTable(SCHEMA, "t2", 1);
@@ -465,7 +465,7 @@ class IsolationTest {
   }
 
   @Test
-  void autoIncrementNeverComesTwice() throws Exception {
+  void autoIncrementNeverRepeatsAValue() throws Exception {
     Transaction t = begin(engine);
     Table table = Fixture.open(engine, t);
     long first = table.reserveAutoIncrement(3);
@@ -489,7 +489,7 @@ class IsolationTest {
   }
 
   @Test
-  void autoIncrementGoesOnAfterTheRowsOfATableThatGetsIt() {
+  void addedAutoIncrementContinuesAfterTheExistingRows() {
     TableDef old = engine.catalog().table(SCHEMA, TABLE);
     List<ColumnDef> columns = new ArrayList<>(old.columns());
     columns.set(0, new ColumnDef("id", columns.get(0).type(), false, null, true, false, ""));

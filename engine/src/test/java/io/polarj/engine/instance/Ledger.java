@@ -82,7 +82,7 @@ final class Ledger {
   /** The committed value of n by id. */
   final TreeMap<Long, Long> committed = new TreeMap<>();
 
-  /** The same after the last commit that was attempted. */
+  /** The values after the last attempted commit. */
   final TreeMap<Long, Long> attempted = new TreeMap<>();
 
   private final Engine engine;

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Index builds and rebuilds beside writers, which act at exact points of the build. */
+/** Index builds and rebuilds with concurrent writers, which act at exact points of the build. */
 class OnlineDdlTest {
   private static final String START = "altering table: reading rows (0%)";
   private static final List<String> PHASES =

@@ -91,14 +91,14 @@ class PrimaryEngineTest {
           assertThat(ids(engine, t, 0, KeyRange.ALL)).containsExactly(1L, 3L);
           assertThat(ids(engine, t, 1, KeyRange.ALL)).containsExactly(1L, 3L);
         });
-    // A writer waits for the loser's rollback instead of losing to it.
+    // A writer waits for the loser's rollback, so the rollback cannot overwrite its change.
     run(engine, t -> setN(engine, t, 1, 12L));
     run(engine, t -> insert(engine, t, 2, 21L, "b"));
     run(engine, t -> assertThat(ids(engine, t, 1, KeyRange.ALL)).containsExactly(1L, 2L, 3L));
   }
 
   @Test
-  void rollbackPutsRowsAndIndexesBack() {
+  void rollbackRestoresRowsAndIndexes() {
     run(engine, t -> insert(engine, t, 1, 10L, "a"));
     Transaction t = begin(engine);
     setN(engine, t, 1, 11L);
@@ -119,7 +119,7 @@ class PrimaryEngineTest {
   }
 
   @Test
-  void savepointUndoesOnlyWhatCameAfterIt() {
+  void rollbackToASavepointUndoesOnlyLaterChanges() {
     Transaction t = begin(engine);
     insert(engine, t, 1, 10L, "a");
     Savepoint first = t.savepoint();
@@ -170,7 +170,7 @@ class PrimaryEngineTest {
   }
 
   @Test
-  void tableWithoutPrimaryKeyGetsRowIdsThatGoOnAfterARestart() throws Exception {
+  void rowIdsOfATableWithoutPrimaryKeyContinueAfterARestart() throws Exception {
     TableDef plain = Fixture.table("keyless");
     IndexDef hidden = new IndexDef(0, "PRIMARY", true, true, List.of());
     engine.createTable(
@@ -283,7 +283,7 @@ class PrimaryEngineTest {
   }
 
   @Test
-  void pagesThatACrashLeftUnusedAreCountedAndNotCalledDamage() {
+  void leakedPagesAreCountedAndNotReportedAsDamage() {
     run(engine, t -> insert(engine, t, 900, 1L, "x"));
     assertThat(engine.diagnostics().unreachablePages()).isEmpty();
     int space = Math.toIntExact(engine.catalog().table(Fixture.SCHEMA, Fixture.TABLE).id());

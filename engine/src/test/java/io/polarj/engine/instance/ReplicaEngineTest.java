@@ -52,7 +52,7 @@ class ReplicaEngineTest {
     join();
   }
 
-  /** Bounds first, then apply, then serve: from then on no page here is from the future. */
+  /** Sets the bounds, then applies, then serves, so that the replica never reads a future page. */
   private void join() throws Exception {
     primary.kernel().holdRedo(() -> 0);
     replica = ReplicaEngine.open(new LocalFileSystem(directory, true), EngineConfig.small());
@@ -111,7 +111,7 @@ class ReplicaEngineTest {
   }
 
   @Test
-  void snapshotThatWasPurgedAwayGetsAnErrorInsteadOfWrongData() {
+  void purgedSnapshotGetsAnErrorInsteadOfWrongData() {
     Transaction reader = begin(replica);
     reader.openSnapshot();
     run(primary, t -> delete(primary, t, 2));
@@ -140,7 +140,7 @@ class ReplicaEngineTest {
   }
 
   @Test
-  void catalogFollowsDefinitionsAndReadersOfADroppedTableAreTold() {
+  void catalogFollowsDdlAndReadersOfADroppedTableGetAnError() {
     Transaction reader = begin(replica);
     Table table = open(replica, reader);
     primary.createTable(Fixture.table("second"));
@@ -155,7 +155,7 @@ class ReplicaEngineTest {
     reader.rollback();
   }
 
-  /** A crash or a replica may stop at any LSN: whoever still has the table has its file. */
+  /** Recovery or a replica may stop at any LSN. If the table exists there, its file must too. */
   @Test
   void fileOfADroppedTableStaysAsLongAsTheLogMayEndBeforeItsRemoval() {
     primary.bounds().purgeBound(() -> 0);
@@ -165,7 +165,7 @@ class ReplicaEngineTest {
   }
 
   @Test
-  void readerOfADroppedIndexIsToldThatTheTableChanged() {
+  void readerOfADroppedIndexGetsTableChanged() {
     primary.bounds().purgeBound(replica::oldestSnapshot);
     run(
         primary,
@@ -196,17 +196,17 @@ class ReplicaEngineTest {
   }
 
   @Test
-  void newerCommitsAreNotReadThroughADefinitionFromBeforeThem() {
+  void newerCommitsAreNotReadThroughAnOlderDefinition() {
     primary.bounds().purgeBound(replica::oldestSnapshot);
     Transaction early = begin(replica);
     Table before = open(replica, early);
-    // Others write while the DDL waits for the replicas.
+    // Other transactions write while the DDL waits for the replicas.
     primary
         .bounds()
         .ddlBarrier(lsn -> {
           run(primary, t -> insert(primary, t, 4, 40L, "u4"));
           primary.kernel().waitDurable(primary.kernel().newestLsn());
-          // The redo is applied, the catalog not loaded yet.
+          // The redo is applied, but the catalog is not updated yet.
           replica.kernel().applyTo(primary.kernel().durableLsn());
           run(replica, t -> assertThat(ids(replica, t, 1, KeyRange.ALL)).hasSize(3));
           run(replica, t -> assertThat(ids(replica, t, 0, KeyRange.ALL)).hasSize(3));
@@ -219,7 +219,7 @@ class ReplicaEngineTest {
   }
 
   @Test
-  void emptiedTableIsNotSeenFullBesideALaterCommit() {
+  void snapshotWithALaterCommitDoesNotSeeTheRowsOfATruncatedTable() {
     primary.bounds().purgeBound(replica::oldestSnapshot);
     primary.createTable(Fixture.table("log"));
     catchUp();
@@ -269,7 +269,7 @@ class ReplicaEngineTest {
                 failures.add(e);
               }
             });
-    // Each checkpoint records which transactions run.
+    // Each checkpoint logs the active transactions.
     Thread checkpoints =
         Thread.ofPlatform()
             .start(() -> {

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Another transaction is rolled back just after a statement has copied what it wrote, and before
- * the statement asks whether it still runs.
+ * Another transaction is rolled back just after a statement has read its change, and before the
+ * statement checks whether it is still active.
  */
 class RollbackRaceTest {
   private static final Runnable NOTHING = () -> {};
@@ -52,27 +52,28 @@ class RollbackRaceTest {
   }
 
   /**
-   * Mini-transactions of which the first that reads, and the first that may change, are followed.
+   * Runs an action after the first read-only mini-transaction, and one after the first writable
+   * one.
    */
-  private record Followed(
+  private record HookedMtrs(
       MtrSource mtrs, AtomicReference<Runnable> afterRead, AtomicReference<Runnable> afterChange)
       implements MtrSource {
     @Override
     public Mtr begin() {
-      return followed(mtrs.begin(), afterChange);
+      return hooked(mtrs.begin(), afterChange);
     }
 
     @Override
     public Mtr read() {
-      return followed(mtrs.read(), afterRead);
+      return hooked(mtrs.read(), afterRead);
     }
   }
 
-  /** The fixture's table with something that happens right after it is first read or changed. */
+  /** The fixture's table, with actions that run right after its first read and its first change. */
   private Table table(Runnable afterRead, Runnable afterChange) {
     return new TableRegistry(
             engine.transactions(),
-            new Followed(
+            new HookedMtrs(
                 engine.kernel(),
                 new AtomicReference<>(afterRead),
                 new AtomicReference<>(afterChange)),
@@ -83,7 +84,7 @@ class RollbackRaceTest {
         .of(engine.catalogCache().view().table(SCHEMA, TABLE));
   }
 
-  private static Mtr followed(Mtr mtr, AtomicReference<Runnable> next) {
+  private static Mtr hooked(Mtr mtr, AtomicReference<Runnable> next) {
     return (Mtr)
         Proxy.newProxyInstance(
             RollbackRaceTest.class.getClassLoader(),
@@ -111,28 +112,28 @@ class RollbackRaceTest {
 
   @Test
   void uniqueKeyOfARowWhoseInsertionIsRolledBackIsFree() {
-    Table table = table(leftByACrash(t -> insert(engine, t, 2, 20L, "u2")), NOTHING);
+    Table table = table(loserRollback(t -> insert(engine, t, 2, 20L, "u2")), NOTHING);
     run(engine, t -> table.insert(t, row(3, 30L, "u2")));
     assertThat(engine.check()).isEmpty();
   }
 
   @Test
   void primaryKeyOfARowWhoseInsertionIsRolledBackIsFree() {
-    Table table = table(NOTHING, leftByACrash(t -> insert(engine, t, 2, 20L, "u2")));
+    Table table = table(NOTHING, loserRollback(t -> insert(engine, t, 2, 20L, "u2")));
     run(engine, t -> table.insert(t, row(2, 30L, "u3")));
     assertThat(engine.check()).isEmpty();
   }
 
   @Test
   void lockingReadAfterACrashReturnsNoValueThatIsBeingRolledBack() {
-    Table table = table(leftByACrash(t -> setN(engine, t, 1, 11L)), NOTHING);
+    Table table = table(loserRollback(t -> setN(engine, t, 1, 11L)), NOTHING);
     Transaction reader = begin(engine);
     Row row = table.get(reader, table.def().primary(), new Object[] {1L}, ReadMode.FOR_UPDATE);
     assertThat(row.getLong(1)).isEqualTo(10);
   }
 
-  /** Makes changes in a transaction and returns its rollback by crash recovery. */
-  private Runnable leftByACrash(Consumer<Transaction> changes) {
+  /** Makes changes in a transaction and returns an action that rolls it back as a loser. */
+  private Runnable loserRollback(Consumer<Transaction> changes) {
     Transaction loser = begin(engine);
     changes.accept(loser);
     List<UndoSegments.Recovered> found = new ArrayList<>();

@@ -18,13 +18,15 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Power goes at a random write or sync, twice; what recovery finds is compared with the log. */
+/**
+ * The power fails twice, at a random write or sync. The recovered pages are compared with the log.
+ */
 final class CrashTest {
   private static final int SPACE = 10;
   private static final KernelSettings SETTINGS =
       new KernelSettings(24L * 16384, 256 << 10, 4 << 20, 1 << 20, 50);
 
-  /** All redo is kept, so that the model can be made from it. */
+  /** Keeps all redo, so that the model can be built from it. */
   private static final Kernel.Environment KEEP_REDO =
       new Kernel.Environment(
           CheckpointParticipant.NONE, LogicalListener.NONE, () -> Long.MAX_VALUE, keepAll());
@@ -34,23 +36,22 @@ final class CrashTest {
   }
 
   @Test
-  void afterPowerLossThePagesAreThoseOfAPrefixOfTheLogWithAllThatWasAcknowledged()
-      throws IOException {
+  void recoveredPagesMatchALogPrefixThatIncludesAllAcknowledgedRedo() throws IOException {
     for (long seed = 1; seed <= Long.getLong("polarj.seeds", 30); seed++) {
       Random random = new Random(seed);
       FaultyFileSystem fs = new FaultyFileSystem();
       Kernel.format(fs, SETTINGS, 1, 2);
       long acknowledged = 0;
       for (int life = 0; life < 3; life++) {
-        acknowledged = live(fs, random, acknowledged);
+        acknowledged = runUntilPowerFails(fs, random, acknowledged);
         fs = fs.afterPowerLoss(random);
         verify(fs, acknowledged, seed);
       }
     }
   }
 
-  /** Works until the power goes; returns what was acknowledged as durable. */
-  private long live(FaultyFileSystem fs, Random random, long before) {
+  /** Works until the power fails. Returns the LSN that was acknowledged as durable. */
+  private long runUntilPowerFails(FaultyFileSystem fs, Random random, long before) {
     long acknowledged = before;
     fs.failAt(fs.changes() + 1 + random.nextInt(random.nextInt(4) == 0 ? 30 : 400));
     Kernel kernel = null;
@@ -74,8 +75,8 @@ final class CrashTest {
         }
       }
     } catch (EngineException.StorageFailure | EngineException.Corruption e) {
-      // The power is gone. A tablespace may exist without its header: then nothing was
-      // acknowledged and its first page can not be read.
+      // The power has failed. A tablespace may exist without its header. In that case nothing was
+      // acknowledged, and its first page is unreadable.
       if (e instanceof EngineException.Corruption && acknowledged != 0) {
         throw e;
       }
@@ -88,7 +89,7 @@ final class CrashTest {
   }
 
   private void verify(FaultyFileSystem fs, long acknowledged, long seed) throws IOException {
-    FaultyFileSystem copy = fs.afterPowerLoss(new Random(0)); // recovery may write; look at a copy
+    FaultyFileSystem copy = fs.afterPowerLoss(new Random(0)); // Recovery may write, so use a copy.
     Kernel kernel = Kernel.open(copy, SETTINGS, KEEP_REDO);
     try (RedoModel model = new RedoModel(copy, SETTINGS.redoFileBytes())) {
       assertThat(kernel.recoveredLsn()).as("seed %d", seed).isGreaterThanOrEqualTo(acknowledged);

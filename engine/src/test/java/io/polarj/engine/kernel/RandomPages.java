@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Random mini-transactions over the pages of one tablespace. One thread. */
+/** Random mini-transactions over the pages of one tablespace. Not thread-safe. */
 final class RandomPages {
   final List<Long> pages = new ArrayList<>();
   private final Random random;

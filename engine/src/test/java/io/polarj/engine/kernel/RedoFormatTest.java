@@ -76,7 +76,7 @@ class RedoFormatTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"checkpoint", REDO})
-  void aNewerFormatIsRefusedAndNotTakenForATornWrite(String file) throws IOException {
+  void aNewerFormatIsRefusedAndNotMistakenForATornWrite(String file) throws IOException {
     kernel.abandon();
     byte[] bytes = Files.readAllBytes(directory.resolve(file));
     bytes[4] = RedoFormat.VERSION + 1;
@@ -155,7 +155,7 @@ class RedoFormatTest {
   }
 
   @Test
-  void aReplicaTellsARestartFromARestore() throws IOException {
+  void aReplicaDistinguishesARestartFromARestore() throws IOException {
     byte[] earlierCheckpoint = Files.readAllBytes(directory.resolve("checkpoint"));
     byte[] earlierRedo = Files.readAllBytes(directory.resolve(REDO));
     kernel.waitDurable(kernel.createSpace(SPACE));

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the pages have to be at an LSN: the whole log from its beginning, applied one by one. */
+/** The expected pages at an LSN, computed by applying the log group by group from its start. */
 final class RedoModel implements AutoCloseable {
   private final Arena arena = Arena.ofShared();
   private final Map<Long, MemorySegment> pages = new TreeMap<>();
@@ -25,7 +25,7 @@ final class RedoModel implements AutoCloseable {
     reader = new RedoReader(fileSystem, redoFileBytes, RedoFormat.FIRST_LSN);
   }
 
-  /** Goes on to the LSN, which must be the end of a group; returns where it came to. */
+  /** Advances to the LSN, which must be the end of a group. Returns the LSN reached. */
   long advance(long lsn) throws IOException {
     for (RedoGroup group; (group = reader.next(lsn)) != null; ) {
       long end = group.endLsn();

@@ -83,7 +83,7 @@ final class ReplicaKernelTest {
     }
   }
 
-  /** Looks at half of the pages, so that cached and uncached ones meet. */
+  /** Reads half of the pages, so that both cached and uncached ones are tested. */
   private static void compare(
       ReplicaKernel replica, Map<Long, byte[]> expected, Random random, long seed) {
     expected.forEach((id, bytes) -> {
@@ -160,7 +160,7 @@ final class ReplicaKernelTest {
     primary.close();
   }
 
-  /** What a reader takes its snapshot at must not be ahead of what it will find (R1). */
+  /** A reader's snapshot must not be ahead of the applied changes (R1). */
   @Test
   void theAppliedLsnMovesOnlyWhenTheGroupsPagesAndRecordsAreApplied() throws Exception {
     FaultyFileSystem fs = new FaultyFileSystem();

@@ -35,7 +35,7 @@ class RowLocksTest {
   private final RowLocks locks = new RowLocks(graph, id -> false);
   private final Map<LockOwner, RowLockHolder> holders = new ConcurrentHashMap<>();
 
-  /** An index that only gives locks their names: no page of it is read. */
+  /** An index that only names the locks. None of its pages is read. */
   private static LockedIndex index() {
     IndexDef key = new IndexDef(7, "PRIMARY", true, true, List.of());
     TableDef table = new TableDef(1, 1, "s", "t", List.of(), List.of(key), Map.of());
@@ -77,7 +77,7 @@ class RowLocksTest {
   }
 
   @Test
-  void sharedLocksGoTogetherAndExclusiveOnesWaitForAllOfThem() throws Exception {
+  void sharedLocksAreCompatibleAndAnExclusiveOneWaitsForAllOfThem() throws Exception {
     LockOwner one = new LockOwner();
     LockOwner two = new LockOwner();
     LockOwner writer = new LockOwner();
@@ -154,7 +154,7 @@ class RowLocksTest {
   }
 
   @Test
-  void conflictsAreAnsweredAtOnceWithNowaitAndSkipLocked() {
+  void conflictsReturnImmediatelyWithNowaitAndSkipLocked() {
     LockOwner holder = new LockOwner();
     LockOwner other = new LockOwner();
     lock(holder, A, LockMode.EXCLUSIVE);
@@ -206,7 +206,7 @@ class RowLocksTest {
   }
 
   @Test
-  void ownersThatLockInRandomOrderNeverHangAndNeverHoldTogether() throws Exception {
+  void randomLockOrdersNeverHangOrViolateExclusion() throws Exception {
     int threads = 6;
     AtomicInteger[] inside = {new AtomicInteger(), new AtomicInteger(), new AtomicInteger()};
     AtomicInteger broken = new AtomicInteger();
@@ -228,7 +228,7 @@ class RowLocksTest {
               }));
     }
     for (Thread worker : workers) {
-      worker.join(120_000); // a hang, not a slow machine
+      worker.join(120_000); // Long enough that only a hang exceeds it.
       assertThat(worker.isAlive()).isFalse();
     }
     assertThat(failures).isEmpty();

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The ring between mini-transactions and the log writer, at the moments when it is full. */
+/** The log buffer when it is full. */
 class LogBufferTest {
   private static final int CAPACITY = 2 * RedoFormat.MAX_GROUP_BYTES;
   private static final int GROUP_BYTES = 64;
@@ -36,7 +36,7 @@ class LogBufferTest {
   }
 
   @Test
-  void groupThatWaitsForRoomInAnExactlyFullRingIsNotTakenForPublished() {
+  void groupWaitingForSpaceInAnExactlyFullRingDoesNotCountAsPublished() {
     fill();
     long waiting = buffer.reserve(GROUP_BYTES);
     assertThat(buffer.hasRoom(waiting, GROUP_BYTES)).isFalse();
@@ -53,7 +53,7 @@ class LogBufferTest {
     assertThat(buffer.published()).isEqualTo(first);
     buffer.publish(first, group(1), GROUP_BYTES);
     assertThat(buffer.hasRoom(second, GROUP_BYTES)).isFalse();
-    // The second one's place is half zeroed, half bytes of a group that is not taken yet.
+    // The second group's range is half zeroed, and half still holds a group that is not taken.
     assertThat(buffer.published()).isEqualTo(second);
     buffer.take(second);
     buffer.publish(second, group(2), GROUP_BYTES);

@@ -65,7 +65,7 @@ final class RedoCodecTest {
   }
 
   @Test
-  void sectionsComeBackInOrder() {
+  void sectionsAreVisitedInOrder() {
     assertThat(visit(group(sample()))).containsExactly("tree 77", "logical 9 3", "page 3:4 4");
   }
 
@@ -127,7 +127,7 @@ final class RedoCodecTest {
   }
 
   @Test
-  void aSealedPageIsSoundAndNoOther() {
+  void onlyASealedPageIsValid() {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment page = arena.allocate(PageLayout.PAGE_BYTES, 4096);
       long pageId = PageId.of(7, 9);

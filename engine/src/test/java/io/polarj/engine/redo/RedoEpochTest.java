@@ -13,10 +13,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * A torn write left sound blocks behind the end of the log. The next writer fills the hole up to
- * their edge; they are of the LSN that is expected there and hold whole groups, and yet they must
- * never be taken for the continuation: nobody was told that they are durable, and their groups were
- * made on other pages.
+ * A torn write has left valid blocks after the end of the log, and the next writer fills the gap up
+ * to them. These blocks have the expected LSNs and hold complete groups. They must still never be
+ * read as the continuation: they were never reported as durable, and their groups apply to other
+ * page images.
  */
 class RedoEpochTest {
   private static final long FILE_BYTES = 256 << 10;
@@ -64,19 +64,19 @@ class RedoEpochTest {
   }
 
   @Test
-  void blocksLeftBehindTheEndByAnEarlierWriterAreNotTakenForTheContinuation() throws IOException {
+  void staleBlocksAfterTheEndAreNotReadAsTheContinuation() throws IOException {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
     write(fileSystem, 1, RedoFormat.FIRST_LSN, 1, 6);
     assertThat(values(fileSystem, RedoFormat.FIRST_LSN)).containsExactly(1, 2, 3, 4, 5, 6);
-    // As if blocks 2 and 3 of a torn write had been lost and the later ones kept: recovery ended
-    // there, and the next writer went on with other groups.
+    // As if blocks 2 and 3 of a torn write had been lost and the later ones kept. Recovery ended
+    // there, and the next writer continued with other groups.
     write(fileSystem, 2, blockStart(2), 30, 2);
     assertThat(values(fileSystem, RedoFormat.FIRST_LSN)).containsExactly(1, 2, 30, 31);
     assertThat(values(fileSystem, blockStart(3))).containsExactly(31);
   }
 
   @Test
-  void readerThatStartsAtTheEdgeOfLeftOverBlocksKnowsThem() throws IOException {
+  void readerThatStartsAtStaleBlocksRecognizesThem() throws IOException {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
     write(fileSystem, 1, RedoFormat.FIRST_LSN, 1, 6);
     write(fileSystem, 2, blockStart(2), 30, 2);
@@ -87,7 +87,7 @@ class RedoEpochTest {
     assertThat(values(fileSystem, RedoFormat.FIRST_LSN)).containsExactly(1, 2, 30, 31, 50);
   }
 
-  /** A group of that many blocks' payload whose whole payload says who wrote it. */
+  /** A group that fills that many blocks with a value that identifies its writer. */
   private static byte[] largeGroup(int value, int blocks) {
     byte[] bytes = new byte[blocks * RedoFormat.PAYLOAD_BYTES];
     Arrays.fill(bytes, (byte) value);
@@ -120,7 +120,7 @@ class RedoEpochTest {
     return image;
   }
 
-  /** Puts blocks back to what they were: the power went before they were written. */
+  /** Restores the old content of blocks, as if the power had failed before they were written. */
   private static void lose(FaultyFileSystem fileSystem, byte[] before, int from, int count)
       throws IOException {
     int offset = from * RedoFormat.BLOCK_BYTES;
@@ -131,13 +131,13 @@ class RedoEpochTest {
   }
 
   /**
-   * Two power cuts, each in the middle of a write of 32 KiB of which storage keeps pieces of 16 KiB
-   * whole (S3). The first leaves the front of one writer's group, the second the back of another's
-   * of the same length in the same place. Every block is sound, where it belongs and of a growing
-   * epoch; only the checksum of the group tells that no such group was ever written (E3).
+   * Two power failures each tear a 32 KiB write into 16 KiB pieces (S3). The first keeps the front
+   * of one writer's group, and the second the back of another writer's group of the same length and
+   * position. Every block is valid and in place, and the epochs increase. Only the group checksum
+   * shows that no such group was ever written (E3).
    */
   @Test
-  void groupWhoseFrontAndBackAreOfTwoWritersIsNotWhole() throws IOException {
+  void groupSplicedFromTwoWritersIsInvalid() throws IOException {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
     write(fileSystem, 1, RedoFormat.FIRST_LSN, 1, 4);
     byte[] empty = bytes(fileSystem);
@@ -151,11 +151,9 @@ class RedoEpochTest {
     assertThat(values(fileSystem, RedoFormat.FIRST_LSN)).containsExactly(1, 2, 3, 4);
   }
 
-  /**
-   * A replica was told that the log is durable up to the middle of a group, and the writer died.
-   */
+  /** The writer crashes after announcing a durable LSN in the middle of a group. */
   @Test
-  void readerThatHasMetHalfAGroupTakesWhatTheNextWriterPutInItsPlace() throws IOException {
+  void readerOfAPartialGroupReadsTheNextWritersReplacement() throws IOException {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
     writeLarge(fileSystem, 1, RedoFormat.FIRST_LSN, 40);
     try (RedoReader reader = new RedoReader(fileSystem, FILE_BYTES, RedoFormat.FIRST_LSN)) {

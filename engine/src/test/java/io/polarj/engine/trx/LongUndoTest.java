@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Undo records whose bodies take pages of their own. */
+/** Undo records whose bodies need their own pages. */
 final class LongUndoTest {
   private static final int SPACE = 2;
 
-  /** Changes pages a few times more, then the power goes. */
+  /** Allows a few more page changes and then simulates a power failure. */
   private static final class Dying implements MtrSource {
     private final Kernel kernel;
     private int left;
@@ -42,7 +42,7 @@ final class LongUndoTest {
   }
 
   @Test
-  void purgeGoesOnWithABodyThatACrashLeftFreedInPart() {
+  void purgeResumesAPartlyFreedBodyAfterACrash() {
     FaultyFileSystem disks = new FaultyFileSystem();
     Kernel.format(disks, KernelSettings.small(), 1, 2);
     try (Kernel kernel = Kernel.open(disks, KernelSettings.small(), Kernel.Environment.ALONE)) {

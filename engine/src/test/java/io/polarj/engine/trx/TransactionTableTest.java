@@ -10,16 +10,19 @@ import org.junit.jupiter.api.Test;
 class TransactionTableTest {
   private final TransactionTable table = new TransactionTable(10, List.of(5L), 100);
 
-  /** What begins while a state is taken must not count as ended: a replica would show it. */
+  /**
+   * A transaction that begins while the state is read must not count as ended, or a replica would
+   * show its changes.
+   */
   @Test
-  void stateTakenWhileTransactionsBeginTellsOfAllThatRun() throws Exception {
+  void stateListsAllActiveTransactionsWhileNewOnesBegin() throws Exception {
     AtomicBoolean over = new AtomicBoolean();
     Thread beginning =
         Thread.ofPlatform()
             .start(() -> {
               while (!over.get()) {
                 table.begin();
-                LockSupport.parkNanos(1_000); // lets states be taken between them
+                LockSupport.parkNanos(1_000); // Lets the state be read in between.
               }
             });
     try {

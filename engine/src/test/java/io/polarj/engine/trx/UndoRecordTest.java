@@ -45,7 +45,7 @@ class UndoRecordTest {
   }
 
   @Test
-  void aRecordThatIsCutShortIsCorruption() {
+  void aTruncatedRecordIsCorruption() {
     for (int length = 0; length < PATCH.length - 2; length++) {
       byte[] body = Arrays.copyOf(PATCH, length);
       assertThatThrownBy(() -> UndoRecord.decode(4, 7, body))

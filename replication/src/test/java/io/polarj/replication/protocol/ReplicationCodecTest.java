@@ -29,7 +29,7 @@ class ReplicationCodecTest {
   private final ReplicationCodec codec = new ReplicationCodec();
 
   @Test
-  void everyMessageComesBackAsItWas() {
+  void everyMessageRoundTrips() {
     for (ReplicationMessage message : MESSAGES) {
       MessageWriter out = new MessageWriter();
       int type = codec.encode(message, out);
@@ -38,7 +38,7 @@ class ReplicationCodecTest {
   }
 
   @Test
-  void cutOffMessagesAndNegativeLsnsAreRefused() {
+  void truncatedMessagesAndNegativeLsnsAreRefused() {
     for (ReplicationMessage message : MESSAGES) {
       MessageWriter out = new MessageWriter();
       int type = codec.encode(message, out);

@@ -151,7 +151,7 @@ final class FailoverSimulationTest {
   }
 
   @Test
-  void polarCtrlOutageDemotesNobody() {
+  void polarCtrlOutageCausesNoDemotion() {
     world.ctrl.kill();
     assertNoElectionDuring(60_000);
     world.restartCtrl();

@@ -134,13 +134,13 @@ final class FailoverWorld implements Coordinator.Storage {
   void run(long millis) {
     long until = scheduler.nowNanos() + millis * SimWorld.MILLI;
     while (scheduler.nowNanos() < until && scheduler.step()) {
-      nodes.forEach(SimNode::act);
+      nodes.forEach(SimNode::advanceToBounds);
       nodes.forEach(SimNode::check);
       if (primaries().size() > 1) {
         throw new AssertionError("two nodes serve as the primary");
       }
     }
-    nodes.forEach(node -> node.replica.checkAnswers("at " + scheduler.nowNanos()));
+    nodes.forEach(node -> node.replica.checkReads("at " + scheduler.nowNanos()));
   }
 
   long issueEpoch(long after) {

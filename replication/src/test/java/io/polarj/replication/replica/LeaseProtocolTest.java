@@ -9,7 +9,7 @@ import io.polarj.replication.primary.AttachedReplica;
 import io.polarj.replication.protocol.ReplicationMessage.Attach;
 import org.junit.jupiter.api.Test;
 
-/** The announcer and the link against each other, one property at a time. */
+/** Tests the announcer and the link together, one property at a time. */
 class LeaseProtocolTest {
   private static final ReplicationSettings SETTINGS = ReplicationSettings.defaults();
 
@@ -50,7 +50,7 @@ class LeaseProtocolTest {
   }
 
   @Test
-  void lostAnnouncementIsMadeUpForByTheNextHeartbeat() {
+  void nextHeartbeatReplacesALostAnnouncement() {
     SimWorld world = serving(1);
     world.fabric.faults(new SimNetworkFaults(50_000, 200_000, 1, 0, 0, 0));
     world.primary.write(100);
@@ -74,7 +74,7 @@ class LeaseProtocolTest {
   }
 
   @Test
-  void deadReplicaHoldsThePrimaryBackOnlyUntilItsLeaseHasEnded() {
+  void deadReplicaHoldsThePrimaryBackOnlyUntilItsLeaseExpires() {
     SimWorld world = serving(2);
     SimReplica dead = world.replicas.getFirst();
     dead.kill();
@@ -90,7 +90,7 @@ class LeaseProtocolTest {
   }
 
   @Test
-  void replicaStopsAnsweringBeforeThePrimaryActsHoweverItsClockDrifts() {
+  void replicaStopsServingBeforeItsEvictionDespiteClockDrift() {
     for (int drift : new int[] {-20, 0, 20}) {
       SimWorld world = new SimWorld(drift, SETTINGS);
       SimReplica replica = world.addReplica(drift);
@@ -133,7 +133,7 @@ class LeaseProtocolTest {
   }
 
   @Test
-  void shortSilenceIsNoReasonToBeginAnew() {
+  void shortOutageStartsNoNewGeneration() {
     SimWorld world = serving(1);
     SimReplica replica = world.replicas.getFirst();
     long generation = replica.gate.enter();
@@ -146,7 +146,7 @@ class LeaseProtocolTest {
   }
 
   @Test
-  void restartedPrimaryHoldsEverythingUntilOldLeasesHaveEndedAndReplicasGoOn() {
+  void restartedPrimaryHoldsAllBoundsUntilOldLeasesExpireAndReplicasContinue() {
     SimWorld world = serving(2);
     SimReplica lost = world.replicas.getFirst();
     SimReplica replica = world.replicas.get(1);
@@ -186,7 +186,7 @@ class LeaseProtocolTest {
   void logThatEndedBelowWhatWasAnnouncedHoldsNoReplicaBack() {
     SimWorld world = serving(1);
     SimReplica starting = world.addReplica(0);
-    world.replicas.forEach(replica -> replica.stuck = true); // at a group that is not whole
+    world.replicas.forEach(replica -> replica.stuck = true); // At an incomplete group.
     world.primary.write(100);
     world.run(50 * MILLI);
     world.primary.kill();
@@ -226,7 +226,7 @@ class LeaseProtocolTest {
     world.primary.write(2L << 20);
     world.run((SETTINGS.evictionNanos() / MILLI + 1000) * MILLI);
     assertThat(world.volume.flushed).isEqualTo(world.volume.durable);
-    // It has lost its lease and begun again where the primary's checkpoint is.
+    // It has lost its lease and restarted from the primary's checkpoint.
     assertThat(replica.generations).isEqualTo(2);
     assertThat(replica.rejoins).isEqualTo(1);
   }
@@ -247,7 +247,7 @@ class LeaseProtocolTest {
   }
 
   @Test
-  void replicaThatLeavesIsForgottenAtOnce() {
+  void detachedReplicaIsUnregisteredImmediately() {
     SimWorld world = serving(1);
     SimReplica replica = world.replicas.getFirst();
     replica.loop.execute(replica.link::stop);
@@ -258,7 +258,7 @@ class LeaseProtocolTest {
   }
 
   @Test
-  void statusTellsHowFarEachReplicaIs() {
+  void statusReportsThePositionOfEachReplica() {
     SimWorld world = serving(1);
     world.replicas.getFirst().stuck = true;
     world.primary.write(1000);

@@ -8,16 +8,16 @@ import io.polarj.replication.ReplicationSettings;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random faults: messages lost, repeated much later and overtaking each other, partitions, stopped
- * processes, killed replicas, restarted primaries, drifting clocks. Strict reads, R3, R5, R6, R7
- * and E4 hold after every event; when the faults end, every replica serves and nobody holds the
+ * Injects random faults: lost, duplicated and reordered messages, partitions, paused processes,
+ * killed replicas, restarted primaries and drifting clocks. Strict reads, R3, R5, R6, R7 and E4
+ * must hold after every event. When the faults end, every replica must serve and none may hold the
  * primary back.
  */
 class ProtocolSimulationTest {
   private static final int SEEDS = Integer.getInteger("replication.seeds", 40);
 
   @Test
-  void lawsHoldUnderEveryFault() {
+  void guaranteesHoldUnderEveryFault() {
     long first = Long.getLong("replication.seed", 1);
     for (long seed = first; seed < first + SEEDS; seed++) {
       run(seed);

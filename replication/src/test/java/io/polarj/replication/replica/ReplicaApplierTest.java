@@ -14,18 +14,18 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When the applier opens the gate, and what it makes of attachments. */
+/** When the applier opens the gate, and how it handles attachments. */
 final class ReplicaApplierTest {
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   @TempDir Path directory;
 
-  /** Takes what the applier tells, one by one: it goes on when it was heard. */
-  private static final class Ear implements ReplicaApplier.Listener {
+  /** Receives the applier's events one at a time, and blocks the applier until each is consumed. */
+  private static final class SteppingListener implements ReplicaApplier.Listener {
     private final SynchronousQueue<String> told = new SynchronousQueue<>();
     private final AtomicReference<Runnable> once = new AtomicReference<>(() -> {});
 
-    /** Happens while the applier tells the next time that it has applied, and so is busy. */
+    /** Runs the action during the applier's next report, while it cannot take new work. */
     void meanwhile(Runnable action) {
       once.set(action);
     }
@@ -43,14 +43,14 @@ final class ReplicaApplierTest {
 
     private void tell(String what) {
       try {
-        told.offer(what, PATIENCE_NANOS, TimeUnit.NANOSECONDS);
+        told.offer(what, TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
     }
 
     String next() throws InterruptedException {
-      return told.poll(PATIENCE_NANOS, TimeUnit.NANOSECONDS);
+      return told.poll(TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
     }
   }
 
@@ -69,25 +69,25 @@ final class ReplicaApplierTest {
     assertThat(durableLsn).as("the record of the transactions").isGreaterThan(checkpointLsn);
     Clock clock = SystemClock.INSTANCE;
     ServingGate gate = new ServingGate(clock);
-    long generation = gate.begin(clock.nanoTime() + PATIENCE_NANOS);
-    Ear ear = new Ear();
+    long generation = gate.begin(clock.nanoTime() + TIMEOUT_NANOS);
+    SteppingListener listener = new SteppingListener();
     try (LocalFileSystem files = new LocalFileSystem(directory, false);
         ReplicaApplier applier =
-            new ReplicaApplier(files, EngineConfig.small(), 1 << 20, gate, clock, ear)) {
+            new ReplicaApplier(files, EngineConfig.small(), 1 << 20, gate, clock, listener)) {
       applier.start();
       applier.attached(new Attachment(1, 1, generation, false, checkpointLsn, checkpointLsn));
-      assertThat(ear.next()).as("the engine is open").isEqualTo("applied");
-      assertThat(ear.next()).as("nothing is announced").isEqualTo("applied");
+      assertThat(listener.next()).as("the engine is open").isEqualTo("applied");
+      assertThat(listener.next()).as("nothing is announced").isEqualTo("applied");
       assertThat(gate.ready()).isFalse();
       applier.announced(durableLsn, 0, 0);
-      assertThat(ear.next()).isEqualTo("applied");
-      assertThat(gate.awaitOpen(PATIENCE_NANOS)).isTrue();
+      assertThat(listener.next()).isEqualTo("applied");
+      assertThat(gate.awaitOpen(TIMEOUT_NANOS)).isTrue();
       assertThat(applier.rejoins()).isZero();
     }
   }
 
   @Test
-  void attachmentThatGoesOnFromOneNotYetTakenDoesNotHideThatTouchWasLost() throws Exception {
+  void continuousAttachmentDoesNotHideAnUnprocessedDiscontinuousOne() throws Exception {
     long lsn;
     try (LocalFileSystem files = new LocalFileSystem(directory, false)) {
       PrimaryEngine primary = PrimaryEngine.create(files, EngineConfig.small());
@@ -96,25 +96,25 @@ final class ReplicaApplierTest {
     }
     Clock clock = SystemClock.INSTANCE;
     ServingGate gate = new ServingGate(clock);
-    long generation = gate.begin(clock.nanoTime() + PATIENCE_NANOS);
-    Ear ear = new Ear();
+    long generation = gate.begin(clock.nanoTime() + TIMEOUT_NANOS);
+    SteppingListener listener = new SteppingListener();
     try (LocalFileSystem files = new LocalFileSystem(directory, false);
         ReplicaApplier applier =
-            new ReplicaApplier(files, EngineConfig.small(), 1 << 20, gate, clock, ear)) {
+            new ReplicaApplier(files, EngineConfig.small(), 1 << 20, gate, clock, listener)) {
       applier.attached(new Attachment(1, 1, generation, false, 0, 0));
       applier.announced(lsn, 0, 0);
       applier.start();
-      assertThat(ear.next()).as("the engine is open").isEqualTo("applied");
-      assertThat(ear.next()).as("redo is applied").isEqualTo("applied");
-      assertThat(gate.awaitOpen(PATIENCE_NANOS)).isTrue();
-      ear.meanwhile(() -> {
-        long next = gate.begin(clock.nanoTime() + PATIENCE_NANOS);
+      assertThat(listener.next()).as("the engine is open").isEqualTo("applied");
+      assertThat(listener.next()).as("redo is applied").isEqualTo("applied");
+      assertThat(gate.awaitOpen(TIMEOUT_NANOS)).isTrue();
+      listener.meanwhile(() -> {
+        long next = gate.begin(clock.nanoTime() + TIMEOUT_NANOS);
         applier.attached(new Attachment(1, 2, next, false, lsn + 1, 0));
         applier.attached(new Attachment(1, 2, next, true, lsn + 1, 0));
       });
       applier.attached(new Attachment(1, 1, generation, true, 0, 0));
-      assertThat(ear.next()).as("the first of three").isEqualTo("applied");
-      assertThat(ear.next()).as("the other two").isEqualTo("applied");
+      assertThat(listener.next()).as("the first of three").isEqualTo("applied");
+      assertThat(listener.next()).as("the other two").isEqualTo("applied");
       assertThat(applier.instance().engine().ready()).isFalse();
     }
   }

@@ -71,7 +71,7 @@ final class SimNode implements NodeHost {
     loop.execute(this::runClients);
   }
 
-  /** Whether the node would answer a client as the primary, even if its loop is paused. */
+  /** Whether the node would serve a client as the primary, even if its loop is paused. */
   boolean serves() {
     return !loop.dead() && serving && lease.held();
   }
@@ -99,7 +99,7 @@ final class SimNode implements NodeHost {
   }
 
   /** Flushes and purges all that the bounds allow. */
-  void act() {
+  void advanceToBounds() {
     if (canWrite()) {
       volume.flushed = Math.max(volume.flushed, Math.min(bounds.flushLsn(), durableLsn));
       volume.purged = Math.max(volume.purged, Math.min(bounds.purgeLsn(), durableLsn));

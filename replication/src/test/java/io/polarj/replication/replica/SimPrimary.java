@@ -9,7 +9,7 @@ import io.polarj.replication.primary.Announcer;
 import io.polarj.replication.primary.PrimaryLog;
 import io.polarj.replication.primary.ReplicationBounds;
 
-/** One life of a primary: the production announcer over a modelled log. */
+/** One run of a primary: the production announcer over a modelled log. */
 final class SimPrimary {
   static final Address ADDRESS = new Address("primary", 1);
 
@@ -78,7 +78,7 @@ final class SimPrimary {
     network.close();
   }
 
-  /** New redo is durable. */
+  /** Makes new redo durable. */
   void write(long bytes) {
     volume.durable += bytes;
     loop.execute(announcer::durableLsnAdvanced);
@@ -93,8 +93,10 @@ final class SimPrimary {
     }
   }
 
-  /** Flushes, purges and removes all that the bounds allow, which is the worst a primary may do. */
-  void act() {
+  /**
+   * Flushes, purges and removes all that the bounds allow, which is the worst case for replicas.
+   */
+  void advanceToBounds() {
     if (loop.dead()) {
       return;
     }

@@ -186,7 +186,7 @@ final class SimReplica implements ReplicaPosition, LinkEvents {
     }
   }
 
-  /** A reader begins, if the gate lets it. */
+  /** Starts a reader if the gate is open. */
   void read() {
     if (gate.open()) {
       readers.add(new Reader(gate.enter(), applied));
@@ -211,13 +211,13 @@ final class SimReplica implements ReplicaPosition, LinkEvents {
     };
   }
 
-  /** What every answer given now would be worth (R3, R5, R7). */
-  void checkAnswers(String when) {
+  /** Checks that every read that could be served now would be correct (R3, R5, R7). */
+  void checkReads(String when) {
     if (loop.dead()) {
       return;
     }
     for (Reader reader : readers) {
-      if (answers(reader)) {
+      if (isServed(reader)) {
         assertThat(volume.flushed)
             .as("R3/R7: pages flushed, replica %s answers at its applied LSN, %s", nodeId, when)
             .isLessThanOrEqualTo(applied);
@@ -238,7 +238,7 @@ final class SimReplica implements ReplicaPosition, LinkEvents {
     assertThat(release).as("release is below what is flushed").isLessThanOrEqualTo(volume.flushed);
   }
 
-  private boolean answers(Reader reader) {
+  private boolean isServed(Reader reader) {
     try {
       gate.check(reader.generation);
       return true;

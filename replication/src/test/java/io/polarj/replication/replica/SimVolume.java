@@ -1,6 +1,6 @@
 package io.polarj.replication.replica;
 
-/** What is shared: how far redo is durable, and how far pages, versions and redo have gone. */
+/** The shared volume: the durable LSN, and the progress of flushing, purge and redo removal. */
 final class SimVolume {
   long epoch;
   long durable = 1000;

@@ -8,7 +8,10 @@ import io.polarj.replication.protocol.ReplicationCodec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A primary, replicas and a bad network in virtual time; the laws are checked after each event. */
+/**
+ * A primary, replicas and a faulty network in virtual time. Guarantees are checked after each
+ * event.
+ */
 final class SimWorld {
   static final long MILLI = 1_000_000L;
 
@@ -54,15 +57,18 @@ final class SimWorld {
     return replica;
   }
 
-  /** Runs for that long; after each event the primary does its worst and the laws are checked. */
+  /**
+   * Runs for that long. After each event, the primary advances to its bounds and the guarantees are
+   * checked.
+   */
   void run(long nanos) {
     long until = scheduler.nowNanos() + nanos;
     boolean[] over = new boolean[1];
     scheduler.newLoop("end", 0).schedule(nanos, () -> over[0] = true);
     while (!over[0] && scheduler.step()) {
-      primary.act();
+      primary.advanceToBounds();
       for (SimReplica replica : replicas) {
-        replica.checkAnswers("seed " + seed + " at " + scheduler.nowNanos());
+        replica.checkReads("seed " + seed + " at " + scheduler.nowNanos());
       }
     }
     scheduler.runUntil(until);

@@ -31,8 +31,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** The laws E1 to E4 and R3, each observed from outside. */
-final class LawsTest {
+/** The guarantees E1 to E4 and R3, each observed from outside the kernel. */
+final class KernelGuaranteesTest {
   private static final int SPACE = 10;
   private static final KernelSettings TINY =
       new KernelSettings(24L * 16384, 256 << 10, 4 << 20, 1 << 20, 50);
@@ -131,8 +131,8 @@ final class LawsTest {
         .pollInterval(Duration.ofMillis(1))
         .until(() -> {
           long behind = kernel.newestLsn();
-          // Far less redo than makes a writer wait for the checkpoint: only this thread moves the
-          // bound.
+          // Far less redo than would make a writer wait for the checkpoint. Only this thread moves
+          // the bound.
           for (long pageId : hot) {
             Mtr mtr = kernel.begin();
             mtr.putLong(mtr.fix(pageId, Latch.EXCLUSIVE), 100, value.incrementAndGet());
@@ -146,7 +146,7 @@ final class LawsTest {
   }
 
   @Test
-  void aMiniTransactionIsFoundWholeOrNotAtAll() {
+  void aMiniTransactionIsAtomic() {
     for (long seed = 1; seed <= Long.getLong("polarj.seeds", 25); seed++) {
       Random random = new Random(seed);
       FaultyFileSystem fs = new FaultyFileSystem();
@@ -189,7 +189,7 @@ final class LawsTest {
   }
 
   @Test
-  void redoIsKeptForTheLastWhoNeedsItAndThenRemoved() throws IOException {
+  void redoIsKeptWhileItIsHeldAndThenRemoved() throws IOException {
     FaultyFileSystem fs = new FaultyFileSystem();
     AtomicLong needed = new AtomicLong(Long.MAX_VALUE);
     Kernel kernel = open(fs, TINY, FlushBound.NONE, needed::get);
@@ -216,9 +216,9 @@ final class LawsTest {
     kernel.close();
   }
 
-  /** Recovery in files that were used before takes none of their former redo for its own. */
+  /** Recovery must not mistake the old content of a recycled file for new redo. */
   @Test
-  void redoFilesThatNobodyNeedsBecomeTheNextOnes() throws IOException {
+  void obsoleteRedoFilesAreRecycled() throws IOException {
     FaultyFileSystem fs = new FaultyFileSystem();
     Kernel kernel = open(fs, TINY, FlushBound.NONE, RedoRetention.NONE);
     RandomPages pages = new RandomPages(new Random(8), SPACE);
@@ -247,7 +247,7 @@ final class LawsTest {
   }
 
   @Test
-  void afterAFailedLogWriteNobodyIsToldThatItsRedoIsDurable() {
+  void noRedoIsReportedDurableAfterAFailedLogWrite() {
     FaultyFileSystem fs = new FaultyFileSystem();
     Kernel kernel = open(fs, KernelSettings.small(), FlushBound.NONE, RedoRetention.NONE);
     RandomPages pages = new RandomPages(new Random(6), SPACE);
@@ -262,7 +262,7 @@ final class LawsTest {
   }
 
   @Test
-  void anErrorInTheMiddleOfAChangeFailsTheEngineInsteadOfHangingItOrKeepingHalf() {
+  void anErrorWithinAMiniTransactionFailsTheEngineWithoutAHangOrAPartialChange() {
     FaultyFileSystem fs = new FaultyFileSystem();
     Kernel kernel = open(fs, KernelSettings.small(), FlushBound.NONE, RedoRetention.NONE);
     Mtr first = kernel.begin();
@@ -299,7 +299,7 @@ final class LawsTest {
   }
 
   @Test
-  void changeThatCanNotBeLoggedFailsTheEngineAndIsSeenByNobody() {
+  void changeThatCannotBeLoggedFailsTheEngineAndStaysInvisible() {
     FaultyFileSystem fs = new FaultyFileSystem();
     Kernel kernel = open(fs, KernelSettings.small(), FlushBound.NONE, RedoRetention.NONE);
     Mtr made = kernel.begin();
@@ -320,9 +320,9 @@ final class LawsTest {
     kernel.abandon();
   }
 
-  /** Or redo would be kept, and writers held up, until the next start. */
+  /** Otherwise redo would be retained, and writers delayed, until the next start. */
   @Test
-  void pageThatCouldNotBeReadOnceIsRecoveredAllTheSame() {
+  void pageIsRecoveredAfterATransientReadError() {
     FaultyFileSystem fs = new FaultyFileSystem();
     Kernel kernel = open(fs, KernelSettings.small(), FlushBound.NONE, RedoRetention.NONE);
     Mtr made = kernel.begin();
@@ -383,9 +383,9 @@ final class LawsTest {
     again.abandon();
   }
 
-  /** Or a full volume, on which nobody writes before a redo file is free, would stay like that. */
+  /** Otherwise a full volume, whose writers wait for a free redo file, would stay full. */
   @Test
-  void checkpointFollowsWhatIsLoggedWhileOneIsTaken() throws IOException {
+  void redoLoggedDuringACheckpointTriggersAnother() throws IOException {
     FaultyFileSystem fs = new FaultyFileSystem();
     AtomicReference<Runnable> others = new AtomicReference<>(() -> {});
     CheckpointParticipant participant =

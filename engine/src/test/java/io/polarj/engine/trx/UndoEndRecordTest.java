@@ -1,4 +1,5 @@
-// A transaction can end on a volume without a free page: every undo page keeps room for its end.
+// A transaction can end on a full volume, because every undo page reserves space for its END
+// record.
 package io.polarj.engine.trx;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,11 +12,11 @@ import io.polarj.engine.page.PageLayout;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 
-final class UndoRoomTest {
+final class UndoEndRecordTest {
   private static final int SPACE = 2;
 
   @Test
-  void everyRecordLeavesRoomForTheEndOfItsTransaction() {
+  void everyRecordLeavesSpaceForItsTransactionsEndRecord() {
     FaultyFileSystem disks = new FaultyFileSystem();
     Kernel.format(disks, KernelSettings.small(), 1, 2);
     try (Kernel kernel = Kernel.open(disks, KernelSettings.small(), Kernel.Environment.ALONE)) {
@@ -28,7 +29,7 @@ final class UndoRoomTest {
         log.append(segment, UndoRecord.insert(1, 1, new byte[keyBytes]));
         endsWithoutAPage(kernel, log, segment);
         log.makeRoomForEnd(segment);
-        endsWithoutAPage(kernel, log, segment); // the next one, which has written nothing
+        endsWithoutAPage(kernel, log, segment); // The next transaction, which has written nothing.
         log.makeRoomForEnd(segment);
       }
     }
