@@ -136,13 +136,13 @@ enum NamedScenario {
       Options options =
           raft.reduced(trial.faults(), trial.clients(), trial.chaosMillis())
               .crashing(trial.crash())
-              .planting(trial.planted());
+              .withInjectedBugs(trial.injectedBugs());
       Report report = Scenario.run(seed, options);
       return new Run(report.violation(), report.traceHash(), report.toString(), report.trace());
     }
     if (this == MINORITY) {
       MinorityScenario.Report report =
-          MinorityScenario.run(seed, trial.chaosMillis(), trial.planted());
+          MinorityScenario.run(seed, trial.chaosMillis(), trial.injectedBugs());
       return new Run(report.violation(), report.traceHash(), report.line(), report.trace());
     }
     if (cluster == null) {
@@ -157,7 +157,7 @@ enum NamedScenario {
         cluster
             .reduced(trial.faults(), trial.clients(), trial.chaosMillis())
             .crashing(trial.crash())
-            .planting(trial.planted());
+            .withInjectedBugs(trial.injectedBugs());
     ClusterReport report = ClusterScenario.run(seed, options);
     return new Run(report.violation(), report.traceHash(), report.toString(), report.trace());
   }

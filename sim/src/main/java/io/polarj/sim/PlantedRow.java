@@ -64,7 +64,7 @@ record PlantedRow(String name, String where, LongFunction<Run> attempt, long fir
   }
 
   private static PlantedRow of(InjectedBug bug, NamedScenario scenario, long first) {
-    Trial trial = Trial.ofAll(scenario).planting(Set.of(bug));
+    Trial trial = Trial.ofAll(scenario).withInjectedBugs(Set.of(bug));
     return new PlantedRow(bug.name(), scenario.title(), seed -> scenario.run(seed, trial), first);
   }
 
@@ -90,7 +90,7 @@ record PlantedRow(String name, String where, LongFunction<Run> attempt, long fir
             .with(FaultPlan.only(List.of()))
             .withChaos(400)
             .with(new CrashPoint(request, true, 6))
-            .planting(Set.of(InjectedBug.CHECKPOINT_BEFORE_FLUSH));
+            .withInjectedBugs(Set.of(InjectedBug.CHECKPOINT_BEFORE_FLUSH));
     return NamedScenario.TIGHT_LOG.run(20, trial);
   }
 }

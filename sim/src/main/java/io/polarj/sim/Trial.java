@@ -7,29 +7,33 @@ import java.util.Set;
 
 /** How much of a seed's run is carried out: all of it, or what was found to be enough. */
 record Trial(
-    FaultPlan faults, int clients, int chaosMillis, CrashPoint crash, Set<InjectedBug> planted) {
+    FaultPlan faults,
+    int clients,
+    int chaosMillis,
+    CrashPoint crash,
+    Set<InjectedBug> injectedBugs) {
   static Trial ofAll(NamedScenario scenario) {
     return new Trial(
         FaultPlan.ALL, scenario.clients(), scenario.chaosMillis(), CrashPoint.NONE, Set.of());
   }
 
   Trial with(FaultPlan some) {
-    return new Trial(some, clients, chaosMillis, crash, planted);
+    return new Trial(some, clients, chaosMillis, crash, injectedBugs);
   }
 
   Trial withClients(int count) {
-    return new Trial(faults, count, chaosMillis, crash, planted);
+    return new Trial(faults, count, chaosMillis, crash, injectedBugs);
   }
 
   Trial withChaos(int millis) {
-    return new Trial(faults, clients, millis, crash, planted);
+    return new Trial(faults, clients, millis, crash, injectedBugs);
   }
 
   Trial with(CrashPoint point) {
-    return new Trial(faults, clients, chaosMillis, point, planted);
+    return new Trial(faults, clients, chaosMillis, point, injectedBugs);
   }
 
-  Trial planting(Set<InjectedBug> bugs) {
+  Trial withInjectedBugs(Set<InjectedBug> bugs) {
     return new Trial(faults, clients, chaosMillis, crash, bugs);
   }
 
@@ -50,7 +54,7 @@ record Trial(
       text.append(" --crash ").append(crash.request()).append(crash.all() ? ",all," : ",one,");
       text.append(crash.again());
     }
-    for (InjectedBug bug : planted) {
+    for (InjectedBug bug : injectedBugs) {
       text.append(" --plant ").append(bug);
     }
     return text.toString();

@@ -40,9 +40,9 @@ class SimCommandTest {
 
   @Test
   void shrinkFindsTheFewFaultsThatBreakTheLawAndHowToReplayThem() {
-    List<String> planted =
+    List<String> injectedBugs =
         List.of("--scenario", "raft", "--seed", "1", "--plant", "COMMIT_WITHOUT_MAJORITY");
-    int code = SimCommand.run(with("shrink", planted, "--runs", "60"), out);
+    int code = SimCommand.run(with("shrink", injectedBugs, "--runs", "60"), out);
     assertThat(code).as(printed()).isEqualTo(SimCommand.LAW_BROKEN);
     String replay = printed().lines().filter(l -> l.startsWith("replay: ")).findFirst().get();
     List<String> words = List.of(replay.substring("replay: polarj sim ".length()).split(" "));

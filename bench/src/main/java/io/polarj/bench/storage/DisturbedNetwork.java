@@ -89,7 +89,7 @@ final class DisturbedNetwork implements Network {
       if (disturbance.single() && message instanceof PeerBundle bundle) {
         for (RaftMessage part : parts(bundle)) {
           sendOne(
-              new PeerBundle(bundle.node(), bundle.freeBlocks(), bundle.logRoom(), List.of(part)));
+              new PeerBundle(bundle.node(), bundle.freeBlocks(), bundle.logSpace(), List.of(part)));
         }
       } else {
         sendOne(message);

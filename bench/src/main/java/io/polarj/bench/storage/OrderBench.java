@@ -133,7 +133,7 @@ public final class OrderBench {
       Way way, Path directory, int rounds, long nanos, int port, StorageStack.Disks disks)
       throws Exception {
     RaftSettings parallel = RaftSettings.DEFAULT.withElectionMillis(4000); // nobody is killed here
-    RaftSettings strict = parallel.with(draft -> draft.inOrder = true);
+    RaftSettings strict = parallel.with(builder -> builder.inOrder = true);
     Path one = Files.createTempDirectory(directory, "parallel");
     Path two = Files.createTempDirectory(directory, "strict");
     try (StorageStack first =

@@ -76,9 +76,9 @@ public final class StageNode {
     Network network = trace.watch(network(loop, Integer.parseInt(arguments[5])));
     ChunkServerConfig config =
         ChunkServerConfig.of(CLUSTER, node, address(port, node), "host-" + node, List.of())
-            .with(draft ->
-                draft.raft =
-                    draft.raft.with(raft -> raft.leaseReads = arguments[4].equals("lease")));
+            .with(builder ->
+                builder.raft =
+                    builder.raft.with(raft -> raft.leaseReads = arguments[4].equals("lease")));
     ChunkServer server =
         new ChunkServer(
             config, loop, network, trace.watch(device), new RandomStream(System.nanoTime()));

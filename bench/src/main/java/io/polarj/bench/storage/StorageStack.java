@@ -186,7 +186,7 @@ final class StorageStack implements AutoCloseable {
     ChunkServerConfig config =
         ChunkServerConfig.of(
                 CLUSTER, node, members.get(node - 1).address(), "host-" + node, List.of())
-            .with(draft -> draft.raft = raft);
+            .with(builder -> builder.raft = raft);
     ThreadLoop loop = loops.get(node - 1);
     networks.set(node - 1, wiring.network(node, loop));
     ChunkServer server =

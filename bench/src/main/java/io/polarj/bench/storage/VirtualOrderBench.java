@@ -22,7 +22,7 @@ public final class VirtualOrderBench {
     OrderBench.printHead();
     for (OrderBench.Way way : OrderBench.WAYS) {
       RaftSettings parallel = RaftSettings.DEFAULT;
-      RaftSettings strict = parallel.with(draft -> draft.inOrder = true);
+      RaftSettings strict = parallel.with(builder -> builder.inOrder = true);
       for (int depth : OrderBench.DEPTHS) {
         if (!wanted.test(way.name() + " | " + depth)) {
           continue;

@@ -88,7 +88,7 @@ final class VirtualStack {
     ChunkServer server =
         new ChunkServer(
             ChunkServerConfig.of(CLUSTER, node, member.address(), "host-" + node, List.of())
-                .with(draft -> draft.raft = raft),
+                .with(builder -> builder.raft = raft),
             loop,
             new DisturbedNetwork(network, loop, disturbance, node),
             disk,

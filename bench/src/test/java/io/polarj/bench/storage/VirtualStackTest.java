@@ -17,9 +17,9 @@ class VirtualStackTest {
   @Test
   void lateMessagesDoNotStopAChunk() {
     RaftSettings narrow =
-        RaftSettings.DEFAULT.with(draft -> {
-          draft.window = 256;
-          draft.acceptWindow = 1024;
+        RaftSettings.DEFAULT.with(builder -> {
+          builder.window = 256;
+          builder.acceptWindow = 1024;
         });
     VirtualStack stack = new VirtualStack(new Disturbance(1, 10, 5 * MILLI, true, true), narrow);
     assertThat(stack.write(32, 20 * MILLI, 50 * MILLI).getTotalCount()).isGreaterThan(1000);

@@ -30,7 +30,7 @@ final class ClusterKnobs {
     boolean roomy = options.has(Trait.SNAPSHOTS) || options.has(Trait.LOST_WRITE);
     boolean full = !roomy && random.split("full disk").chance(0.2);
     ChunkServerConfig drawn =
-        draw(dice, options, tight).with(draft -> fit(random.split("fit"), draft, full));
+        draw(dice, options, tight).with(builder -> fit(random.split("fit"), builder, full));
     this.common = options.has(Trait.CTRL_AWAY) ? drawn.with(ClusterKnobs::slow) : drawn;
     long walBytes = tight ? 1 << 20 : 8 << 20;
     long deviceBytes =
@@ -81,11 +81,11 @@ final class ClusterKnobs {
 
   ChunkServerConfig config(int id) {
     boolean paced = random.split("copies").chance(0.5);
-    return common.with(draft -> {
-      draft.node = id;
-      draft.address = ServerNode.address(id);
-      draft.failureDomain = "host" + id;
-      draft.copyBytesPerSecond = paced ? 1 << 20 : 0;
+    return common.with(builder -> {
+      builder.node = id;
+      builder.address = ServerNode.address(id);
+      builder.failureDomain = "host" + id;
+      builder.copyBytesPerSecond = paced ? 1 << 20 : 0;
     });
   }
 
@@ -101,34 +101,34 @@ final class ClusterKnobs {
     int window = 1 << 2 + dice.nextInt(5);
     int retained = (tight ? 2 : 64) << dice.nextInt(3);
     RaftSettings raft =
-        RaftSettings.DEFAULT.with(draft -> {
-          draft.heartbeatMillis = 50;
-          draft.electionMinMillis = 300;
-          draft.electionMaxMillis = electionMaxima[dice.nextInt(electionMaxima.length)];
-          draft.leaseReads = dice.chance(0.7);
-          draft.lookBehind = lookBehinds[dice.nextInt(lookBehinds.length)];
-          draft.window = window;
-          draft.acceptWindow = window * 2;
-          draft.inOrder = dice.chance(0.2);
-          draft.retainedEntries = retained;
-          draft.trimBatch = 1 + dice.nextInt(16);
-          draft.copyBytes = 4096 << dice.nextInt(5);
-          draft.queueLimit = 64;
-          draft.injectedBugs = options.planted();
+        RaftSettings.DEFAULT.with(builder -> {
+          builder.heartbeatMillis = 50;
+          builder.electionMinMillis = 300;
+          builder.electionMaxMillis = electionMaxima[dice.nextInt(electionMaxima.length)];
+          builder.leaseReads = dice.chance(0.7);
+          builder.lookBehind = lookBehinds[dice.nextInt(lookBehinds.length)];
+          builder.window = window;
+          builder.acceptWindow = window * 2;
+          builder.inOrder = dice.chance(0.2);
+          builder.retainedEntries = retained;
+          builder.trimBatch = 1 + dice.nextInt(16);
+          builder.copyBytes = 4096 << dice.nextInt(5);
+          builder.queueLimit = 64;
+          builder.injectedBugs = options.injectedBugs();
         });
     DiskOptions disk =
         new DiskOptions(dice.nextInt(128 << 10), dice.nextInt(256 << 10))
-            .planting(options.planted());
+            .withInjectedBugs(options.injectedBugs());
     return ChunkServerConfig.of(
             ServerNode.CLUSTER, 1, ServerNode.address(1), "host", List.of(CtrlHost.ADDRESS))
-        .with(draft -> {
-          draft.heartbeatMillis = 100;
-          draft.bundleMicros = dice.nextInt(3_000);
-          draft.reserveBlocks = 2 + dice.nextInt(3);
-          draft.mostDirtyBytes = 1 << 20;
-          draft.raft = raft;
-          draft.disk = disk;
-          draft.scrub = new ScrubSettings(300 + dice.nextInt(2_000), 8 << 20);
+        .with(builder -> {
+          builder.heartbeatMillis = 100;
+          builder.bundleMicros = dice.nextInt(3_000);
+          builder.reserveBlocks = 2 + dice.nextInt(3);
+          builder.maxDirtyBytes = 1 << 20;
+          builder.raft = raft;
+          builder.disk = disk;
+          builder.scrub = new ScrubSettings(300 + dice.nextInt(2_000), 8 << 20);
         });
   }
 
@@ -136,26 +136,26 @@ final class ClusterKnobs {
    * Some disks have room for the volume's blocks alone, or not even for those, so that some can not
    * be had; some are called slow as soon as they are. Free blocks give their space back soon.
    */
-  private static void fit(RandomStream dice, ChunkServerConfig.Draft draft, boolean full) {
+  private static void fit(RandomStream dice, ChunkServerConfig.Builder builder, boolean full) {
     if (full) {
-      draft.reserveBlocks = 3 + dice.nextInt(6);
+      builder.reserveBlocks = 3 + dice.nextInt(6);
     }
     if (dice.chance(0.5)) {
-      draft.disk = draft.disk.withSlowMillis(4);
+      builder.disk = builder.disk.withSlowMillis(4);
     }
-    draft.disk = draft.disk.withIdleMillis(50 << dice.nextInt(8));
+    builder.disk = builder.disk.withIdleMillis(50 << dice.nextInt(8));
   }
 
   /** What happens all the time happens seldom: else hours would be too many events. */
-  private static void slow(ChunkServerConfig.Draft draft) {
-    draft.heartbeatMillis = 1_000;
-    draft.raft =
-        draft.raft.with(raft -> {
+  private static void slow(ChunkServerConfig.Builder builder) {
+    builder.heartbeatMillis = 1_000;
+    builder.raft =
+        builder.raft.with(raft -> {
           raft.heartbeatMillis = 1_000;
           raft.electionMinMillis = 2_500;
           raft.electionMaxMillis = 4_000;
         });
-    draft.scrub = new ScrubSettings(10_000, 8 << 20);
+    builder.scrub = new ScrubSettings(10_000, 8 << 20);
   }
 
   private static DiskGeometry geometry(long deviceBytes, long walBytes, long logBytes) {

@@ -13,7 +13,7 @@ import java.util.Set;
  * @param mounts how many PolarSwitches share the epoch
  * @param plan which faults of the seed happen
  * @param crash where else the power is cut, once
- * @param planted bugs to plant
+ * @param injectedBugs bugs to plant
  * @param flushLies plants disks that confirm a flush and keep nothing
  * @param traits what is special about the scenario
  */
@@ -22,7 +22,7 @@ public record ClusterOptions(
     int mounts,
     FaultPlan plan,
     CrashPoint crash,
-    Set<InjectedBug> planted,
+    Set<InjectedBug> injectedBugs,
     boolean flushLies,
     Set<Trait> traits) {
   public static final ClusterOptions DEFAULT =
@@ -55,34 +55,34 @@ public record ClusterOptions(
   /** Less of everything: to find the smallest run that still fails. */
   public ClusterOptions reduced(FaultPlan newPlan, int newMounts, int newChaosMillis) {
     return new ClusterOptions(
-        newChaosMillis, newMounts, newPlan, crash, planted, flushLies, traits);
+        newChaosMillis, newMounts, newPlan, crash, injectedBugs, flushLies, traits);
   }
 
   /** With a power cut at a certain point. */
   public ClusterOptions crashing(CrashPoint point) {
-    return new ClusterOptions(chaosMillis, mounts, plan, point, planted, flushLies, traits);
+    return new ClusterOptions(chaosMillis, mounts, plan, point, injectedBugs, flushLies, traits);
   }
 
-  public ClusterOptions planting(InjectedBug bug) {
-    return planting(Set.of(bug));
+  public ClusterOptions withInjectedBugs(InjectedBug bug) {
+    return withInjectedBugs(Set.of(bug));
   }
 
-  public ClusterOptions planting(Set<InjectedBug> bugs) {
+  public ClusterOptions withInjectedBugs(Set<InjectedBug> bugs) {
     return new ClusterOptions(chaosMillis, mounts, plan, crash, bugs, flushLies, traits);
   }
 
   public ClusterOptions lyingFlush() {
-    return new ClusterOptions(chaosMillis, mounts, plan, crash, planted, true, traits);
+    return new ClusterOptions(chaosMillis, mounts, plan, crash, injectedBugs, true, traits);
   }
 
   /** With one PolarSwitch for each epoch. */
   public ClusterOptions writtenByOne() {
-    return new ClusterOptions(chaosMillis, 1, plan, crash, planted, flushLies, traits);
+    return new ClusterOptions(chaosMillis, 1, plan, crash, injectedBugs, flushLies, traits);
   }
 
   public ClusterOptions with(Trait trait) {
     EnumSet<Trait> more = EnumSet.of(trait);
     more.addAll(traits);
-    return new ClusterOptions(chaosMillis, mounts, plan, crash, planted, flushLies, more);
+    return new ClusterOptions(chaosMillis, mounts, plan, crash, injectedBugs, flushLies, more);
   }
 }

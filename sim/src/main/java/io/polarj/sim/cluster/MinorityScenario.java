@@ -87,7 +87,7 @@ public final class MinorityScenario {
   private long longestWriteNanos;
   private long catchUpNanos;
 
-  private MinorityScenario(long seed, Set<InjectedBug> planted) {
+  private MinorityScenario(long seed, Set<InjectedBug> injectedBugs) {
     random = new RandomStream(seed);
     scheduler = new SimScheduler(seed);
     fabric =
@@ -107,7 +107,7 @@ public final class MinorityScenario {
               fabric,
               scheduler,
               random.split("node" + id),
-              config(id, planted),
+              config(id, injectedBugs),
               DiskGeometry.of(WAL_BYTES + (256 << 10) + dataBytes, WAL_BYTES, 64 << 10),
               0,
               false,
@@ -117,8 +117,8 @@ public final class MinorityScenario {
   }
 
   /** Runs to the end; never throws for what the system under test does. */
-  public static Report run(long seed, int chaosMillis, Set<InjectedBug> planted) {
-    MinorityScenario scenario = new MinorityScenario(seed, planted);
+  public static Report run(long seed, int chaosMillis, Set<InjectedBug> injectedBugs) {
+    MinorityScenario scenario = new MinorityScenario(seed, injectedBugs);
     String violation = null;
     try {
       scenario.play(chaosMillis * MILLI);
@@ -131,15 +131,15 @@ public final class MinorityScenario {
     return scenario.report(seed, violation);
   }
 
-  private static ChunkServerConfig config(int id, Set<InjectedBug> planted) {
+  private static ChunkServerConfig config(int id, Set<InjectedBug> injectedBugs) {
     return ChunkServerConfig.of(
             ServerNode.CLUSTER, id, ServerNode.address(id), "host" + id, List.of(CtrlHost.ADDRESS))
-        .with(draft -> {
-          draft.reserveBlocks = 4;
-          draft.mostDirtyBytes = 1 << 20;
-          draft.copyBytesPerSecond = 1 << 20;
-          draft.disk = new DiskOptions(WAL_BYTES, 256 << 10);
-          draft.raft = draft.raft.with(raft -> raft.injectedBugs = planted);
+        .with(builder -> {
+          builder.reserveBlocks = 4;
+          builder.maxDirtyBytes = 1 << 20;
+          builder.copyBytesPerSecond = 1 << 20;
+          builder.disk = new DiskOptions(WAL_BYTES, 256 << 10);
+          builder.raft = builder.raft.with(raft -> raft.injectedBugs = injectedBugs);
         });
   }
 

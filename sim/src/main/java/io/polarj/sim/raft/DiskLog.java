@@ -103,7 +103,7 @@ final class DiskLog implements RaftLog {
           int end = at + SCAN;
           byte[] log = end <= bytes.length ? bytes : Arrays.copyOf(bytes, 2 * bytes.length);
           buffer.flip().get(log, at, SCAN);
-          buffers.give(buffer);
+          buffers.release(buffer);
           boolean blank = Arrays.equals(log, at, end, BLANK, 0, SCAN);
           if (blank || end >= region) {
             replay(log, end);
@@ -253,7 +253,7 @@ final class DiskLog implements RaftLog {
           }
           byte[] raw = new byte[bytes];
           buffer.flip().get(raw);
-          buffers.give(buffer);
+          buffers.release(buffer);
           MessageReader in =
               new MessageReader(raw, (int) (place[0] - first) + HEAD, (int) place[1] - HEAD);
           EntryHeader header = RaftCodec.header(in);
@@ -295,7 +295,7 @@ final class DiskLog implements RaftLog {
         at,
         buffer,
         error -> {
-          buffers.give(buffer);
+          buffers.release(buffer);
           if (error == null && !skipsFlush) {
             device.flush(flushError -> committed(batch, flushError));
           } else {

@@ -51,7 +51,7 @@ final class DiskStore implements ChunkStore {
         buffer,
         error -> {
           active.remove(range);
-          buffers.give(buffer);
+          buffers.release(buffer);
           done.completed(error);
         });
   }
@@ -67,7 +67,7 @@ final class DiskStore implements ChunkStore {
           active.remove(range);
           byte[] bytes = new byte[length];
           buffer.rewind().get(bytes);
-          buffers.give(buffer);
+          buffers.release(buffer);
           done.completed(error == null ? bytes : null, error);
         });
   }

@@ -13,7 +13,7 @@ import java.util.Set;
  * @param blocks how many 4 KiB blocks they fight over at most
  * @param plan which faults of the seed happen
  * @param crash where else the power is cut, once
- * @param planted bugs in the replica to plant
+ * @param injectedBugs bugs in the replica to plant
  * @param skipFlush plants a log that confirms before it is durable
  * @param reconfigures whether members come and go, and leadership is handed over, meanwhile
  * @param replacesDisks whether disks are replaced by empty ones too, if it reconfigures
@@ -25,7 +25,7 @@ public record Options(
     int blocks,
     FaultPlan plan,
     CrashPoint crash,
-    Set<InjectedBug> planted,
+    Set<InjectedBug> injectedBugs,
     boolean skipFlush,
     boolean reconfigures,
     boolean replacesDisks,
@@ -42,7 +42,7 @@ public record Options(
         blocks,
         newPlan,
         crash,
-        planted,
+        injectedBugs,
         skipFlush,
         reconfigures,
         replacesDisks,
@@ -57,18 +57,18 @@ public record Options(
         blocks,
         plan,
         point,
-        planted,
+        injectedBugs,
         skipFlush,
         reconfigures,
         replacesDisks,
         ambushes);
   }
 
-  public Options planting(InjectedBug bug) {
-    return planting(Set.of(bug));
+  public Options withInjectedBugs(InjectedBug bug) {
+    return withInjectedBugs(Set.of(bug));
   }
 
-  public Options planting(Set<InjectedBug> bugs) {
+  public Options withInjectedBugs(Set<InjectedBug> bugs) {
     return new Options(
         chaosMillis,
         clients,
@@ -89,7 +89,7 @@ public record Options(
         blocks,
         plan,
         crash,
-        planted,
+        injectedBugs,
         true,
         reconfigures,
         replacesDisks,
@@ -103,7 +103,7 @@ public record Options(
         blocks,
         plan,
         crash,
-        planted,
+        injectedBugs,
         skipFlush,
         true,
         replacesDisks,
@@ -112,12 +112,12 @@ public record Options(
 
   public Options replacingDisks() {
     return new Options(
-        chaosMillis, clients, blocks, plan, crash, planted, skipFlush, true, true, ambushes);
+        chaosMillis, clients, blocks, plan, crash, injectedBugs, skipFlush, true, true, ambushes);
   }
 
   /** Few blocks and many clients, so that a stale read is soon noticed. */
   public Options ambushing() {
     return new Options(
-        chaosMillis, 6, 3, plan, crash, planted, skipFlush, reconfigures, replacesDisks, true);
+        chaosMillis, 6, 3, plan, crash, injectedBugs, skipFlush, reconfigures, replacesDisks, true);
   }
 }

@@ -162,20 +162,20 @@ public final class Scenario {
     // Who was away must still be able to merge, or it is no candidate.
     int retained = options.ambushes() && knobs.chance(0.6) ? 4096 : few;
     int drawn = knobs.nextInt(electionMaxima.length);
-    return RaftSettings.DEFAULT.with(draft -> {
-      draft.heartbeatMillis = heartbeat;
-      draft.electionMinMillis = 150;
-      draft.electionMaxMillis = electionMaxima[options.ambushes() ? 0 : drawn];
-      draft.leaseReads = knobs.chance(0.7);
-      draft.lookBehind = lookBehinds[knobs.nextInt(lookBehinds.length)];
-      draft.window = window;
-      draft.acceptWindow = window * 2;
-      draft.inOrder = knobs.chance(0.2);
-      draft.retainedEntries = retained;
-      draft.trimBatch = 1 + knobs.nextInt(16);
-      draft.copyBytes = 4096 * (1 + knobs.nextInt(3));
-      draft.queueLimit = 64;
-      draft.injectedBugs = options.planted();
+    return RaftSettings.DEFAULT.with(builder -> {
+      builder.heartbeatMillis = heartbeat;
+      builder.electionMinMillis = 150;
+      builder.electionMaxMillis = electionMaxima[options.ambushes() ? 0 : drawn];
+      builder.leaseReads = knobs.chance(0.7);
+      builder.lookBehind = lookBehinds[knobs.nextInt(lookBehinds.length)];
+      builder.window = window;
+      builder.acceptWindow = window * 2;
+      builder.inOrder = knobs.chance(0.2);
+      builder.retainedEntries = retained;
+      builder.trimBatch = 1 + knobs.nextInt(16);
+      builder.copyBytes = 4096 * (1 + knobs.nextInt(3));
+      builder.queueLimit = 64;
+      builder.injectedBugs = options.injectedBugs();
     });
   }
 

@@ -155,7 +155,8 @@ class ClusterScenarioTest {
   void lawBrokenForOneEventIsNoticed() {
     for (long seed = 1; seed <= 12; seed++) {
       ClusterReport report =
-          ClusterScenario.run(seed, ClusterOptions.DEFAULT.planting(InjectedBug.LEAD_FOR_AN_EVENT));
+          ClusterScenario.run(
+              seed, ClusterOptions.DEFAULT.withInjectedBugs(InjectedBug.LEAD_FOR_AN_EVENT));
       assertThat(report.violation()).as(report.toString()).startsWith("one leader per term");
     }
   }

@@ -39,8 +39,8 @@ class ElectionHistoryTest {
   }
 
   /** A and C stand in the same term; B votes for A, restarts, and is asked by C long after. */
-  private static RaftScript votesAndRestarts(Set<InjectedBug> planted) {
-    RaftScript script = new RaftScript(16, planted);
+  private static RaftScript votesAndRestarts(Set<InjectedBug> injectedBugs) {
+    RaftScript script = new RaftScript(16, injectedBugs);
     List<RaftScript.Sent> late = new ArrayList<>();
     script.pass(700);
     script.fire(A);
@@ -82,8 +82,8 @@ class ElectionHistoryTest {
   }
 
   /** C has not heard A for long; B has just now, but restarts. */
-  private static RaftScript restartUnderLease(Set<InjectedBug> planted) {
-    RaftScript script = ledByA(planted);
+  private static RaftScript restartUnderLease(Set<InjectedBug> injectedBugs) {
+    RaftScript script = ledByA(injectedBugs);
     for (int i = 0; i < 14; i++) {
       script.beat(A, A, B);
     }
@@ -111,8 +111,8 @@ class ElectionHistoryTest {
   }
 
   /** The answers to A's last heartbeat arrive when B and C may have another leader. */
-  private static RaftScript answeredLate(Set<InjectedBug> planted) {
-    RaftScript script = ledByA(planted);
+  private static RaftScript answeredLate(Set<InjectedBug> injectedBugs) {
+    RaftScript script = ledByA(injectedBugs);
     List<RaftScript.Sent> late = new ArrayList<>();
     script.pass(50);
     script.fire(A);
@@ -167,8 +167,8 @@ class ElectionHistoryTest {
     assertThat(script.replica(A).leads()).isFalse();
   }
 
-  private static RaftScript ledByA(Set<InjectedBug> planted) {
-    RaftScript script = new RaftScript(16, planted);
+  private static RaftScript ledByA(Set<InjectedBug> injectedBugs) {
+    RaftScript script = new RaftScript(16, injectedBugs);
     List<Outcome> answers = new ArrayList<>();
     script.elect(A, B, C);
     script.write(A, 1, 1, X, 1, answers);

@@ -40,8 +40,8 @@ class RaftHistoryTest {
   }
 
   /** Index 1 = x:=1 on A alone; then x:=2 acknowledged at index 2 by B and C; then A helps C. */
-  private static RaftScript ghostHistory(Set<InjectedBug> planted) {
-    RaftScript script = new RaftScript(16, planted);
+  private static RaftScript ghostHistory(Set<InjectedBug> injectedBugs) {
+    RaftScript script = new RaftScript(16, injectedBugs);
     List<Outcome> lost = new ArrayList<>();
     List<Outcome> answers = new ArrayList<>();
     script.elect(A, B);
@@ -95,8 +95,8 @@ class RaftHistoryTest {
   }
 
   /** Twelve entries acknowledged by A and B; nobody but A knows; C leads after A. */
-  private static RaftScript longLogHistory(Set<InjectedBug> planted) {
-    RaftScript script = new RaftScript(16, planted);
+  private static RaftScript longLogHistory(Set<InjectedBug> injectedBugs) {
+    RaftScript script = new RaftScript(16, injectedBugs);
     List<Outcome> answers = new ArrayList<>();
     script.elect(A, B, C);
     for (int block = 0; block < 12; block++) {
@@ -129,8 +129,8 @@ class RaftHistoryTest {
   }
 
   /** A write and its copy wait for the window; when it opens A is alone. */
-  private static RaftScript copyHistory(Set<InjectedBug> planted, List<Outcome> answers) {
-    RaftScript script = new RaftScript(2, planted);
+  private static RaftScript copyHistory(Set<InjectedBug> injectedBugs, List<Outcome> answers) {
+    RaftScript script = new RaftScript(2, injectedBugs);
     List<Outcome> first = new ArrayList<>();
     script.elect(A, B, C);
     script.write(A, 1, 1, Y, 8, first);
@@ -168,8 +168,8 @@ class RaftHistoryTest {
   }
 
   /** The window opens for x:=1 and x:=2 at once; C gets the second first. */
-  private static RaftScript batchHistory(Set<InjectedBug> planted) {
-    RaftScript script = new RaftScript(2, planted);
+  private static RaftScript batchHistory(Set<InjectedBug> injectedBugs) {
+    RaftScript script = new RaftScript(2, injectedBugs);
     List<Outcome> answers = new ArrayList<>();
     script.elect(A, B, C);
     script.write(A, 1, 1, Y, 8, answers);
@@ -232,8 +232,8 @@ class RaftHistoryTest {
   }
 
   /** C restarts as soon as it says that it has a full copy. */
-  private static RaftScript powerCutAfterCopy(Set<InjectedBug> planted) {
-    RaftScript script = trimmedWithoutC(planted);
+  private static RaftScript powerCutAfterCopy(Set<InjectedBug> injectedBugs) {
+    RaftScript script = trimmedWithoutC(injectedBugs);
     for (int i = 0; i < 40 && script.replica(C).status().trimmed() < 16; i++) {
       script.pass(50);
       script.fire(A);
@@ -245,8 +245,8 @@ class RaftHistoryTest {
   }
 
   /** Sixteen blocks that A and B have written and no longer have in their logs. */
-  private static RaftScript trimmedWithoutC(Set<InjectedBug> planted) {
-    RaftScript script = new RaftScript(16, planted);
+  private static RaftScript trimmedWithoutC(Set<InjectedBug> injectedBugs) {
+    RaftScript script = new RaftScript(16, injectedBugs);
     List<Outcome> answers = new ArrayList<>();
     script.elect(A, B);
     for (int block = 0; block < 16; block++) {

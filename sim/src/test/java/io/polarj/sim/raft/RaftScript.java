@@ -61,19 +61,19 @@ final class RaftScript {
 
   record Sent(int from, int to, RaftMessage message) {}
 
-  RaftScript(int window, Set<InjectedBug> planted) {
+  RaftScript(int window, Set<InjectedBug> injectedBugs) {
     this.settings =
-        RaftSettings.DEFAULT.with(draft -> {
-          draft.heartbeatMillis = 50;
-          draft.electionMinMillis = 300;
-          draft.electionMaxMillis = 600;
-          draft.window = window;
-          draft.acceptWindow = 64;
-          draft.retainedEntries = 64;
-          draft.trimBatch = 64;
-          draft.copyBytes = BLOCK;
-          draft.queueLimit = 64;
-          draft.injectedBugs = planted;
+        RaftSettings.DEFAULT.with(builder -> {
+          builder.heartbeatMillis = 50;
+          builder.electionMinMillis = 300;
+          builder.electionMaxMillis = 600;
+          builder.window = window;
+          builder.acceptWindow = 64;
+          builder.retainedEntries = 64;
+          builder.trimBatch = 64;
+          builder.copyBytes = BLOCK;
+          builder.queueLimit = 64;
+          builder.injectedBugs = injectedBugs;
         });
     for (int id : MEMBERS) {
       Node node = new Node(id);

@@ -8,35 +8,37 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
 /**
- * Carries sectors of one version of a block over into a new one. The sectors are read first; then
- * the new version appears with all of them at once, so that no checkpoint sees half of it. A sector
- * that is damaged is carried over with its checksum alone: it is damaged in both, and repaired in
- * both. Whatever else wants to change the block waits meanwhile. One loop only.
+ * Copies sectors from one version of a block into a new version. The sectors are read first, and
+ * the new version then appears with all of them at once, so that no checkpoint sees a partial copy.
+ * For a damaged sector only the checksum is copied, and it is then repaired in both versions. Other
+ * changes to the block wait for the copy. Confined to one event loop.
  */
 final class BlockCopies {
   private static final int SECTOR_BYTES = DiskGeometry.SECTOR_BYTES;
   private static final int SECTORS = DiskGeometry.SECTORS_PER_BLOCK;
 
   private final ChunkBlocks.Shared disk;
-  private final Consumer<SectorReading> damage;
-  private final Consumer<Runnable> noRoom;
+  private final Consumer<SectorRead> damage;
+  private final Consumer<Runnable> awaitSpace;
   private final TreeMap<Integer, List<Runnable>> running = new TreeMap<>();
   private boolean closed;
 
   /**
-   * @param noRoom runs a step again when the disk may have a free block
+   * Creates the copier of one chunk.
+   *
+   * @param awaitSpace retries a step when the disk may have a free block
    */
-  BlockCopies(ChunkBlocks.Shared disk, Consumer<SectorReading> damage, Consumer<Runnable> noRoom) {
+  BlockCopies(ChunkBlocks.Shared disk, Consumer<SectorRead> damage, Consumer<Runnable> awaitSpace) {
     this.disk = disk;
     this.damage = damage;
-    this.noRoom = noRoom;
+    this.awaitSpace = awaitSpace;
   }
 
   boolean busy(int logical) {
     return running.containsKey(logical);
   }
 
-  /** Runs the step when the copy of the block that is under way has ended. */
+  /** Runs the step when the block's current copy has finished. */
   void then(int logical, Runnable step) {
     running.get(logical).add(step);
   }
@@ -47,28 +49,27 @@ final class BlockCopies {
   }
 
   /**
-   * Begins to copy.
+   * Starts a copy.
    *
-   * @param source a block of the disk, which nobody writes meanwhile
-   * @param sectors those that are carried over, all of them written
-   * @param target puts a new, empty version in its place and tells which, or -1 when the disk is
-   *     full
+   * @param source a disk block that is not written during the copy
+   * @param sectors the mask of sectors to copy, all of which hold data
+   * @param target installs a new, empty version and returns its block, or -1 if the disk is full
    */
   void begin(int logical, int source, int sectors, IntSupplier target) {
     running.put(logical, new ArrayList<>());
-    SectorReading reading = new SectorReading(disk, DiskGeometry.BLOCK_BYTES);
+    SectorRead reading = new SectorRead(disk, DiskGeometry.BLOCK_BYTES);
     reading.addAll(source, sectors);
     reading.start(() -> arrived(logical, source, sectors, reading, target));
   }
 
   private void arrived(
-      int logical, int source, int sectors, SectorReading reading, IntSupplier target) {
+      int logical, int source, int sectors, SectorRead reading, IntSupplier target) {
     if (closed) {
       return;
     }
     int block = target.getAsInt();
     if (block < 0) {
-      noRoom.accept(() -> arrived(logical, source, sectors, reading, target));
+      awaitSpace.accept(() -> arrived(logical, source, sectors, reading, target));
       return;
     }
     put(disk, source, block, sectors, reading);
@@ -76,9 +77,8 @@ final class BlockCopies {
     running.remove(logical).forEach(Runnable::run);
   }
 
-  /** Gives the block another one's sectors, as they were read; of damaged ones the checksum. */
-  static void put(
-      ChunkBlocks.Shared disk, int source, int block, int sectors, SectorReading reading) {
+  /** Stores the sectors read from the source in the block. Damaged ones get only their checksum. */
+  static void put(ChunkBlocks.Shared disk, int source, int block, int sectors, SectorRead reading) {
     int wrong = reading.wrongSectors();
     for (int sector = 0; sector < SECTORS; sector++) {
       if ((sectors >>> sector & 1) != 0) {

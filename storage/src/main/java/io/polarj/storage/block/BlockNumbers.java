@@ -3,9 +3,8 @@ package io.polarj.storage.block;
 import java.util.Arrays;
 
 /**
- * For each block of a chunk the number of a block of the disk, or -1. Takes memory for those parts
- * of the chunk that have any: a chunk that nobody has written yet costs next to nothing, however
- * large it is.
+ * Maps each block of a chunk to a disk block, or to -1. Memory is allocated only for the parts of
+ * the chunk in use, so an unwritten chunk of any size costs almost nothing.
  */
 final class BlockNumbers {
   /** 64 MiB of the chunk. */
@@ -38,7 +37,7 @@ final class BlockNumbers {
     part[at % PART] = number;
   }
 
-  /** The first block from there on, and before the end, that has a number; else the end. */
+  /** Returns the first mapped block in [from, end), or {@code end}. */
   int next(int from, int end) {
     int at = from;
     while (at < end && get(at) < 0) {

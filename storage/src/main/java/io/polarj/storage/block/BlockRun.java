@@ -1,8 +1,8 @@
 package io.polarj.storage.block;
 
-/** Blocks of a disk that follow each other. */
+/** A range of consecutive disk blocks. */
 public record BlockRun(int first, int count) {
-  /** The one behind the last. */
+  /** The block after the last one. */
   int end() {
     return first + count;
   }

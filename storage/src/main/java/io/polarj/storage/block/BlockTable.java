@@ -9,19 +9,19 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * One descriptor per 64 KiB block of the disk: owner, place in the chunk, in which eras it is that
- * place's content, which 4 KiB sectors were ever written, and the CRC32C of each. The chunks' maps
- * and the free blocks follow from it.
+ * Holds a descriptor for each 64 KiB block of the disk: its owner, its position in the chunk, the
+ * eras in which it is valid, the 4 KiB sectors that were written, and the CRC32C of each. The chunk
+ * maps and the free list are derived from it.
  *
- * <p>On disk the table is an array of 4 KiB pages with two slots each. A checkpoint writes the
- * pages that changed into the slot that the previous checkpoint does not use, and names the valid
- * slot and generation of every page; so a half-done checkpoint harms nothing. Block {@code b}
- * stands in page {@code b / 46}. One loop only.
+ * <p>On disk, the table is an array of 4 KiB pages with two slots each, and block {@code b} is in
+ * page {@code b / 46}. A checkpoint writes each changed page to the slot that the previous
+ * checkpoint does not use, and records every page's slot and generation. An incomplete checkpoint
+ * is therefore harmless. Confined to one event loop.
  */
 public final class BlockTable {
   /**
-   * Heap for each block in use: its descriptor 89 bytes, its number in the chunk's map 4, the entry
-   * that changed it last 8; a version that only a snapshot shows 120 more.
+   * Heap bytes per used block: 89 for its descriptor, 4 in the chunk's map, 8 for its last change,
+   * and 120 more for a version that only a snapshot uses.
    */
   public static final int MEMORY_PER_BLOCK = 224;
 
@@ -31,7 +31,7 @@ public final class BlockTable {
   /** Reads {@code PJBT} in a hex dump. */
   private static final int MAGIC = 0x54424A50;
 
-  /** The block's version has no end: it is what is written now. */
+  /** The end era of the current version, which has no end yet. */
   static final int OPEN = 0;
 
   private static final int MAX_EMERGENCY_BLOCKS = 256;
@@ -77,7 +77,7 @@ public final class BlockTable {
   }
 
   /**
-   * A free block for that place from that era on, nothing of it written; -1 when the disk is full.
+   * Allocates an empty block for a logical block from the era on. Returns -1 if the disk is full.
    */
   public int allocate(long replica, int logicalBlock, int era) {
     if (free == 0) {
@@ -100,27 +100,29 @@ public final class BlockTable {
   }
 
   /**
-   * The next free blocks are taken from the front. Those were used before, and most of them have
-   * their space on the file system that holds the disk, however full it is.
+   * Allocates from the start of the disk again. Those blocks were used before, so most of them
+   * already have space on the host file system, even if it is full.
    */
   public void reuseFirst() {
     searchFrom = 0;
   }
 
-  /** Notes which blocks are free now; see {@link #takeIdle}. */
-  public void lookForIdle() {
-    idle.look(used, blocks);
+  /** Samples the free blocks for {@link #takeIdle}. */
+  public void sampleIdle() {
+    idle.poll(used, blocks);
   }
 
   /**
-   * Free blocks that were free at the last two looks, and whose space the file system that holds
-   * the disk was not given back yet. They are not free until {@link #giveIdle}. Null for none.
+   * Takes blocks that were free in the last two samples and still occupy host space. They count as
+   * used until {@link #returnIdle}. Returns null if there are none.
    */
-  public BlockRun takeIdle(int most, boolean withEmergencyBlocks) {
-    return take(idle.next(most, withEmergencyBlocks ? blocks : blocks - emergencyBlocks()));
+  public BlockRun takeIdle(int max, boolean withEmergencyBlocks) {
+    return take(idle.next(max, withEmergencyBlocks ? blocks : blocks - emergencyBlocks()));
   }
 
-  /** Takes the emergency blocks until {@link #giveIdle}. Null if one is used, or there are none. */
+  /**
+   * Takes the emergency blocks until {@link #returnIdle}. Null if one is used, or there are none.
+   */
   public BlockRun takeEmergencyBlocks() {
     int first = blocks - emergencyBlocks();
     boolean available = first < blocks && used.nextSetBit(first) < 0;
@@ -137,42 +139,42 @@ public final class BlockTable {
   }
 
   /**
-   * They are free again.
+   * Frees the blocks of a run again.
    *
-   * @param bare whether they have no space any more
+   * @param bare whether their host space has been released
    */
-  public void giveIdle(BlockRun run, boolean bare) {
+  public void returnIdle(BlockRun run, boolean bare) {
     used.clear(run.first(), run.end());
     free += run.count();
     if (bare) {
-      idle.gaveBack(run);
+      idle.markReleased(run);
     }
   }
 
-  /** The first era in which the block is its place's content. */
+  /** The first era in which the block is valid. */
   int birth(int block) {
     return descriptors.getInt(block, Descriptors.BIRTH);
   }
 
-  /** The first era in which it is that no more, {@link #OPEN} when there is none yet. */
+  /** The first era in which the block is no longer valid, or {@link #OPEN}. */
   int until(int block) {
     return descriptors.getInt(block, Descriptors.UNTIL);
   }
 
-  /** Whether the block is its place's content in that era. */
+  /** Whether the block is valid in the era. */
   boolean covers(int block, int era) {
     int until = until(block);
     return birth(block) <= era && (until == OPEN || era < until);
   }
 
   /** Sets the eras of a block. */
-  void lives(int block, int from, int below) {
+  void starts(int block, int from, int below) {
     descriptors.putInt(block, Descriptors.BIRTH, from);
     descriptors.putInt(block, Descriptors.UNTIL, below);
     changed(block);
   }
 
-  /** The block stays though nothing of it is written: it hides what a clone's parent has there. */
+  /** Keeps a block without data, because it hides the block of a clone's parent. */
   void keepHollow(int block) {
     descriptors.putShort(block, Descriptors.FLAGS, HOLLOW);
     changed(block);
@@ -182,10 +184,9 @@ public final class BlockTable {
     return (descriptors.getShort(block, Descriptors.FLAGS) & HOLLOW) != 0;
   }
 
-  /** Gives a block free. */
   public void release(int block) {
     if (!used.get(block)) {
-      throw new IllegalStateException("block " + block + " is free already");
+      throw new IllegalStateException("block " + block + " is already free");
     }
     used.clear(block);
     free++;
@@ -199,8 +200,8 @@ public final class BlockTable {
   }
 
   /**
-   * Takes the block from its owner; it stays out of use until {@link #free}, for the newest
-   * checkpoint still names it.
+   * Takes the block from its owner. It is not reused until {@link #free(int[])}, because the newest
+   * checkpoint still refers to it.
    */
   void retire(int block) {
     descriptors.putLong(block, Descriptors.OWNER, 0);
@@ -209,26 +210,26 @@ public final class BlockTable {
     changed(block);
   }
 
-  /** Blocks retired since the last call; a checkpoint that begins now no longer names them. */
+  /** Returns the blocks retired since the last call. A checkpoint that starts now omits them. */
   public int[] takeRetired() {
     int[] blocks = retired.stream().mapToInt(Integer::intValue).toArray();
     retired.clear();
     return blocks;
   }
 
-  /** Whether blocks wait for the next checkpoint to be free. */
+  /** Whether any blocks are waiting for the next checkpoint to free them. */
   public boolean hasRetired() {
     return !retired.isEmpty();
   }
 
-  /** Lets retired blocks be used again. */
+  /** Makes retired blocks available again. */
   public void free(int[] blocks) {
     for (int block : blocks) {
       release(block);
     }
   }
 
-  /** The sectors were never written, from now on. */
+  /** Marks the sectors as unwritten. */
   void forget(int block, int sectors) {
     descriptors.putShort(block, Descriptors.WRITTEN, writtenMask(block) & ~sectors);
     changed(block);
@@ -269,9 +270,9 @@ public final class BlockTable {
     return used.nextSetBit(from);
   }
 
-  // ---- checkpoint side
+  // ---- checkpoints
 
-  /** Pages changed since the last call, to be written under that generation; forgets them. */
+  /** Returns and clears the set of changed pages, and assigns them to the generation. */
   public BitSet takeChangedPages(long generation) {
     BitSet pages = (BitSet) changedPages.clone();
     changedPages.clear();
@@ -286,7 +287,7 @@ public final class BlockTable {
     return pageVersion.length;
   }
 
-  /** Generation × 2 + slot of the page's newest version, 0 when it was never written. */
+  /** The page's newest version as generation × 2 + slot, or 0 if it was never written. */
   public long pageVersion(int page) {
     return pageVersion[page];
   }
@@ -299,7 +300,7 @@ public final class BlockTable {
     return geometry.tablePage(page, (int) (pageVersion[page] & 1));
   }
 
-  /** Writes the page's present content into 4096 bytes of the buffer. */
+  /** Writes the page's current content to the next 4096 bytes of the buffer. */
   public void encodePage(int page, ByteBuffer out) {
     int at = out.position();
     out.putInt(MAGIC).putInt(page).putLong(pageVersion[page] >>> 1).putLong(diskId).putLong(0);
@@ -310,10 +311,7 @@ public final class BlockTable {
     out.putInt(at + 24, pageCrc(out, at));
   }
 
-  /**
-   * Takes a page in from 4096 bytes at an offset. Blocks that were allocated and never written come
-   * back free.
-   */
+  /** Loads a page from the buffer. Blocks that were allocated but never written become free. */
   public void decodePage(int page, ByteBuffer in, int at) throws DiskFormatException {
     if (in.getInt(at) != MAGIC
         || in.getInt(at + 4) != page
@@ -333,14 +331,15 @@ public final class BlockTable {
         continue;
       }
       if (block >= blocks) {
-        throw new DiskFormatException("block table page " + page + " names block " + block);
+        throw new DiskFormatException(
+            "block table page " + page + " refers to nonexistent block " + block);
       }
       used.set(block);
       free--;
       descriptors.readFrom(block, in, from);
       if (birth(block) < 0 || until(block) != OPEN && until(block) <= birth(block)) {
         throw new DiskFormatException(
-            "block table page %d: block %d lives from era %d to %d"
+            "block table page %d: block %d has the invalid era range %d to %d"
                 .formatted(page, block, birth(block), until(block)));
       }
     }

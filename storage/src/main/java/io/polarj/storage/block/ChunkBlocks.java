@@ -18,29 +18,29 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The data of one chunk replica: 64 KiB blocks found through a map of their versions ({@link
- * ChunkMap}), allocated when first written ({@link EraWriter}), every sector checked against its
- * checksum when read from the disk ({@link ChunkSectors}, S5).
+ * The data of one chunk replica, in 64 KiB blocks. {@link ChunkMap} locates their versions, {@link
+ * EraWriter} allocates them on first write, and {@link ChunkSectors} verifies every sector read
+ * from disk (S5).
  *
- * <p>Whatever reaches the blocks through the log or a full copy comes in here, and is refused here
- * when it is not of this chunk. One loop only.
+ * <p>All changes from the log or a full copy enter here, and ranges outside the chunk are rejected.
+ * Confined to one event loop.
  */
 public final class ChunkBlocks implements ChunkStore {
-  /** What all replicas of a disk share. */
+  /** The state shared by all replicas on a disk. */
   public record Shared(
       BlockDevice device,
       EventLoop loop,
       BufferPool buffers,
       DiskGeometry geometry,
       BlockTable table,
-      BlockRoom room,
+      SpaceWaiters room,
       DirtySectors dirty,
       Consumer<IoCallback> sync,
-      Set<InjectedBug> planted) {}
+      Set<InjectedBug> injectedBugs) {}
 
   /**
-   * Told of sectors that could not be read; bit s of the mask is sector s of the chunk's block, as
-   * a snapshot shows it, or as it is now when that is 0.
+   * Receives damaged sectors. Bit s of the mask is sector s of the logical block, in the given
+   * snapshot or, if that is 0, in the current content.
    */
   @FunctionalInterface
   public interface DamageListener {
@@ -66,7 +66,7 @@ public final class ChunkBlocks implements ChunkStore {
     this.writer = new EraWriter(disk, map);
   }
 
-  /** Its sectors as they stand on the disk, to be verified, compared and repaired. */
+  /** Sector-level access for verification, comparison and repair. */
   public ChunkSectors sectors() {
     return sectors;
   }
@@ -75,41 +75,41 @@ public final class ChunkBlocks implements ChunkStore {
     map.onDamage(listener);
   }
 
-  /** Sectors that reads found damaged; the same one counts again with every read. */
+  /** The number of damaged sectors that reads have found, counted once per read. */
   public long corruptSectors() {
     return map.corruptSectors();
   }
 
-  // ---- the replica's life
+  // ---- life cycle
 
   /**
-   * Takes in a block found in the table at start; false when the block cannot be this replica's.
+   * Adds a block found in the table at startup. Returns false if it is invalid for this replica.
    */
   public boolean adopt(int block) {
     return versions.adopt(block);
   }
 
-  /** Blocks that are not written here are those that a snapshot of another chunk here shows. */
+  /** Makes this a clone, whose unwritten blocks are read from a snapshot of the source. */
   public void clonedFrom(ChunkBlocks source, int snapshot) {
     map.cloneOf(source.map, snapshot);
   }
 
-  /** Copies every block that is the parent's into one of its own. */
-  public void ownAll(IoCallback done) {
-    new Detaching(disk, map, done).step(0);
+  /** Copies every block that is shared with the parent. */
+  public void copySharedBlocks(IoCallback done) {
+    new CloneDetacher(disk, map, done).step(0);
   }
 
-  /** Everything is in blocks of its own: the parent may do with its snapshot what it wants. */
+  /** Releases the parent's snapshot, once no block is shared with it. */
   public void leaveParent() {
     map.leaveParent();
   }
 
-  /** Gives every block free. The replica's end must be durable before. */
+  /** Frees every block. The replica's deletion must already be durable. */
   public void releaseAll() {
     map.releaseAll();
   }
 
-  // ---- which blocks there are
+  // ---- allocated blocks
 
   @Override
   public long size() {
@@ -121,12 +121,12 @@ public final class ChunkBlocks implements ChunkStore {
     return versions.blockCount();
   }
 
-  /** Blocks in use, whether they are the present content or only shown by a snapshot. */
+  /** The blocks in use, including those that only snapshots use. */
   public int allocatedBlocks() {
     return versions.count();
   }
 
-  /** The next block of the chunk that has a place on the disk, at or after that one, or -1. */
+  /** The first allocated logical block at or after the given one, or -1. */
   public int nextAllocated(int logicalBlock) {
     return versions.next(logicalBlock);
   }
@@ -135,7 +135,7 @@ public final class ChunkBlocks implements ChunkStore {
     return map.source(logicalBlock, PRESENT) >= 0;
   }
 
-  /** Where the block stands on the device, or -1. */
+  /** The block's device offset, or -1. */
   public long placeOf(int logicalBlock) {
     int block = map.source(logicalBlock, PRESENT);
     return block < 0 ? -1 : disk.geometry().block(block);
@@ -174,31 +174,33 @@ public final class ChunkBlocks implements ChunkStore {
     return (offset / DiskGeometry.BLOCK_BYTES + 1) * DiskGeometry.BLOCK_BYTES;
   }
 
-  // ---- room
+  // ---- space
 
   /** Blocks that a write of the range would have to allocate in that era. */
   public int missingBlocks(long offset, int length, int era) {
     int missing = 0;
     int last = ChunkMap.logical(offset + length - 1);
     for (int block = ChunkMap.logical(offset); block <= last; block++) {
-      missing += map.lacksPlace(block, era) ? 1 : 0;
+      missing += map.needsBlock(block, era) ? 1 : 0;
     }
     return missing;
   }
 
-  /** Blocks beyond the chunk's last one do not count. */
+  /** Ignores blocks beyond the end of the chunk. */
   @Override
   public boolean fits(BitSet blocks, int era) {
     long free = disk.room().available();
     return blocks.stream()
             .takeWhile(block -> block < versions.blockCount())
-            .filter(block -> map.lacksPlace(block, era))
+            .filter(block -> map.needsBlock(block, era))
             .limit(free + 1)
             .count()
         <= free;
   }
 
-  /** Allocates the range's blocks ahead of its write; false, and nothing done, when it can not. */
+  /**
+   * Allocates the range's blocks ahead of a write. Returns false, without effect, if out of space.
+   */
   public boolean reserve(long offset, int length, int era) {
     int missing = missingBlocks(offset, length, era);
     if (missing > disk.table().free()) {
@@ -206,7 +208,7 @@ public final class ChunkBlocks implements ChunkStore {
     }
     int last = ChunkMap.logical(offset + length - 1);
     for (int block = ChunkMap.logical(offset); missing > 0 && block <= last; block++) {
-      if (map.lacksPlace(block, era)) {
+      if (map.needsBlock(block, era)) {
         map.reserve(block);
       }
     }
@@ -236,8 +238,8 @@ public final class ChunkBlocks implements ChunkStore {
   }
 
   /**
-   * Blocks of the range that show what the parent has there: to forget them gives nothing back, and
-   * takes a block that hides the parent's.
+   * The number of blocks in the range that are read from the parent. Discarding one frees nothing,
+   * and allocates a block to hide the parent's.
    */
   public int borrowedBlocks(long offset, int length) {
     int borrowed = 0;
@@ -250,9 +252,8 @@ public final class ChunkBlocks implements ChunkStore {
   }
 
   /**
-   * How many more blocks the chunk will have when the snapshot is restored: those that take the
-   * place of none, or of one that another snapshot shows. What the others replace is given back as
-   * the restore goes on.
+   * The number of additional blocks that restoring the snapshot needs: those that replace no block,
+   * or one that another snapshot uses. Other replaced blocks are freed during the restore.
    */
   public int blocksToRestore(int snapshot) {
     Era next = Era.of(versions.snapshots().era() + 1);
@@ -296,7 +297,7 @@ public final class ChunkBlocks implements ChunkStore {
 
   @Override
   public void restore(int snapshot, Era era, IoCallback done) {
-    new Restoring(disk, map, writer, snapshot, era, done).step(0);
+    new SnapshotRestorer(disk, map, writer, snapshot, era, done).step(0);
   }
 
   @Override
@@ -311,7 +312,7 @@ public final class ChunkBlocks implements ChunkStore {
 
   // ---- reads
 
-  /** Whether the snapshot can be read here, or is 0. */
+  /** Whether the snapshot is readable here. Always true for 0, the current content. */
   public boolean shows(int snapshot) {
     return snapshot == 0 || versions.shows(snapshot);
   }

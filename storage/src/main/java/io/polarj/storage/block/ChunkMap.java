@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Which block of the disk shows which block of one chunk, in whatever era: a version of its own
- * ({@link VersionMap}), or of a clone, where it has none, the one that its parent's snapshot shows.
+ * Maps a chunk's logical blocks to disk blocks in every era. A block is either the chunk's own
+ * version ({@link VersionMap}) or, in a clone that has none, the block of the parent's snapshot.
  *
- * <p>Gives versions their places, takes back what nobody sees any more, and knows whom damage is to
- * be told. One loop only.
+ * <p>Also allocates versions, frees those that are no longer visible, and reports damage to the
+ * owning chunk. Confined to one event loop.
  */
 final class ChunkMap {
-  /** Every sector of a block. */
+  /** The mask of all sectors of a block. */
   static final int ALL_SECTORS = (1 << DiskGeometry.SECTORS_PER_BLOCK) - 1;
 
   private final ChunkBlocks.Shared disk;
@@ -41,8 +41,8 @@ final class ChunkMap {
     this.chunk = chunk;
     this.versions =
         new VersionMap(
-            disk.table(), blocks, disk.planted().contains(InjectedBug.SKIP_COPY_ON_WRITE));
-    this.copies = new BlockCopies(disk, this::tellDamage, this::awaitSpace);
+            disk.table(), blocks, disk.injectedBugs().contains(InjectedBug.SKIP_COPY_ON_WRITE));
+    this.copies = new BlockCopies(disk, this::reportDamage, this::awaitSpace);
   }
 
   static int logical(long offset) {
@@ -61,40 +61,40 @@ final class ChunkMap {
     return versions;
   }
 
-  /** The blocks that get a new version now, and may not be changed meanwhile. */
+  /** The copies in progress, whose blocks must not be changed. */
   BlockCopies copies() {
     return copies;
   }
 
   /** Whether the replica was deleted. */
-  boolean isGone() {
+  boolean isDeleted() {
     return gone;
   }
 
-  // ---- what is where
+  // ---- lookup
 
-  /** The disk's block that shows the chunk's block in that era, or -1. */
+  /** The disk block that holds the logical block in the era, or -1. */
   int source(int logical, int era) {
     int block = versions.at(logical, era);
     return block < 0 ? hidden(logical) : block;
   }
 
-  /** What the parent's snapshot shows there, or -1. */
+  /** The disk block of the parent's snapshot at that position, or -1. */
   int hidden(int logical) {
     return parent == null ? -1 : parent.source(logical, parentSnapshot);
   }
 
-  /** Whether the block has a version that was born in that era. */
+  /** Whether the block has a version that starts in the era. */
   boolean born(int logical, int era) {
     int block = versions.at(logical, era);
     return block >= 0 && disk.table().birth(block) == era;
   }
 
-  // ---- a clone and its parent
+  // ---- clones
 
   void cloneOf(ChunkMap source, int snapshot) {
     if (parent != null || source.versions.blockCount() != versions.blockCount()) {
-      throw new IllegalStateException("chunk " + chunk + " is no clone of " + source.chunk);
+      throw new IllegalStateException("chunk " + chunk + " cannot be a clone of " + source.chunk);
     }
     parent = source;
     parentSnapshot = snapshot;
@@ -108,20 +108,17 @@ final class ChunkMap {
     former.sweep();
   }
 
-  /**
-   * The parent's block that shows the chunk's block in some era which somebody may see, or -1 when
-   * the chunk has versions of its own for all of them.
-   */
+  /** The parent's block, if it is visible in any era of this chunk. Otherwise -1. */
   int borrowed(int logical) {
     int hidden = hidden(logical);
     boolean own = hidden < 0 || disk.table().writtenMask(hidden) == 0;
-    return own || versions.wholePast(logical) ? -1 : hidden;
+    return own || versions.coversAllEras(logical) ? -1 : hidden;
   }
 
-  // ---- room for versions
+  // ---- allocation
 
-  /** Whether a write of that era needs a place on the disk that is not set aside yet. */
-  boolean lacksPlace(int logical, int era) {
+  /** Whether a write in the era needs a disk block that is not reserved yet. */
+  boolean needsBlock(int logical, int era) {
     int block = versions.at(logical, era);
     boolean needed =
         block < 0
@@ -131,12 +128,12 @@ final class ChunkMap {
     return needed && !spares.containsKey(logical);
   }
 
-  /** Sets a place aside for the next version of the block. */
+  /** Reserves a disk block for the next version of the logical block. */
   void reserve(int logical) {
     spares.put(logical, disk.table().allocate(replica, logical, versions.snapshots().era()));
   }
 
-  /** Gives back the places set aside for other blocks than these. */
+  /** Releases the reservations of all blocks except those in {@code kept}. */
   void unreserve(BitSet kept) {
     spares
         .entrySet()
@@ -154,7 +151,7 @@ final class ChunkMap {
     return spare != null ? spare : disk.table().allocate(replica, logical, era);
   }
 
-  /** Puts an empty version of that era in the place of one, or of none (-1); -1 when full. */
+  /** Replaces a version (-1 for none) with an empty one from the era on. Returns -1 if full. */
   int place(int old, int logical, int era) {
     int fresh = allocate(logical, era);
     if (fresh >= 0) {
@@ -163,7 +160,7 @@ final class ChunkMap {
     return fresh;
   }
 
-  /** An empty version for all eras before the chunk's own ones, or -1 when the disk is full. */
+  /** Adds an empty version for all eras before the chunk's own versions. Returns -1 if full. */
   int placeBefore(int logical) {
     int fresh = allocate(logical, Era.FIRST.number());
     if (fresh >= 0) {
@@ -174,7 +171,7 @@ final class ChunkMap {
 
   /** Runs the step again when the disk may have a free block. */
   void awaitSpace(Runnable step) {
-    sweep(); // a restore ends versions all the time
+    sweep(); // a restore in progress keeps making versions obsolete
     disk.room()
         .await(() -> {
           if (!gone) {
@@ -183,7 +180,7 @@ final class ChunkMap {
         });
   }
 
-  /** Gives back a block that is no version any more. */
+  /** Frees a block that no longer holds a version. */
   void retire(int block) {
     disk.dirty().forget(block, ALL_SECTORS);
     disk.table().retire(block);
@@ -194,17 +191,17 @@ final class ChunkMap {
     sweep();
   }
 
-  /** Gives back what nobody sees any more. To be called whenever that may have become more. */
+  /** Frees the versions that are no longer visible. Call it whenever there may be more of them. */
   void sweep() {
     if (sweeping) {
-      sweepAgain = true; // it may have passed what became free just now
+      sweepAgain = true; // the current sweep may have passed the newly obsolete versions
     } else {
       sweeping = true;
       disk.loop().execute(() -> sweep(0));
     }
   }
 
-  /** A few blocks at a time. */
+  /** Sweeps a few blocks per loop task. */
   private void sweep(int from) {
     if (gone) {
       return;
@@ -223,7 +220,7 @@ final class ChunkMap {
     }
   }
 
-  /** A version that is being copied can not go before that has ended. */
+  /** Defers a version that is being copied until the copy has finished. */
   private boolean sweptLater(int logical) {
     boolean busy = copies.busy(logical);
     if (busy) {
@@ -232,7 +229,7 @@ final class ChunkMap {
     return busy;
   }
 
-  /** Gives every block free. The replica's end must be durable before. */
+  /** Frees every block. The replica's deletion must already be durable. */
   void releaseAll() {
     gone = true;
     copies.close();
@@ -258,9 +255,9 @@ final class ChunkMap {
     return corruptSectors;
   }
 
-  /** Tells of the sectors that a reading found damaged, each to the chunk whose block it is. */
-  void tellDamage(SectorReading reading) {
-    for (SectorReading.Run run : reading.runs()) {
+  /** Reports each damaged sector of a read to the chunk that owns its block. */
+  void reportDamage(SectorRead reading) {
+    for (SectorRead.Run run : reading.runs()) {
       if (run.wrong != 0) {
         damaged(run.block, run.wrong);
       }

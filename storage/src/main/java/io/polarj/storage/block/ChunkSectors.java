@@ -12,26 +12,25 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Reads the sectors of one chunk, each checked against its checksum when it comes from the disk,
- * and puts right what is damaged (S5). Where a method takes a snapshot, it means the sectors as
- * that shows them, or as they are now when it is 0.
+ * Reads and repairs the sectors of one chunk. Every sector read from disk is verified against its
+ * checksum (S5). A snapshot parameter of 0 selects the current content.
  *
- * <p>A read returns the bytes as they were when it was asked for: sectors in memory are copied
- * then, and sectors from the disk must match the checksum they had then. One loop only.
+ * <p>A read returns the data as of its start: dirty sectors are copied at that time, and sectors
+ * from disk must match the checksums of that time. Confined to one event loop.
  */
 public final class ChunkSectors {
   private static final int SECTOR_BYTES = DiskGeometry.SECTOR_BYTES;
   private static final int SECTORS = DiskGeometry.SECTORS_PER_BLOCK;
-  private static final int MOST_READ_ATTEMPTS = 4;
+  private static final int MAX_READ_ATTEMPTS = 4;
   private static final int ZERO_SECTOR_CRC = Checksum.of(new byte[SECTOR_BYTES], 0, SECTOR_BYTES);
 
-  /** What became of an offer to {@link #repair}. */
+  /** The result of {@link #repair}. */
   public enum Repair {
-    /** Taken; it goes to the disk with the other applied sectors. */
+    /** Accepted. The sector is written back with the other dirty sectors. */
     TAKEN,
-    /** Not needed: the sector was written again, or never, and nothing of it is read from disk. */
+    /** The sector is unwritten or has been overwritten, so it is not read from disk. */
     NOT_NEEDED,
-    /** The bytes are not those that belong here. */
+    /** The bytes do not match the sector's checksum. */
     OTHER_BYTES
   }
 
@@ -47,21 +46,21 @@ public final class ChunkSectors {
 
   // ---- reads
 
-  /** Reads what was the content in that era; what is damaged is told, to be repaired. */
+  /** Reads the content as of the era, and reports damaged sectors for repair. */
   void read(int era, long offset, int length, ReadCallback done) {
     attempt(era, offset, length, done, 1);
   }
 
   private void attempt(int era, long offset, int length, ReadCallback done, int number) {
-    SectorReading reading = reading(era, offset, length);
+    SectorRead reading = reading(era, offset, length);
     reading.start(() -> {
       if (reading.wrong() == 0) {
         done.completed(reading.target(), null);
-      } else if (number < MOST_READ_ATTEMPTS && reading.error() == null) {
-        // A write may have come between; then the sectors are in memory or have a new checksum.
+      } else if (number < MAX_READ_ATTEMPTS && reading.error() == null) {
+        // A concurrent write may have made the sectors dirty or changed their checksums.
         attempt(era, offset, length, done, number + 1);
       } else {
-        map.tellDamage(reading);
+        map.reportDamage(reading);
         done.completed(
             null,
             new CorruptSectorException(
@@ -72,9 +71,9 @@ public final class ChunkSectors {
     });
   }
 
-  /** As {@link #read}, once, and telling nobody of damage. */
+  /** Like {@link #read}, but without retries or damage reports. */
   void readQuietly(int era, long offset, int length, ReadCallback done) {
-    SectorReading reading = reading(era, offset, length);
+    SectorRead reading = reading(era, offset, length);
     reading.start(() -> {
       boolean whole = reading.wrong() == 0;
       done.completed(
@@ -83,23 +82,20 @@ public final class ChunkSectors {
     });
   }
 
-  private SectorReading reading(int era, long offset, int length) {
-    SectorReading reading = new SectorReading(disk, length);
+  private SectorRead reading(int era, long offset, int length) {
+    SectorRead reading = new SectorRead(disk, length);
     for (int at = 0; at < length; at += SECTOR_BYTES) {
       int block = map.source(ChunkMap.logical(offset + at), era);
       if (block >= 0) {
         reading.add(block, ChunkMap.sector(offset + at), at);
-      } // else zeros, as the array is
+      } // otherwise it reads as zeros
     }
     return reading;
   }
 
   // ---- scrubbing
 
-  /**
-   * Reads what of the block's versions stands on the disk and verifies it; damage is told as with
-   * reads.
-   */
+  /** Reads and verifies all versions of the block on disk, and reports damage as a read does. */
   public void verify(int logicalBlock, IoCallback done) {
     verify(logicalBlock, versions.versions(logicalBlock).iterator(), done);
   }
@@ -113,23 +109,23 @@ public final class ChunkSectors {
   }
 
   private void verify(int logicalBlock, int block, Runnable done, int number) {
-    SectorReading reading = new SectorReading(disk, DiskGeometry.BLOCK_BYTES);
+    SectorRead reading = new SectorRead(disk, DiskGeometry.BLOCK_BYTES);
     if (versions.versions(logicalBlock).contains(block)) {
       reading.addAll(block, ChunkMap.ALL_SECTORS);
     }
     reading.start(() -> {
-      if (reading.wrong() > 0 && number < MOST_READ_ATTEMPTS && reading.error() == null) {
+      if (reading.wrong() > 0 && number < MAX_READ_ATTEMPTS && reading.error() == null) {
         verify(logicalBlock, block, done, number + 1);
         return;
       }
-      map.tellDamage(reading);
+      map.reportDamage(reading);
       done.run();
     });
   }
 
   /**
-   * A checksum of the block's content, now and as every snapshot shows it, by the checksums of its
-   * sectors; never written ones count as zeros. Reads nothing.
+   * A digest of the block's current content and that of all snapshots, computed from the sector
+   * checksums without I/O. Unwritten sectors count as zeros.
    */
   public int digest(int logicalBlock) {
     List<Integer> views = new ArrayList<>(versions.snapshots().live());
@@ -147,13 +143,13 @@ public final class ChunkSectors {
 
   // ---- repair
 
-  /** The sectors of the mask that are read from the disk: written, and not newer in memory. */
+  /** The sectors in the mask that are read from disk: written and not dirty. */
   public int onDisk(int logicalBlock, int snapshot, int sectors) {
     int block = versions.at(logicalBlock, VersionMap.era(snapshot));
     return block < 0 ? 0 : sectors & disk.table().writtenMask(block) & ~disk.dirty().mask(block);
   }
 
-  /** The checksums of those sectors of the mask that {@link #onDisk} has, in their order. */
+  /** The checksums of the sectors that {@link #onDisk} returns, in order. */
   public int[] checksums(int logicalBlock, int snapshot, int sectors) {
     int block = versions.at(logicalBlock, VersionMap.era(snapshot));
     int found = onDisk(logicalBlock, snapshot, sectors);
@@ -164,9 +160,8 @@ public final class ChunkSectors {
   }
 
   /**
-   * Offers the bytes of one sector that another replica has. They are taken only if they have the
-   * checksum that the block table has now, so no older or newer state can come in this way; the
-   * table does not change.
+   * Offers another replica's copy of a sector. It is accepted only if it matches the current
+   * checksum in the block table, so a repair never installs an older or newer state.
    */
   public Repair repair(int logicalBlock, int snapshot, int sector, byte[] bytes) {
     if (onDisk(logicalBlock, snapshot, 1 << sector) == 0) {
@@ -175,7 +170,7 @@ public final class ChunkSectors {
     int block = versions.at(logicalBlock, VersionMap.era(snapshot));
     int crc = Checksum.of(bytes, 0, SECTOR_BYTES);
     if (crc != disk.table().crc(block, sector)) {
-      if (!disk.planted().contains(InjectedBug.REPAIR_FROM_STALE_PEER)) {
+      if (!disk.injectedBugs().contains(InjectedBug.REPAIR_FROM_STALE_PEER)) {
         return Repair.OTHER_BYTES;
       }
       disk.table().put(block, sector, crc);

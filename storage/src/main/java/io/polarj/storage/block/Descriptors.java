@@ -8,11 +8,11 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * What {@link BlockTable} knows of each block, in memory as on disk: 46 descriptors to a page. Of a
- * block that was never in use everything is 0.
+ * The descriptors of {@link BlockTable}, in their on-disk layout of 46 per page. The descriptor of
+ * an unused block is all zeros.
  *
- * <p>A page takes memory while one of its blocks is in use, so that a disk costs what is on it and
- * not what it could hold. One loop only.
+ * <p>A page takes memory only while one of its blocks is in use, so memory grows with the data and
+ * not with the disk's size. Confined to one event loop.
  */
 final class Descriptors {
   static final int BYTES = 88;
@@ -77,17 +77,16 @@ final class Descriptors {
     out.put(pages[page] == null ? UNUSED : pages[page]);
   }
 
-  /** Takes a block's descriptor in as it stands there. */
+  /** Loads a block's descriptor from the buffer. */
   void readFrom(int block, ByteBuffer in, int from) {
     in.get(from, page(block), at(block), BYTES);
   }
 
-  /** All that is known of the block is forgotten. */
   void clear(int block) {
     Arrays.fill(page(block), at(block), at(block) + BYTES, (byte) 0);
   }
 
-  /** No block of the page is in use. */
+  /** Releases a page none of whose blocks is in use. */
   void drop(int page) {
     pages[page] = null;
   }

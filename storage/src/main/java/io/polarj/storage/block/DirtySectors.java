@@ -13,24 +13,28 @@ import java.util.function.Consumer;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * Sectors that were applied but are not known to stand in their block yet: the newest bytes of
- * each. Reads take them from here; writing back runs behind, and a sector that is written again
- * before its turn costs one disk write only. Clients wait for the log, which may be on the same
- * disk: so few blocks are written at a time, and more only when twice as much waits as has to
- * gather first, or somebody waits for them.
+ * The write-back cache: the newest bytes of each applied sector that is not yet written to its
+ * block. Reads check it first, and repeated writes of a sector cost one disk write.
  *
- * <p>Invariants. INV-BLOCK-1: a sector leaves only when exactly its newest bytes were written.
- * INV-BLOCK-2: at most one write per block is in flight. The log keeps every entry whose sectors
- * are here (the checkpoint waits for {@link #drain}), so losing this memory loses nothing. So a
- * block for which the file system that holds the disk has no room waits here until it has. One loop
- * only.
+ * <p>Clients wait for the WAL, which may be on the same disk, so only a few blocks are written at a
+ * time. Concurrency rises when the cache holds twice its write-back threshold, or on {@link
+ * #hurry}.
+ *
+ * <p>INV-BLOCK-1: a sector leaves the cache only after its newest bytes are written. INV-BLOCK-2:
+ * at most one write per block is in flight.
+ *
+ * <p>The log retains every entry with dirty sectors, because a checkpoint waits for {@link #drain},
+ * so a crash loses nothing. A block for which the host file system has no space stays here until it
+ * has. Confined to one event loop.
  */
 public final class DirtySectors {
   private static final int SECTORS = DiskGeometry.SECTORS_PER_BLOCK;
   private static final int SECTOR_BYTES = DiskGeometry.SECTOR_BYTES;
-  private static final int MOST_IN_FLIGHT = 16;
+  private static final int MAX_IN_FLIGHT = 16;
 
-  /** What hardly disturbs a log on the same disk; one at a time would disturb it for too long. */
+  /**
+   * Barely delays a WAL on the same disk. Writing one block at a time would delay it for longer.
+   */
   private static final int FEW_IN_FLIGHT = 4;
 
   private final BlockDevice device;
@@ -42,7 +46,7 @@ public final class DirtySectors {
   private final Int2ObjectHashMap<DirtyBlock> blocks = new Int2ObjectHashMap<>();
   private final ArrayDeque<DirtyBlock> queue = new ArrayDeque<>();
 
-  /** Blocks that found no room; they count as queued. */
+  /** Blocks whose write ran out of space. They count as queued. */
   private final ArrayDeque<DirtyBlock> refused = new ArrayDeque<>();
 
   private boolean lacksSpace;
@@ -55,7 +59,9 @@ public final class DirtySectors {
   private boolean failed;
 
   /**
-   * @param startAtBytes writing back begins when so much has gathered, or when drained
+   * Creates an empty cache.
+   *
+   * @param startAtBytes the dirty size at which write-back starts without a drain
    */
   public DirtySectors(
       BlockDevice device,
@@ -95,13 +101,13 @@ public final class DirtySectors {
     }
   }
 
-  /** Writes back all that is here, however little it is, as fast as the disk does it. */
+  /** Writes back all dirty sectors at full concurrency. */
   public void hurry() {
     hurried = !queue.isEmpty();
     startWrites();
   }
 
-  /** Copies the sector's newest bytes if they are here. */
+  /** Copies the sector to the target if it is dirty. */
   boolean copy(int block, int sector, byte[] target, int at) {
     DirtyBlock dirty = blocks.get(block);
     if (dirty == null || dirty.bytes[sector] == null) {
@@ -111,7 +117,7 @@ public final class DirtySectors {
     return true;
   }
 
-  /** Which of a block's sectors are here. */
+  /** The mask of the block's sectors that are in the cache. */
   int mask(int block) {
     DirtyBlock dirty = blocks.get(block);
     int mask = 0;
@@ -121,7 +127,7 @@ public final class DirtySectors {
     return mask;
   }
 
-  /** Forgets some sectors; what is being written ends, and then is nobody's any more. */
+  /** Drops sectors from the cache. A write in flight completes, and its result is ignored. */
   void forget(int block, int forgotten) {
     DirtyBlock dirty = blocks.get(block);
     if (dirty == null) {
@@ -142,7 +148,7 @@ public final class DirtySectors {
     }
   }
 
-  /** Forgets a block's sectors and gives the block free once no write to it is under way. */
+  /** Drops a block's sectors, and frees the block once no write to it is in flight. */
   void release(int block) {
     DirtyBlock dirty = blocks.get(block);
     if (dirty == null) {
@@ -156,7 +162,7 @@ public final class DirtySectors {
     }
   }
 
-  /** Runs the callback once everything that is here now was written (not flushed). */
+  /** Runs the callback once all currently dirty sectors are written. Does not flush. */
   public void drain(Runnable done) {
     if (drained != null) {
       throw new IllegalStateException("a drain is in progress");
@@ -177,12 +183,12 @@ public final class DirtySectors {
     }
   }
 
-  /** Whether a block waits for room on the file system that holds the disk. */
+  /** Whether a block is waiting for space on the host file system. */
   public boolean lacksSpace() {
     return lacksSpace;
   }
 
-  /** Tries one block again that found no room; when it finds some, all follow. */
+  /** Retries one block that ran out of space. If it succeeds, the others follow. */
   public void retry() {
     DirtyBlock first = refused.pollFirst();
     while (first != null && (first.dirty == 0 || first.released)) {
@@ -209,13 +215,13 @@ public final class DirtySectors {
     }
   }
 
-  private int mostInFlight() {
-    return hurried || sectors >= 2L * startAtSectors ? MOST_IN_FLIGHT : FEW_IN_FLIGHT;
+  private int inFlightLimit() {
+    return hurried || sectors >= 2L * startAtSectors ? MAX_IN_FLIGHT : FEW_IN_FLIGHT;
   }
 
   private void startWrites() {
-    int most = mostInFlight();
-    while (!failed && inFlight < most && !queue.isEmpty()) {
+    int max = inFlightLimit();
+    while (!failed && inFlight < max && !queue.isEmpty()) {
       DirtyBlock block = queue.pollFirst();
       block.queued = false;
       if (block.dirty != 0 && block.writing == 0 && !block.released) {
@@ -268,7 +274,7 @@ public final class DirtySectors {
       return;
     }
     inFlight--;
-    buffers.give(buffer);
+    buffers.release(buffer);
     if (block.refused && !block.released) {
       waitForSpace(block);
     } else {
@@ -279,7 +285,7 @@ public final class DirtySectors {
     }
   }
 
-  /** Everything that was to be written is dirty again, but for what was forgotten meanwhile. */
+  /** Marks the sectors of the failed write dirty again, except those dropped meanwhile. */
   private void waitForSpace(DirtyBlock block) {
     int gone = block.writing & block.forgotten;
     block.dirty |= block.writing & ~gone;
@@ -352,13 +358,13 @@ public final class DirtySectors {
     boolean queued;
     boolean released;
 
-    /** Of the sectors being written, those that nobody wants any more. */
+    /** The sectors in flight that have been dropped. */
     int forgotten;
 
-    /** Its last write found no room. */
+    /** Whether its latest write ran out of space. */
     boolean refused;
 
-    /** The one before it did not. */
+    /** Whether its latest write is a retry after running out of space. */
     boolean waited;
 
     DirtyBlock(int number) {

@@ -6,12 +6,12 @@ import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.raft.apply.Era;
 
 /**
- * Writes and discards what belongs to some era of one chunk.
+ * Writes and discards ranges of one chunk in a given era.
  *
- * <p>What a snapshot shows is not written any more: the first change of a later era to a block
- * makes a new version of it. Where that needs sectors of the version before, {@link BlockCopies}
- * carries them over, and the change goes on behind it. Where the disk has no block left, the change
- * waits in {@link BlockRoom}. Callbacks come later, never inside the call. One loop only.
+ * <p>Data in a snapshot is immutable: the first change to a block in a later era creates a new
+ * version. If that needs sectors of the previous version, the change waits for {@link BlockCopies}.
+ * If the disk has no free block, it waits in {@link SpaceWaiters}. Callbacks run later, never
+ * inside the call. Confined to one event loop.
  */
 final class EraWriter {
   private static final int SECTOR_BYTES = DiskGeometry.SECTOR_BYTES;
@@ -32,7 +32,7 @@ final class EraWriter {
     writeFrom(0, offset, payload, era, later(done));
   }
 
-  /** Goes on with the write where the blocks before have their versions. */
+  /** Continues a write at position {@code from} of the payload. */
   private void writeFrom(int from, long offset, byte[] payload, Era era, IoCallback done) {
     for (int at = from; at < payload.length; ) {
       int logical = ChunkMap.logical(offset + at);
@@ -55,9 +55,9 @@ final class EraWriter {
   }
 
   /**
-   * Sees to it that the block has a version of that era, which may be written. False when that
-   * takes a copy of sectors, or a free block that the disk does not have: then {@code again} is
-   * called, later. No version of the era is made where nobody will see that era any more.
+   * Ensures that the block has a writable version for the era. Returns false if that must wait for
+   * a sector copy or a free block, and calls {@code again} later. Creates no version for an era
+   * that is no longer visible.
    */
   private boolean prepare(int logical, Era era, int carry, Runnable again) {
     if (copies.busy(logical)) {
@@ -87,7 +87,7 @@ final class EraWriter {
     return true;
   }
 
-  /** Whole blocks go back to the disk with the next checkpoint; of others the sectors do. */
+  /** Discards a range. Whole blocks are freed by the next checkpoint. */
   void discard(long offset, long length, Era era, IoCallback done) {
     discardFrom(offset, offset + length, era, later(done));
   }
@@ -106,7 +106,7 @@ final class EraWriter {
     done.completed(null);
   }
 
-  /** As {@link #prepare}; done when true. */
+  /** Returns true if the discard is done. Otherwise calls {@code again} later. */
   private boolean discardBlock(int logical, int sectors, Era era, Runnable again) {
     if (copies.busy(logical)) {
       copies.then(logical, again);
@@ -140,8 +140,8 @@ final class EraWriter {
     return true;
   }
 
-  /** Makes sectors of another version, as they were read, all that the block has in that era. */
-  void put(int logical, int shown, int sectors, SectorReading reading, Era era, IoCallback done) {
+  /** Replaces the block's content in the era with the sectors read from another version. */
+  void put(int logical, int shown, int sectors, SectorRead reading, Era era, IoCallback done) {
     if (!prepare(logical, era, 0, () -> put(logical, shown, sectors, reading, era, done))) {
       return;
     }
@@ -150,7 +150,7 @@ final class EraWriter {
       disk.dirty().forget(block, ChunkMap.ALL_SECTORS);
       disk.table().forget(block, ChunkMap.ALL_SECTORS);
       BlockCopies.put(disk, shown, block, sectors, reading);
-      map.tellDamage(reading);
+      map.reportDamage(reading);
     }
     later(done).completed(null);
   }

@@ -3,20 +3,20 @@ package io.polarj.storage.block;
 import java.util.BitSet;
 
 /**
- * Which free blocks of a disk may still have their space on the file system that holds it, and have
- * been free for a while. At the start that may be any. One loop only.
+ * Tracks the blocks that have been free for a while and may still occupy space on the host file
+ * system. At startup, any free block may. Confined to one event loop.
  */
 final class IdleBlocks {
-  /** Free, and their space was given back. */
+  /** Free blocks whose host space has been released. */
   private final BitSet bare = new BitSet();
 
-  /** Free since the last look at least. */
+  /** Free since the last sample. */
   private final BitSet young = new BitSet();
 
-  /** Free since the one before it at least. */
+  /** Free since the sample before that. */
   private final BitSet old = new BitSet();
 
-  /** The block is free no more. */
+  /** Records that the block is in use again. */
   void taken(int block) {
     taken(new BlockRun(block, 1));
   }
@@ -27,7 +27,7 @@ final class IdleBlocks {
     old.clear(run.first(), run.end());
   }
 
-  void look(BitSet used, int blocks) {
+  void poll(BitSet used, int blocks) {
     old.or(young);
     young.clear();
     young.set(0, blocks);
@@ -36,17 +36,15 @@ final class IdleBlocks {
     young.andNot(old);
   }
 
-  /**
-   * The first of those that were free for long, and some that follow it, below the end; or null.
-   */
-  BlockRun next(int most, int end) {
+  /** The first run of long-free blocks below {@code end}, or null. */
+  BlockRun next(int max, int end) {
     int first = old.nextSetBit(0);
-    return first < 0 || first >= end || most <= 0
+    return first < 0 || first >= end || max <= 0
         ? null
-        : new BlockRun(first, Math.min(most, Math.min(end, old.nextClearBit(first)) - first));
+        : new BlockRun(first, Math.min(max, Math.min(end, old.nextClearBit(first)) - first));
   }
 
-  void gaveBack(BlockRun run) {
+  void markReleased(BlockRun run) {
     bare.set(run.first(), run.end());
   }
 }

@@ -10,14 +10,16 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
 /**
- * Which block of the disk is which block of one chunk, in which eras. A version lives from its
- * birth to the era in which another one took its place; snapshot s shows the version that lives in
- * era s, and the present is the version without an end.
+ * The versions of a chunk's blocks. A version is valid from its birth era until the era in which
+ * another replaced it. Snapshot s uses the version that is valid in era s, and the current version
+ * has no end. Confined to one event loop.
  *
- * <p>INV-VER-1: the versions of a block do not live at the same time. INV-VER-2: a version that a
- * live snapshot shows is not written, and not given back. INV-VER-3: what an entry of an era writes
- * goes to the version of that era, be it the present one or not; so applying a log again over a
- * newer block table changes no later version and no earlier one. One loop only.
+ * <ul>
+ *   <li>INV-VER-1: the lifetimes of a block's versions do not overlap.
+ *   <li>INV-VER-2: a version that a live snapshot uses is neither written nor freed.
+ *   <li>INV-VER-3: an entry writes to the version of its own era, current or not. Replaying a log
+ *       over a newer block table thus changes no other version.
+ * </ul>
  */
 final class VersionMap {
   static final int PRESENT = ChunkStore.PRESENT;
@@ -28,20 +30,22 @@ final class VersionMap {
   private final BlockNumbers present;
   private final TreeMap<Integer, List<Integer>> ended = new TreeMap<>();
   private final TreeMap<Integer, Integer> pins = new TreeMap<>();
-  private final boolean careless;
+  private final boolean injected;
   private SnapshotSet snapshots = SnapshotSet.NONE;
   private int count;
 
   /**
-   * @param careless plants SKIP_COPY_ON_WRITE
+   * Creates an empty map.
+   *
+   * @param injected injects SKIP_COPY_ON_WRITE
    */
-  VersionMap(BlockTable table, int blocks, boolean careless) {
+  VersionMap(BlockTable table, int blocks, boolean injected) {
     this.table = table;
     this.present = new BlockNumbers(blocks);
-    this.careless = careless;
+    this.injected = injected;
   }
 
-  /** The era whose content the snapshot shows; the present when that is 0. */
+  /** The era of a snapshot's content, or {@link #PRESENT} for 0. */
   static int era(int snapshot) {
     return snapshot == 0 ? PRESENT : snapshot;
   }
@@ -50,7 +54,7 @@ final class VersionMap {
     return present.count();
   }
 
-  /** Versions of all blocks. */
+  /** The total number of versions. */
   int count() {
     return count;
   }
@@ -63,7 +67,7 @@ final class VersionMap {
     snapshots = newer;
   }
 
-  /** A clone needs the snapshot, whoever deletes it. */
+  /** Keeps the snapshot's versions for a clone, even if the snapshot is deleted. */
   void pin(int snapshot) {
     pins.merge(snapshot, 1, Integer::sum);
   }
@@ -92,15 +96,15 @@ final class VersionMap {
   }
 
   /**
-   * Whether nobody will see the block as it was in that era, which has no version: one that was
-   * born later took its place before any snapshot.
+   * For an era without a version: whether a later version supersedes it before any snapshot, so
+   * that a write in that era can never be read.
    */
   boolean overtaken(int logical, int era) {
     int next = nextBirth(logical, era);
     return next != BlockTable.OPEN && unseen(era, next);
   }
 
-  /** The birth of the first version after that era, {@link BlockTable#OPEN} when there is none. */
+  /** The birth era of the first version after the given era, or {@link BlockTable#OPEN}. */
   private int nextBirth(int logical, int era) {
     return versions(logical).stream()
         .mapToInt(table::birth)
@@ -109,20 +113,20 @@ final class VersionMap {
         .orElse(BlockTable.OPEN);
   }
 
-  /** Whether no era that somebody may see lies before the block's own versions. */
-  boolean wholePast(int logical) {
+  /** Whether the block's own versions cover every visible era. */
+  boolean coversAllEras(int logical) {
     int first = firstBirth(logical);
     return first <= Era.FIRST.number() && first != BlockTable.OPEN
         || first != BlockTable.OPEN && unseen(0, first);
   }
 
-  /** Puts a fresh block before all versions of its place. */
+  /** Inserts a new block before all versions of its logical block. */
   void precede(int fresh) {
-    table.lives(fresh, Era.FIRST.number(), firstBirth(table.logical(fresh)));
+    table.starts(fresh, Era.FIRST.number(), firstBirth(table.logical(fresh)));
     add(fresh);
   }
 
-  /** The first era with a version, {@link BlockTable#OPEN} when there is none. */
+  /** The first era with a version, or {@link BlockTable#OPEN}. */
   private int firstBirth(int logical) {
     int first = BlockTable.OPEN;
     for (int block : versions(logical)) {
@@ -131,17 +135,17 @@ final class VersionMap {
     return first;
   }
 
-  /** Whether a write of that era must leave the version, which lives in it, to a snapshot. */
+  /** Whether a write in the era needs a new version, because a snapshot uses this one. */
   boolean splits(int block, Era era) {
     int birth = table.birth(block);
-    return !careless
+    return !injected
         && birth < era.number()
         && (era.keep() >= birth
             || snapshots.anyIn(birth, era.number())
             || !pins.subMap(birth, era.number()).isEmpty());
   }
 
-  /** Every version of a block, the present one last. */
+  /** All versions of a block, with the current one last. */
   List<Integer> versions(int logical) {
     List<Integer> all = new ArrayList<>(ended.getOrDefault(logical, List.of()));
     int block = present.get(logical);
@@ -158,7 +162,7 @@ final class VersionMap {
     return next == present.count() ? -1 : next;
   }
 
-  /** A snapshot that shows the version; 0 when it is the present one, -1 when nobody sees it. */
+  /** A snapshot that uses the version; 0 if it is current, and -1 if it is not visible. */
   int seenBy(int block) {
     if (present.get(table.logical(block)) == block) {
       return 0;
@@ -174,7 +178,9 @@ final class VersionMap {
     return one == 0 ? -1 : one;
   }
 
-  /** Takes in a block found in the table at start; false when it can not be one of these. */
+  /**
+   * Adds a block found in the table at startup. Returns false if it is out of range or overlaps.
+   */
   boolean adopt(int block) {
     int logical = table.logical(block);
     if (logical < 0 || logical >= present.count()) {
@@ -191,7 +197,7 @@ final class VersionMap {
     return true;
   }
 
-  /** Puts a version, whose eras the table knows, in its place. */
+  /** Adds a version whose eras are already in the table. */
   void add(int block) {
     int logical = table.logical(block);
     count++;
@@ -204,20 +210,20 @@ final class VersionMap {
     versions.sort((a, b) -> Integer.compare(table.birth(a), table.birth(b)));
   }
 
-  /** The version lives no more from that era on. */
+  /** Ends the version's lifetime at the era. */
   void end(int block, int era) {
     remove(block);
-    table.lives(block, table.birth(block), era);
+    table.starts(block, table.birth(block), era);
     add(block);
   }
 
-  /** Puts a fresh block in the place of one, or of none (-1), from that era on. */
+  /** Replaces a version (-1 for none) with a new block from the era on. */
   void replace(int old, int fresh, int era) {
     int until = old < 0 ? nextBirth(table.logical(fresh), era) : table.until(old);
     if (old >= 0) {
       end(old, era);
     }
-    table.lives(fresh, era, until);
+    table.starts(fresh, era, until);
     add(fresh);
   }
 
@@ -242,10 +248,10 @@ final class VersionMap {
   }
 
   /**
-   * Takes out versions that nobody will see any more, of a few blocks from that one on.
+   * Removes the versions that are no longer visible, for a few blocks starting at {@code from}.
    *
-   * @param busy blocks to be passed over
-   * @return where to go on, or -1 at the end
+   * @param busy blocks to skip
+   * @return the block at which to continue, or -1 at the end
    */
   int sweep(int from, IntPredicate busy, List<Integer> found) {
     int at = from;
@@ -267,7 +273,7 @@ final class VersionMap {
     return at;
   }
 
-  /** Snapshots above the newest known one may still be found in the log, or come with a copy. */
+  /** Snapshots above the newest known one may still arrive from the log or in a full copy. */
   private boolean unseen(int block) {
     return unseen(table.birth(block), table.until(block));
   }

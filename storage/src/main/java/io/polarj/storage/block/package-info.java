@@ -1,5 +1,5 @@
 /**
- * The data blocks of a disk: which block belongs to which chunk, checksums of their sectors, the
- * written but not yet stored sectors in memory, and the chunk replica's view of it all.
+ * The data blocks of a disk: their owners and versions, sector checksums, the write-back cache, and
+ * each replica's view of them.
  */
 package io.polarj.storage.block;

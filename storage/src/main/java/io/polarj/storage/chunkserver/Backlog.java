@@ -12,20 +12,20 @@ import java.util.Iterator;
  * behind.
  *
  * <p>The bytes in flight are bounded too, so that they fit into the space that followers reported.
- * One loop only.
+ * Confined to one event loop.
  */
 final class Backlog {
   /**
-   * For so long a follower that the majority does not need may be short of log space, or keep this
+   * How long a follower that the majority does not need may be short of log space, or keep this
    * node's log nearly full. That is enough for a checkpoint on a healthy disk.
    */
   static final long GRACE_NANOS = 150_000_000L;
 
-  /** Below the time after which a PolarSwitch sends a request again. */
-  private static final long MOST_WAIT_NANOS = 300_000_000L;
+  /** Shorter than PolarSwitch's retry timeout. */
+  private static final long MAX_WAIT_NANOS = 300_000_000L;
 
-  private static final long MOST_WAITING_BYTES = 64L << 20;
-  private static final int MOST_WAITING = 16_384;
+  private static final long MAX_WAITING_BYTES = 64L << 20;
+  private static final int MAX_WAITING = 16_384;
   private static final int RECORD_BYTES = 8192;
 
   private final ChunkServerConfig config;
@@ -33,11 +33,13 @@ final class Backlog {
   private final Peers peers;
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
   private long waitingBytes;
-  private long underWay;
+  private long inFlight;
 
   /**
-   * @param length of what it writes, 0 for a discard
-   * @param proceed there is room, or nobody to wait for any more
+   * A queued request.
+   *
+   * @param length the bytes to write; 0 for a discard
+   * @param proceed runs when there is space, or when the disk has failed or leadership is lost
    */
   record Waiting(Group group, int length, long sinceNanos, Runnable proceed, Runnable tooLate) {}
 
@@ -47,14 +49,14 @@ final class Backlog {
     this.peers = peers;
   }
 
-  /** Whether a write must wait its turn. */
+  /** Whether a write must be queued. */
   boolean blocks(Group group, int length) {
-    return !waiting.isEmpty() || !roomFor(group, length);
+    return !waiting.isEmpty() || !hasSpace(group, length);
   }
 
-  /** False when too much waits already. */
+  /** Returns false if the queue is full. */
   boolean add(Waiting write) {
-    if (waiting.size() == MOST_WAITING || waitingBytes + write.length > MOST_WAITING_BYTES) {
+    if (waiting.size() == MAX_WAITING || waitingBytes + write.length > MAX_WAITING_BYTES) {
       return false;
     }
     waitingBytes += write.length;
@@ -67,27 +69,27 @@ final class Backlog {
     return waiting.isEmpty() ? 0 : cost(waiting.getFirst().length);
   }
 
-  /** A write goes into the group. */
+  /** Records that a write has been proposed. */
   void began(int length) {
-    underWay += cost(length);
+    inFlight += cost(length);
   }
 
-  /** The group has answered it. */
+  /** Records that a proposed write has completed. */
   void ended(int length) {
-    underWay -= cost(length);
+    inFlight -= cost(length);
   }
 
-  /** Lets on what has room now, the oldest first. Cheap when nothing waits. */
+  /** Runs the requests that fit now, oldest first. Cheap if the queue is empty. */
   void resume(long nowNanos) {
     if (waiting.isEmpty()) {
       return;
     }
     for (Iterator<Waiting> it = waiting.iterator(); it.hasNext(); ) {
       Waiting one = it.next();
-      boolean late = nowNanos - one.sinceNanos >= MOST_WAIT_NANOS;
+      boolean late = nowNanos - one.sinceNanos >= MAX_WAIT_NANOS;
       boolean free = disk.failure() != null || !one.group.leads();
-      if (!late && !free && !roomFor(one.group, one.length)) {
-        if (!roomHere(one.length)) {
+      if (!late && !free && !hasSpace(one.group, one.length)) {
+        if (!hasLocalSpace(one.length)) {
           return;
         }
         continue; // its followers have no space; another group may have other members
@@ -102,25 +104,25 @@ final class Backlog {
     }
   }
 
-  private boolean roomFor(Group group, int length) {
-    if (!roomHere(length)) {
+  private boolean hasSpace(Group group, int length) {
+    if (!hasLocalSpace(length)) {
       return false;
     }
-    long needed = underWay + cost(length);
+    long needed = inFlight + cost(length);
     for (GroupMember member : group.replica().members().all()) {
-      if (peers.logRoom(member.node()) < needed
+      if (peers.logSpace(member.node()) < needed
           && peers.brieflyShortOfLog(member.node(), GRACE_NANOS)) {
         return false;
       }
     }
-    return group.replica().hasQuorum(node -> peers.logRoom(node) >= needed);
+    return group.replica().hasQuorum(node -> peers.logSpace(node) >= needed);
   }
 
-  private boolean roomHere(int length) {
+  private boolean hasLocalSpace(int length) {
     long cost = cost(length);
-    return disk.dirtyBytes() <= config.mostDirtyBytes()
-        && disk.logRoomBytes() >= cost
-        && (underWay == 0 || underWay + cost <= disk.walBytes() / 8);
+    return disk.dirtyBytes() <= config.maxDirtyBytes()
+        && disk.logSpaceBytes() >= cost
+        && (inFlight == 0 || inFlight + cost <= disk.walBytes() / 8);
   }
 
   /** The log space that a write of this length needs. */

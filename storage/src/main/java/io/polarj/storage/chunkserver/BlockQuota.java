@@ -13,28 +13,28 @@ import java.util.Map;
  * Decides whether a write may allocate blocks: this node and a majority must keep their reserve. A
  * minority without space falls behind.
  *
- * <p>What members report lags behind, and other leaders write to the same disks. So this node has
- * at most a part of what a member has free under way to it; the reserve is for what goes beyond. A
- * follower that has no room for an entry all the same does not take it ({@code
- * ChunkStore.reserve}). One loop only.
+ * <p>The members' reports lag, and other leaders write to the same disks. This node therefore
+ * limits its in-flight allocations to a share of each member's free blocks, and the reserve absorbs
+ * the excess. A follower that still has no block for an entry rejects it ({@code
+ * ChunkStore.reserve}). Confined to one event loop.
  */
 final class BlockQuota {
   enum Answer {
     FREE,
-    /** There will be room, or a refusal, when writes that are under way have ended. */
+    /** The answer depends on writes that are still in flight. */
     LATER,
     /** This disk is full, but a majority without it has the blocks. */
     ELSEWHERE,
     FULL
   }
 
-  /** So many leaders may fill a disk at the same time. */
+  /** The number of leaders that may fill a disk concurrently. */
   private static final int SHARES = 4;
 
   private final ChunkServerConfig config;
   private final Disk disk;
   private final Peers peers;
-  private final Map<Integer, Integer> underWay = new HashMap<>();
+  private final Map<Integer, Integer> inFlight = new HashMap<>();
   private int emergencyBlocksUsed;
 
   BlockQuota(ChunkServerConfig config, Disk disk, Peers peers) {
@@ -80,7 +80,7 @@ final class BlockQuota {
   }
 
   private boolean admits(int node, int blocks) {
-    int before = underWay.getOrDefault(node, 0);
+    int before = inFlight.getOrDefault(node, 0);
     return before == 0 ? available(node) >= blocks : before + blocks <= available(node) / SHARES;
   }
 
@@ -88,13 +88,13 @@ final class BlockQuota {
     return peers.freeBlocks(node) - config.reserveBlocks();
   }
 
-  /** A write that allocates blocks goes into its group. */
+  /** Records that a write which allocates blocks has been proposed. */
   void began(List<GroupMember> members, int blocks) {
-    members.forEach(member -> underWay.merge(member.node(), blocks, Integer::sum));
+    members.forEach(member -> inFlight.merge(member.node(), blocks, Integer::sum));
   }
 
-  /** The group has answered it. */
+  /** Records that such a write has completed. */
   void ended(List<GroupMember> members, int blocks) {
-    members.forEach(member -> underWay.merge(member.node(), -blocks, Integer::sum));
+    members.forEach(member -> inFlight.merge(member.node(), -blocks, Integer::sum));
   }
 }

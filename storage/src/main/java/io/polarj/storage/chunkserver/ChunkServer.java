@@ -40,13 +40,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One disk, its chunk replicas and the network, on one event loop. Sans-I/O: it reaches the world
- * only through the device, the network, the loop and the random stream handed in, so the same class
- * runs for real and in simulation.
+ * Serves the chunk replicas of one disk, on one event loop. Sans-I/O: it uses only the device,
+ * network, loop and random stream that it is given, so the same class runs in production and in
+ * simulation.
  *
- * <p>{@link #start} opens the disk, brings back every replica and listens. {@link #close} stops
- * without a trace on the disk, as a crash would: that is safe at any time. All methods are called
- * on the loop.
+ * <p>{@link #start} recovers the disk and its replicas, then listens. {@link #close} stops without
+ * writing to disk, as a crash would, and is safe at any time. All methods are called on the loop.
  */
 public final class ChunkServer {
   private static final Logger LOG = LoggerFactory.getLogger(ChunkServer.class);
@@ -89,7 +88,9 @@ public final class ChunkServer {
   }
 
   /**
-   * @param wal the device of the disk's log, or null when the disk keeps its log in itself
+   * Creates a server.
+   *
+   * @param wal the separate WAL device, or null if the WAL is on the disk
    */
   public ChunkServer(
       ChunkServerConfig config,
@@ -108,7 +109,7 @@ public final class ChunkServer {
     this.pace = new CopyRateLimiter(config.copyBytesPerSecond());
   }
 
-  /** Recovers the disk and begins to serve; the outcome comes when it listens. */
+  /** Recovers the disk and starts serving. Completes once the server is listening. */
   public void start(Outcome<ChunkServer> started) {
     startNanos = loop.clock().nanoTime();
     new DiskOpener(device, wal, loop, config.disk())
@@ -131,21 +132,21 @@ public final class ChunkServer {
   private void opened(Disk openedDisk) {
     disk = openedDisk;
     disk.onFailure(this::diskFailed);
-    long patience = config.bundleMicros() * 1_000L;
+    long batchDelayNanos = config.bundleMicros() * 1_000L;
     peers =
         new Peers(
             config.node(),
             loop,
             network,
             this::onMessage,
-            patience,
+            batchDelayNanos,
             3_000_000L * config.raft().heartbeatMillis(),
             () -> disk.freeBlocks(),
-            this::logRoom);
-    disk.onCheckpoint(this::relieved);
-    repairs = new Repairs(config.node(), loop, disk, peers::post, config.disk().planted());
+            this::logSpace);
+    disk.onCheckpoint(this::onCheckpointed);
+    repairs = new Repairs(config.node(), loop, disk, peers::post, config.disk().injectedBugs());
     scrubber = new Scrubber(config.scrub(), loop, repairs);
-    transfers = new LeadershipTransfers(config, loop, disk, peers, this::logRoom);
+    transfers = new LeadershipTransfers(config, loop, disk, peers, this::logSpace);
     clients = new ClientCalls(config, loop, disk, peers, groups, repairs, transfers);
     controls = new ControlCalls(config.node(), disk, groups, this::serve, repairs::remove);
     for (DiskReplica replica : disk.replicas()) {
@@ -155,7 +156,7 @@ public final class ChunkServer {
     for (Address controller : config.controllers()) {
       controllers.add(network.connect(controller, this::onMessage));
     }
-    LOG.info("node {}: listens {} ms after its start", config.node(), millisSinceStart());
+    LOG.info("node {}: listening {} ms after start", config.node(), millisSinceStart());
     rejoining = new Rejoining(groups);
     upkeep = loop.schedule(UPKEEP_NANOS, this::upkeep);
     scrubber.start();
@@ -178,7 +179,7 @@ public final class ChunkServer {
     loop.schedule(delayNanos, () -> disk.releaseSpace(done));
   }
 
-  /** Stops at once; what was acknowledged is durable already. The device stays the caller's. */
+  /** Stops at once. Acknowledged writes are already durable. The caller closes the device. */
   public void close() {
     closed = true;
     if (upkeep != null) {
@@ -215,7 +216,7 @@ public final class ChunkServer {
     return disk.freeBlocks() <= config.reserveBlocks() ? DiskState.FULL : DiskState.HEALTHY;
   }
 
-  /** What the operator should know about the disk; empty when it is well. */
+  /** Describes the disk's problem for the operator. Empty if it is healthy. */
   private String diskMessage() {
     return switch (diskState()) {
       case FAILED -> String.valueOf(disk.failure().getMessage());
@@ -223,12 +224,12 @@ public final class ChunkServer {
       case SLOW ->
           "half of the requests of the last 10 s took longer than %d ms, or one hangs; p99 of flushes %d us"
               .formatted(config.disk().slowMillis(), meter.flushLatency().p99Micros());
-      case FULL -> disk.scarcity();
+      case FULL -> disk.describeFullness();
       case HEALTHY, RECOVERING -> "";
     };
   }
 
-  /** Counters and gauges of this moment; null before {@link #start} has ended. */
+  /** The current counters and gauges; null until {@link #start} has completed. */
   public NodeMetrics metrics() {
     if (disk == null) {
       return null;
@@ -272,12 +273,12 @@ public final class ChunkServer {
     return group == null ? null : group.replica();
   }
 
-  /** The open disk, for tools and metrics; null before {@link #start} has ended. */
+  /** The open disk, for tools and metrics; null until {@link #start} has completed. */
   public Disk disk() {
     return disk;
   }
 
-  /** Background verification, for tools and metrics; null before {@link #start} has ended. */
+  /** The scrubber, for tools and metrics; null until {@link #start} has completed. */
   public Scrubber scrubber() {
     return scrubber;
   }
@@ -331,7 +332,7 @@ public final class ChunkServer {
       case StorageMessage request -> {
         scrubber.clientActive();
         if (!clients.handle(from, request) && !controls.handle(from, request)) {
-          LOG.warn("node {}: {} is not for a chunk server", config.node(), request.getClass());
+          LOG.warn("node {}: a ChunkServer does not handle {}", config.node(), request.getClass());
         }
       }
       default -> LOG.warn("node {}: unknown message {}", config.node(), message.getClass());
@@ -344,45 +345,45 @@ public final class ChunkServer {
     peers.heard(
         bundle.node(),
         bundle.freeBlocks(),
-        bundle.logRoom(),
-        bundle.logRoom() >= disk.walBytes() / 8);
-    boolean flooded = disk.dirtyBytes() > 2 * config.mostDirtyBytes();
+        bundle.logSpace(),
+        bundle.logSpace() >= disk.walBytes() / 8);
+    boolean flooded = disk.dirtyBytes() > 2 * config.maxDirtyBytes();
     for (RaftMessage message : bundle.messages()) {
       Group group = groups.get(message.group());
-      if (group == null || (flooded && PeerBundle.bringsData(message))) {
-        continue; // as if lost on the way; the leader sends it again
+      if (group == null || (flooded && PeerBundle.carriesData(message))) {
+        continue; // treated as lost; the leader sends it again
       }
       group.replica().onMessage(message);
     }
   }
 
-  private long logRoom() {
-    return disk.dirtyBytes() > config.mostDirtyBytes() ? 0 : disk.logRoomBytes();
+  private long logSpace() {
+    return disk.dirtyBytes() > config.maxDirtyBytes() ? 0 : disk.logSpaceBytes();
   }
 
-  /** A checkpoint has ended. */
-  private void relieved() {
+  /** Called after every checkpoint. */
+  private void onCheckpointed() {
     if (closed || disk.failure() != null) {
       return;
     }
     keepLogShort();
     clients.resume();
-    peers.announceRoom(disk.walBytes() / 8);
+    peers.announceSpace(disk.walBytes() / 8);
   }
 
   private void upkeep() {
     if (closed || disk.failure() != null) {
       return;
     }
-    if (meter.recentReadErrors() > DiskMeter.MOST_READ_ERRORS) {
+    if (meter.recentReadErrors() > DiskMeter.MAX_READ_ERRORS) {
       disk.fail(
           new IOException(
               meter.recentReadErrors() + " reads failed in 10 s: the disk has failed; replace it"));
       return;
     }
-    disk.lookAtHost();
-    tellWhenFull();
-    tellWhenBack();
+    disk.pollHost();
+    logWhenFull();
+    logWhenRejoined();
     transfers.check(groups.values(), meter.slow());
     disk.checkpointIfDue();
     if (disk.freeBlocks() < 2L * config.reserveBlocks()) {
@@ -390,25 +391,25 @@ public final class ChunkServer {
     }
     keepLogShort();
     clients.resume();
-    peers.announceRoom(disk.walBytes() / 8);
+    peers.announceSpace(disk.walBytes() / 8);
     upkeep = loop.schedule(UPKEEP_NANOS, this::upkeep);
   }
 
-  private void tellWhenFull() {
+  private void logWhenFull() {
     boolean now = disk.freeBlocks() <= config.reserveBlocks();
     if (now && !full) {
-      LOG.warn("node {}: the disk is full: {}", config.node(), disk.scarcity());
+      LOG.warn("node {}: the disk is full: {}", config.node(), disk.describeFullness());
     } else if (full && !now) {
       LOG.info("node {}: the disk has free space again", config.node());
     }
     full = now;
   }
 
-  private void tellWhenBack() {
+  private void logWhenRejoined() {
     if (rejoining != null && rejoining.over(groups)) {
       rejoining = null;
       LOG.info(
-          "node {}: every replica is back in its group, {} ms after the start",
+          "node {}: all replicas have rejoined their groups, {} ms after start",
           config.node(),
           millisSinceStart());
     }
@@ -418,18 +419,18 @@ public final class ChunkServer {
     return (loop.clock().nanoTime() - startNanos) / 1_000_000;
   }
 
-  /** Trims when entries crowd the log, and has it cut. */
+  /** Trims the replicas' logs and truncates the WAL when it is filling up. */
   private void keepLogShort() {
     long now = loop.clock().nanoTime();
     if (!disk.logPinned(clients.neededLogBytes())) {
       unpinnedNanos = now;
     }
-    if (disk.logCrowded()) {
+    if (disk.logUnderPressure()) {
       boolean urgent = now - unpinnedNanos >= Backlog.GRACE_NANOS;
       for (Group group : groups.values()) {
-        group.replica().trimUpTo(group.stored().trimmableForRoom(), urgent);
+        group.replica().trimUpTo(group.stored().reclaimableIndex(), urgent);
       }
-      disk.relieveLog();
+      disk.reclaimLog();
     }
   }
 
@@ -473,20 +474,20 @@ public final class ChunkServer {
         metrics());
   }
 
-  /** The task may have been the one that continues a timer or a checkpoint. */
+  /** Fails the disk, because the task may have been needed to continue a timer or a checkpoint. */
   private void taskFailed(RuntimeException bug) {
     if (disk != null) {
       disk.fail(new IOException("internal error; restart this ChunkServer: " + bug, bug));
     }
   }
 
-  /** After {@link #close} the owner takes the device away from under the last writes behind. */
+  /** Errors after {@link #close} are expected: the owner closes the device during write-back. */
   private void diskFailed(IOException error) {
     if (closed) {
       return;
     }
     LOG.error(
-        "node {}: the disk has failed; nothing is acknowledged any more", config.node(), error);
+        "node {}: the disk has failed; no more requests are acknowledged", config.node(), error);
     for (Group group : groups.values()) {
       group.failed(error);
       group.replica().close();

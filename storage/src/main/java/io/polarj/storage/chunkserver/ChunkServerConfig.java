@@ -3,26 +3,26 @@ package io.polarj.storage.chunkserver;
 import io.polarj.platform.net.Address;
 import io.polarj.storage.raft.RaftSettings;
 import io.polarj.storage.repair.ScrubSettings;
-import io.polarj.storage.settings.RecordDraft;
+import io.polarj.storage.settings.RecordBuilder;
 import io.polarj.storage.store.DiskOptions;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * Settings of a ChunkServer.
+ * The settings of a ChunkServer.
  *
- * @param clusterId the disk must be of this cluster
- * @param node this node's number, above 0; the disk must be of this node
- * @param address where it listens
- * @param failureDomain host or rack: replicas of a chunk are placed in different ones
- * @param controllers PolarCtrl's addresses; empty for none
- * @param heartbeatMillis between reports to PolarCtrl
- * @param bundleMicros how long messages that can wait (heartbeats and their answers) gather
- * @param reserveBlocks free blocks kept for what other leaders have committed: when a member's disk
- *     has fewer, writes that need new blocks are refused with NO_SPACE
- * @param mostDirtyBytes applied bytes not yet in their blocks, beyond which writes wait
- * @param copyBytesPerSecond that full copies send from here at most, all together; 0: no limit
+ * @param clusterId the cluster that the disk must belong to
+ * @param node this node's number, which is positive and must match the disk's
+ * @param address the address to listen on
+ * @param failureDomain the host or rack; a chunk's replicas are placed in different ones
+ * @param controllers PolarCtrl's addresses; may be empty
+ * @param heartbeatMillis the interval between reports to PolarCtrl
+ * @param bundleMicros how long Raft heartbeats and their replies wait to be batched
+ * @param reserveBlocks free blocks reserved for entries that other leaders commit; below it, writes
+ *     that need new blocks are refused with NO_SPACE
+ * @param maxDirtyBytes the size of dirty sectors above which writes wait
+ * @param copyBytesPerSecond the combined rate limit of outgoing full copies; 0 for none
  */
 public record ChunkServerConfig(
     long clusterId,
@@ -33,13 +33,13 @@ public record ChunkServerConfig(
     int heartbeatMillis,
     int bundleMicros,
     int reserveBlocks,
-    long mostDirtyBytes,
+    long maxDirtyBytes,
     long copyBytesPerSecond,
     RaftSettings raft,
     DiskOptions disk,
     ScrubSettings scrub) {
   public ChunkServerConfig {
-    require(node > 0, "node number " + node + " is not above 0");
+    require(node > 0, "node number " + node + " is not positive");
     Objects.requireNonNull(address, "address");
     Objects.requireNonNull(failureDomain, "failureDomain");
     Objects.requireNonNull(scrub, "scrub");
@@ -55,34 +55,37 @@ public record ChunkServerConfig(
         bundleMicros / 1000 < raft.heartbeatMillis(),
         "bundle delay is longer than the groups' heartbeat");
     require(reserveBlocks >= 0, "reserve of " + reserveBlocks + " blocks");
-    require(mostDirtyBytes >= 1 << 20, "most dirty bytes " + mostDirtyBytes + " is below 1 MiB");
+    require(
+        maxDirtyBytes >= 1 << 20, "the dirty limit of " + maxDirtyBytes + " bytes is below 1 MiB");
     require(
         copyBytesPerSecond == 0 || copyBytesPerSecond >= 1 << 20,
-        "copies of " + copyBytesPerSecond + " bytes per second: 0 or at least 1 MiB");
+        "a copy rate of "
+            + copyBytesPerSecond
+            + " bytes per second is neither 0 nor at least 1 MiB");
     require(
-        disk.writeBackBytes() < mostDirtyBytes,
-        "writing back begins only above the limit of dirty bytes");
+        disk.writeBackBytes() < maxDirtyBytes,
+        "the write-back threshold is not below the limit of dirty bytes");
   }
 
-  /** The usual settings for a node. */
+  /** The default settings for a node. */
   public static ChunkServerConfig of(
       long clusterId, int node, Address address, String failureDomain, List<Address> controllers) {
-    Draft draft = new Draft();
-    draft.clusterId = clusterId;
-    draft.node = node;
-    draft.address = address;
-    draft.failureDomain = failureDomain;
-    draft.controllers = controllers;
-    return RecordDraft.finish(ChunkServerConfig.class, draft);
+    Builder builder = new Builder();
+    builder.clusterId = clusterId;
+    builder.node = node;
+    builder.address = address;
+    builder.failureDomain = failureDomain;
+    builder.controllers = controllers;
+    return RecordBuilder.finish(ChunkServerConfig.class, builder);
   }
 
-  /** The same with other values: {@code with(draft -> draft.heartbeatMillis = ...)}. */
-  public ChunkServerConfig with(Consumer<Draft> change) {
-    return RecordDraft.change(this, new Draft(), change);
+  /** Returns a modified copy: {@code with(builder -> builder.heartbeatMillis = ...)}. */
+  public ChunkServerConfig with(Consumer<Builder> change) {
+    return RecordBuilder.change(this, new Builder(), change);
   }
 
-  /** The components, the usual values where there are any, to be changed by name. */
-  public static final class Draft {
+  /** The components, initialized to their defaults. */
+  public static final class Builder {
     public long clusterId;
     public int node;
     public Address address;
@@ -91,7 +94,7 @@ public record ChunkServerConfig(
     public int heartbeatMillis = 500;
     public int bundleMicros = 2_000;
     public int reserveBlocks = 32;
-    public long mostDirtyBytes = 64L << 20;
+    public long maxDirtyBytes = 64L << 20;
     public long copyBytesPerSecond;
     public RaftSettings raft = RaftSettings.DEFAULT;
     public DiskOptions disk = DiskOptions.DEFAULT;

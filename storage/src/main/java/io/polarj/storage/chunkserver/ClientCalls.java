@@ -23,20 +23,20 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * Reads and writes of clients. Whatever can be refused is refused before the group hears of it: a
- * write whose new blocks a majority has no space for. One for which the log has no space waits in
- * the {@link Backlog}. One loop only.
+ * Handles the reads and writes of clients. A write is checked before it is proposed, and is refused
+ * if a majority has no space for its new blocks. A write that lacks log space waits in the {@link
+ * Backlog}. Confined to one event loop.
  */
 final class ClientCalls {
   private static final byte[] NOTHING = new byte[0];
 
-  /** A read of damaged sectors waits so long for their repair. */
-  private static final long MOST_REPAIR_NANOS = 2_000_000_000L;
+  /** How long a read of damaged sectors waits for their repair. */
+  private static final long MAX_REPAIR_NANOS = 2_000_000_000L;
 
   private static final String LOG_FULL = "the log or the memory for writes is full; retry";
 
   private static final String DAMAGED =
-      "sectors are damaged here and no member has replaced them in time; retry";
+      "the sectors are damaged on this node and were not repaired in time; retry";
   private final ChunkServerConfig config;
   private final EventLoop loop;
   private final Backlog backlog;
@@ -64,7 +64,7 @@ final class ClientCalls {
     this.quota = new BlockQuota(config, disk, peers);
   }
 
-  /** False when the message is not for us. */
+  /** Returns false if the message is not a client request. */
   boolean handle(Link from, StorageMessage message) {
     switch (message) {
       case WriteRequest request -> write(from, request, true);
@@ -77,7 +77,7 @@ final class ClientCalls {
     return true;
   }
 
-  /** Goes on with writes that waited for room; cheap when there are none. */
+  /** Resumes writes that were waiting for space. Cheap if there are none. */
   void resume() {
     backlog.resume(loop.clock().nanoTime());
   }
@@ -97,7 +97,7 @@ final class ClientCalls {
     } else if (group.failure() != null) {
       refuse(from, request, Status.ERROR, String.valueOf(group.failure().getMessage()));
     } else if (!inBounds(request.offset(), length, group)
-        || length > Math.min(StorageLimits.MAX_WRITE_BYTES, disk.mostRecordBytes())) {
+        || length > Math.min(StorageLimits.MAX_WRITE_BYTES, disk.maxRecordBytes())) {
       refuse(from, request, Status.INVALID, "range " + request.offset() + " + " + length);
     } else if (request.epoch() < group.stored().info().epoch()) {
       from.send(
@@ -120,7 +120,7 @@ final class ClientCalls {
     }
   }
 
-  /** Until there is room in the log, but not for long. */
+  /** Queues a request until the log has space, or refuses it after a timeout. */
   private void await(Group group, int length, Runnable proceed, Runnable refuse) {
     Runnable busy =
         () -> {
@@ -141,18 +141,18 @@ final class ClientCalls {
     int era = Math.max(group.replica().newestSnapshot(), request.snapshot()) + 1;
     int missing = group.leads() ? blocks.missingBlocks(request.offset(), length, era) : 0;
     if (missing > 0) {
-      BlockQuota.Answer room = quota.askToWrite(group.replica(), missing, length);
-      if (room == BlockQuota.Answer.LATER) {
+      BlockQuota.Answer verdict = quota.askToWrite(group.replica(), missing, length);
+      if (verdict == BlockQuota.Answer.LATER) {
         busy(from, request, "the members' disks are nearly full; retry");
         return;
       }
-      if (room == BlockQuota.Answer.ELSEWHERE) {
+      if (verdict == BlockQuota.Answer.ELSEWHERE) {
         transfers.transfer(
             group, node -> quota.hasPlenty(node, missing), ServerProbe.FULL_DISK_HANDED_OVER);
         busy(from, request, "the leader's disk is full, and another member takes over; retry");
         return;
       }
-      if (room == BlockQuota.Answer.FULL || !blocks.reserve(request.offset(), length, era)) {
+      if (verdict == BlockQuota.Answer.FULL || !blocks.reserve(request.offset(), length, era)) {
         loop.reached(ServerProbe.NO_SPACE);
         refuse(from, request, Status.NO_SPACE, "no free block on a majority of the disks");
         return;
@@ -203,7 +203,13 @@ final class ClientCalls {
           () -> discard(from, request, false),
           () -> answer(from, request, Status.BUSY, 0, 0, LOG_FULL));
     } else if (group.leads() && !worthDiscarding(request, group)) {
-      answer(from, request, Status.NO_SPACE, 0, 0, "to forget a parent's blocks takes new ones");
+      answer(
+          from,
+          request,
+          Status.NO_SPACE,
+          0,
+          0,
+          "discarding blocks shared with the parent needs free blocks");
     } else {
       group
           .replica()
@@ -230,8 +236,8 @@ final class ClientCalls {
   }
 
   /**
-   * A clone has to hide what it forgets of its parent: that takes room and gives none, and is done
-   * only where there is plenty. Whoever discards knows that it may be refused.
+   * To discard a block of its parent, a clone must allocate one that hides it. That is done only if
+   * there is ample space. Callers expect that a discard may be refused.
    */
   private boolean worthDiscarding(DiscardRequest request, Group group) {
     int hidden = group.stored().blocks().borrowedBlocks(request.offset(), request.length());
@@ -309,9 +315,9 @@ final class ClientCalls {
             });
   }
 
-  /** The read goes on when its sectors are repaired, or is refused when that takes too long. */
+  /** Retries the read when its sectors are repaired, or refuses it after a timeout. */
   private void awaitRepair(Link from, ReadRequest request, Group group, long begunNanos) {
-    long left = begunNanos + MOST_REPAIR_NANOS - loop.clock().nanoTime();
+    long left = begunNanos + MAX_REPAIR_NANOS - loop.clock().nanoTime();
     if (left <= 0) {
       refuse(from, request, Status.CORRUPT, 0, DAMAGED);
       return;
@@ -325,7 +331,7 @@ final class ClientCalls {
               refuse(from, request, Status.CORRUPT, 0, DAMAGED);
             });
     giveUp[0] =
-        repairs.whenSound(
+        repairs.whenIntact(
             request.chunk(),
             request.offset(),
             request.length(),

@@ -31,11 +31,11 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What PolarCtrl asks of a ChunkServer. Every request may be repeated. One loop only. */
+/** Handles PolarCtrl's requests, all of which are idempotent. Confined to one event loop. */
 final class ControlCalls {
   private static final Logger LOG = LoggerFactory.getLogger(ControlCalls.class);
 
-  /** Room in a checkpoint for one replica's state. */
+  /** The checkpoint space reserved for one replica's state. */
   private static final long STATE_BYTES = 4096;
 
   private final int node;
@@ -59,7 +59,7 @@ final class ControlCalls {
     this.dropped = dropped;
   }
 
-  /** False when the message is not for us. */
+  /** Returns false if the message is not a control request. */
   boolean handle(Link from, StorageMessage message) {
     switch (message) {
       case CreateChunk request ->
@@ -71,7 +71,7 @@ final class ControlCalls {
       case ChangeMembers request ->
           change(answerer(from, request.requestId(), request.chunk()), request);
       case TransferLeadership request ->
-          handOver(answerer(from, request.requestId(), request.chunk()), request);
+          transferLeadership(answerer(from, request.requestId(), request.chunk()), request);
       case DetachChunk request ->
           detach(answerer(from, request.requestId(), request.chunk()), request);
       case AcceptLoss request ->
@@ -91,7 +91,7 @@ final class ControlCalls {
     create(answer, request, !request.origin().present());
   }
 
-  /** {@code durable}: whether what it begins with is. */
+  /** {@code durable} says whether the replica's initial content is known to be durable. */
   private void create(Answer answer, CreateChunk request, boolean durable) {
     DiskReplica existing = disk.replica(request.chunk());
     if (disk.failure() != null) {
@@ -101,7 +101,7 @@ final class ControlCalls {
     } else if (!request.members().isEmpty()
         && request.members().stream().noneMatch(member -> member.node() == node)) {
       answer.end(Status.INVALID, 0, "node " + node + " is not one of the members");
-    } else if (stateRoom() < STATE_BYTES) {
+    } else if (freeStateBytes() < STATE_BYTES) {
       answer.end(
           Status.NO_SPACE,
           0,
@@ -111,7 +111,7 @@ final class ControlCalls {
     } else if (request.origin().present() && originMissing(request) != null) {
       answer.end(Status.BUSY, 0, originMissing(request));
     } else if (!durable) {
-      disk.syncForClone(error -> create(answer, request, true)); // which tells of a failed disk
+      disk.syncForClone(error -> create(answer, request, true)); // the retry reports a failed disk
     } else {
       try {
         new ReplicaInfo(
@@ -146,7 +146,7 @@ final class ControlCalls {
     }
   }
 
-  /** Why a clone can not begin here yet, or null. */
+  /** Returns why the clone cannot be created here yet, or null. */
   private String originMissing(CreateChunk request) {
     ChunkId chunk = request.origin().chunk();
     Group group = groups.get(chunk);
@@ -159,7 +159,7 @@ final class ControlCalls {
     }
     return group.stored().info().chunkBytes() == request.chunkBytes()
         ? null
-        : "chunk " + chunk + " has another size";
+        : "chunk " + chunk + " has a different size";
   }
 
   private void createAgain(Answer answer, CreateChunk request, DiskReplica existing) {
@@ -170,15 +170,17 @@ final class ControlCalls {
             && nodes(info.members()).equals(nodes(request.members()));
     if (!same) {
       answer.end(
-          Status.ALREADY_EXISTS, 0, "it has other members, another size or another generation");
+          Status.ALREADY_EXISTS,
+          0,
+          "the existing replica has different members, size or generation");
     } else if (!groups.containsKey(request.chunk())) {
-      answer.end(Status.BUSY, 0, "it is being created; ask again");
+      answer.end(Status.BUSY, 0, "the replica is being created; retry");
     } else {
       answer.end(Status.OK, 0, "");
     }
   }
 
-  /** Who they are: where they are may have changed since. */
+  /** Omits the addresses, which may have changed. */
   private static List<Integer> nodes(List<GroupMember> members) {
     return members.stream().map(GroupMember::node).toList();
   }
@@ -186,7 +188,7 @@ final class ControlCalls {
   private void delete(Answer answer, DeleteChunk request) {
     DiskReplica existing = disk.replica(request.chunk());
     if (existing != null && existing.info().generation() > request.upToGeneration()) {
-      answer.end(Status.OK, 0, "the one that is here is newer and stays");
+      answer.end(Status.OK, 0, "the replica has a newer generation and is kept");
       return;
     }
     ChunkId clone = existing == null ? null : disk.cloneOf(request.chunk());
@@ -201,7 +203,7 @@ final class ControlCalls {
     } else if (group == null) {
       boolean making = disk.replica(request.chunk()) != null;
       answer.end(
-          making ? Status.BUSY : Status.OK, 0, making ? "it is being created; ask again" : "");
+          making ? Status.BUSY : Status.OK, 0, making ? "the replica is being created; retry" : "");
     } else {
       group.replica().close();
       dropped.accept(request.chunk());
@@ -215,7 +217,7 @@ final class ControlCalls {
     }
   }
 
-  /** The replica that was asked for; null when there is none to ask, which is answered then. */
+  /** Returns the chunk's replica. If it is unavailable, replies with the error and returns null. */
   private Group group(Answer answer, ChunkId chunk) {
     Group group = groups.get(chunk);
     if (disk.failure() != null) {
@@ -248,15 +250,15 @@ final class ControlCalls {
 
   private static String reason(Outcome outcome) {
     return switch (outcome) {
-      case INVALID -> "more than one voter would come or go, or a new voter is no learner yet";
+      case INVALID -> "more than one voter would change, or a new voter is not a learner yet";
       case BUSY ->
           "another change is in progress, or a new voter or another leader has not caught up";
-      case CONFLICT -> "the members are others than the asker saw";
+      case CONFLICT -> "the membership has changed since the request was made";
       default -> "";
     };
   }
 
-  private void handOver(Answer answer, TransferLeadership request) {
+  private void transferLeadership(Answer answer, TransferLeadership request) {
     Group group = group(answer, request.chunk());
     if (group == null) {
       return;
@@ -270,8 +272,9 @@ final class ControlCalls {
                     ClientCalls.status(outcome),
                     ClientCalls.hint(outcome, group.replica().status()),
                     switch (outcome) {
-                      case INVALID -> "node " + request.successor() + " has no vote";
-                      case BUSY -> "members or leader are changing, or the successor is behind";
+                      case INVALID -> "node " + request.successor() + " is not a voter";
+                      case BUSY ->
+                          "another change is in progress, or the successor has not caught up";
                       default -> "";
                     }));
   }
@@ -297,7 +300,7 @@ final class ControlCalls {
     if (group == null) {
       return;
     }
-    LOG.warn("node {} chunk {}: is to continue without the other voters", node, request.chunk());
+    LOG.warn("node {} chunk {}: forcing a single-member configuration", node, request.chunk());
     group
         .replica()
         .forceSingleMember(outcome ->
@@ -305,7 +308,7 @@ final class ControlCalls {
                 ClientCalls.status(outcome),
                 0,
                 outcome == Outcome.INVALID
-                    ? "the replica on node " + node + " is not whole itself, or is no voter"
+                    ? "the replica on node " + node + " lacks committed entries, or is not a voter"
                     : ""));
   }
 
@@ -364,14 +367,14 @@ final class ControlCalls {
     }
     List<Integer> live = group.replica().snapshots().live();
     if (!group.replica().replayed()) {
-      answer.end(Status.BUSY, 0, "the replica is applying its log again");
+      answer.end(Status.BUSY, 0, "the replica is replaying its log");
     } else if (!request.names().stream().allMatch(one -> live.contains(one.number()))) {
       answer.end(Status.NO_SNAPSHOT, 0, "the replica does not have all of these snapshots");
     } else {
       TreeMap<Integer, SnapshotName> names = new TreeMap<>();
       group.stored().info().names().forEach(one -> names.put(one.number(), one));
       request.names().forEach(one -> names.putIfAbsent(one.number(), one));
-      names.keySet().retainAll(live); // those that were deleted are forgotten now
+      names.keySet().retainAll(live); // drops the names of deleted snapshots
       keepNames(answer, group.stored().info(), List.copyOf(names.values()));
     }
   }
@@ -380,13 +383,13 @@ final class ControlCalls {
     int bytes = names.stream().mapToInt(SnapshotName::bytes).sum();
     if (names.equals(info.names())) {
       answer.end(Status.OK, 0, "");
-    } else if (bytes > disk.logRoomBytes()) {
+    } else if (bytes > disk.logSpaceBytes()) {
       answer.end(Status.BUSY, 0, "the disk's log has no space at the moment");
-    } else if (bytes - info.nameBytes() > stateRoom()) {
+    } else if (bytes - info.nameBytes() > freeStateBytes()) {
       if (nameless.add(info.chunk())) {
-        LOG.warn("node {} chunk {}: no space for names of its snapshots", node, info.chunk());
+        LOG.warn("node {} chunk {}: no space for snapshot names", node, info.chunk());
       }
-      answer.end(Status.NO_SPACE, 0, "the disk has no space for more names of snapshots");
+      answer.end(Status.NO_SPACE, 0, "the disk has no space for more snapshot names");
     } else {
       nameless.remove(info.chunk());
       disk.nameSnapshots(
@@ -400,13 +403,13 @@ final class ControlCalls {
     }
   }
 
-  /** How many replicas there can be: those here, and those that checkpoints have room for. */
+  /** The maximum number of replicas that the checkpoint area can hold. */
   int mostChunks() {
-    return groups.size() + (int) Math.max(0, stateRoom() / STATE_BYTES);
+    return groups.size() + (int) Math.max(0, freeStateBytes() / STATE_BYTES);
   }
 
-  /** Bytes that checkpoints have left for the state of more replicas and for names. */
-  private long stateRoom() {
+  /** The checkpoint space left for more replicas and for snapshot names. */
+  private long freeStateBytes() {
     DiskGeometry geometry = disk.superblock().geometry();
     long room = geometry.checkpointAreaBytes() - DiskGeometry.PAGE_BYTES;
     room -= Long.BYTES * geometry.tablePages();

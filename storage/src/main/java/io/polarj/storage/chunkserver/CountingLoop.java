@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The loop of one ChunkServer, which may share the real one with others. It counts the rare places
- * that the server's code reaches, for {@link ChunkServer#metrics}, and reports tasks that throw.
+ * One ChunkServer's view of an event loop that it may share with others. Counts probe events for
+ * {@link ChunkServer#metrics}, and reports tasks that throw.
  */
 final class CountingLoop implements EventLoop {
   private final EventLoop loop;
@@ -23,7 +23,7 @@ final class CountingLoop implements EventLoop {
     this.loop = loop;
   }
 
-  /** How often each place was reached, by its name in lower case. On the loop. */
+  /** The count of each probe, by its lower-case name. Call on the loop. */
   Map<String, Long> events() {
     return events;
   }

@@ -18,7 +18,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One chunk replica at work: its place on the disk and its part in the group. One loop only. */
+/**
+ * A running chunk replica: its stored state and its {@link RaftReplica}. Confined to one event
+ * loop.
+ */
 final class Group implements RaftListener {
   private static final Logger LOG = LoggerFactory.getLogger(Group.class);
   private final DiskReplica stored;
@@ -26,7 +29,7 @@ final class Group implements RaftListener {
   private final Consumer<GroupMember> introduce;
   private final IoMeter io = new IoMeter();
   private RaftReplica replica;
-  private int toldUpTo;
+  private int reportedUpTo;
   private IOException failure;
 
   Group(DiskReplica stored, int node, Consumer<GroupMember> introduce) {
@@ -56,7 +59,7 @@ final class Group implements RaftListener {
     return replica.leads();
   }
 
-  /** Null while the replica works. */
+  /** The error that stopped the replica, or null. */
   IOException failure() {
     return failure;
   }
@@ -65,7 +68,7 @@ final class Group implements RaftListener {
     ReplicaStatus status = replica.status();
     Membership members = replica.finalMembers();
     if (members.unknown()) {
-      members = replica.members(); // no leader has said yet whether it is final
+      members = replica.members(); // no leader has confirmed a membership yet
     }
     return new ChunkReport(
         stored.info().chunk(),
@@ -105,17 +108,17 @@ final class Group implements RaftListener {
         live,
         stored.origin(),
         List.copyOf(unnamed),
-        namesInTurn());
+        nextNames());
   }
 
-  private List<SnapshotName> namesInTurn() {
-    List<SnapshotName> told =
+  private List<SnapshotName> nextNames() {
+    List<SnapshotName> batch =
         stored.info().names().stream()
-            .filter(one -> one.number() > toldUpTo)
+            .filter(one -> one.number() > reportedUpTo)
             .limit(SnapshotReport.MOST_NAMES)
             .toList();
-    toldUpTo = told.size() < SnapshotReport.MOST_NAMES ? 0 : told.getLast().number();
-    return told;
+    reportedUpTo = batch.size() < SnapshotReport.MOST_NAMES ? 0 : batch.getLast().number();
+    return batch;
   }
 
   @Override
@@ -126,7 +129,7 @@ final class Group implements RaftListener {
   @Override
   public void failed(IOException error) {
     failure = error;
-    LOG.error("node {} chunk {}: the replica stops", node, stored.info().chunk(), error);
+    LOG.error("node {} chunk {}: the replica has stopped", node, stored.info().chunk(), error);
   }
 
   @Override
@@ -140,7 +143,7 @@ final class Group implements RaftListener {
 
   private static ChunkRole role(ReplicaStatus status) {
     if (status.role() == ReplicaStatus.Role.LEADER && !status.serving()) {
-      return ChunkRole.CANDIDATE; // nothing it says is final yet
+      return ChunkRole.CANDIDATE; // its state is not final yet
     }
     return switch (status.role()) {
       case FOLLOWER -> ChunkRole.FOLLOWER;

@@ -2,7 +2,7 @@ package io.polarj.storage.chunkserver;
 
 import io.polarj.storage.protocol.IoCounters;
 
-/** Counts what clients did with one replica, since the server's start. One loop only. */
+/** Counts client I/O on one replica since the server's start. Confined to one event loop. */
 final class IoMeter {
   private long reads;
   private long readBytes;

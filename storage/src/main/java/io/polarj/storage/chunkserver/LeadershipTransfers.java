@@ -19,18 +19,18 @@ import org.slf4j.LoggerFactory;
  * Transfers leadership away from this node when it is the minority that delays a group: it applies
  * later than another voter, its log or disk is full while those of a majority are not, or its disk
  * is reported slow. All but the last compare this node with the others, so a load that slows all
- * disks equally moves nothing. One loop only.
+ * disks equally moves nothing. Confined to one event loop.
  */
 final class LeadershipTransfers {
   private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfers.class);
 
   /** Consecutive checks, one Raft heartbeat apart, at which the leader must be the laggard. */
-  private static final int PATIENCE = 3;
+  private static final int MAX_LATE_CHECKS = 3;
 
   private final EventLoop loop;
   private final Disk disk;
   private final Peers peers;
-  private final LongSupplier logRoom;
+  private final LongSupplier logSpace;
   private final long intervalNanos;
   private Map<ChunkId, Lag> lags = new TreeMap<>();
   private long checkedNanos;
@@ -46,11 +46,11 @@ final class LeadershipTransfers {
   }
 
   LeadershipTransfers(
-      ChunkServerConfig config, EventLoop loop, Disk disk, Peers peers, LongSupplier logRoom) {
+      ChunkServerConfig config, EventLoop loop, Disk disk, Peers peers, LongSupplier logSpace) {
     this.loop = loop;
     this.disk = disk;
     this.peers = peers;
-    this.logRoom = logRoom;
+    this.logSpace = logSpace;
     this.intervalNanos = config.raft().heartbeatMillis() * 1_000_000L;
     this.checkedNanos = loop.clock().nanoTime();
   }
@@ -86,8 +86,8 @@ final class LeadershipTransfers {
   /** A write of the group has timed out in the {@link Backlog}, needing so much log space. */
   void writeTimedOut(Group group, long neededBytes) {
     IntPredicate hasSpace =
-        node -> peers.logRoom(node) >= Math.max(neededBytes, disk.walBytes() / 8);
-    if (logRoom.getAsLong() < neededBytes && group.replica().othersFormMajority(hasSpace)) {
+        node -> peers.logSpace(node) >= Math.max(neededBytes, disk.walBytes() / 8);
+    if (logSpace.getAsLong() < neededBytes && group.replica().othersFormMajority(hasSpace)) {
       transfer(group, hasSpace, ServerProbe.LAGGING_LEADER_HANDED_OVER);
     }
   }
@@ -106,7 +106,7 @@ final class LeadershipTransfers {
               if (outcome == Outcome.OK) {
                 loop.reached(reason);
                 LOG.info(
-                    "chunk {}: leadership goes to node {}: {}",
+                    "chunk {}: transferring leadership to node {}: {}",
                     group.stored().info().chunk(),
                     successor,
                     describe(reason));
@@ -122,7 +122,7 @@ final class LeadershipTransfers {
     } else {
       lag.lateChecks++;
     }
-    return lag.lateChecks >= PATIENCE;
+    return lag.lateChecks >= MAX_LATE_CHECKS;
   }
 
   private static String describe(ServerProbe reason) {

@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Bytes of {@link PeerBundle}, type id 0x0301: node (int), free blocks (long), log room (long),
- * count (int), then for each message its type (int), length (int) and the body as {@link RaftCodec}
- * writes it; and of {@link RepairMessage}s, from 0x0310, as {@link RepairCodec} says. Stateless.
+ * Encodes {@link PeerBundle} with type ID 0x0301: the node (int), free blocks (long), free log
+ * space (long) and count (int), then each message's type (int), length (int) and {@link RaftCodec}
+ * body. Delegates {@link RepairMessage}s to {@link RepairCodec}. Stateless.
  */
 public final class PeerCodec implements MessageCodec {
   public static final int TYPE_BASE = 0x0300;
@@ -39,7 +39,7 @@ public final class PeerCodec implements MessageCodec {
       return RepairCodec.encode(repair, out);
     }
     PeerBundle bundle = (PeerBundle) message;
-    out.putInt(bundle.node()).putLong(bundle.freeBlocks()).putLong(bundle.logRoom());
+    out.putInt(bundle.node()).putLong(bundle.freeBlocks()).putLong(bundle.logSpace());
     out.putInt(bundle.messages().size());
     for (RaftMessage one : bundle.messages()) {
       int typeAt = out.length();
@@ -58,7 +58,7 @@ public final class PeerCodec implements MessageCodec {
     }
     int node = in.getInt();
     long freeBlocks = in.getLong();
-    long logRoom = in.getLong();
+    long logSpace = in.getLong();
     int count = in.getCount(MESSAGE_HEADER_BYTES);
     List<RaftMessage> messages = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
@@ -67,8 +67,8 @@ public final class PeerCodec implements MessageCodec {
       messages.add((RaftMessage) raft.decode(type, new MessageReader(body)));
     }
     if (in.remaining() != 0) {
-      throw new MalformedMessageException("bundle: " + in.remaining() + " bytes too many");
+      throw new MalformedMessageException("bundle: " + in.remaining() + " trailing bytes");
     }
-    return new PeerBundle(node, freeBlocks, logRoom, messages);
+    return new PeerBundle(node, freeBlocks, logSpace, messages);
   }
 }

@@ -15,25 +15,25 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * The other ChunkServers: where they are, what waits to be sent to each, how much room they have.
- * Messages that something waits for leave at the end of the loop's turn, together with whatever
- * gathered; other heartbeats and their answers wait a little for company. One loop only.
+ * The other ChunkServers: their addresses, outgoing messages and reported free space. Urgent
+ * messages are sent at the end of the loop iteration, with everything queued so far. Routine
+ * heartbeats and their replies wait briefly to be batched. Confined to one event loop.
  */
 final class Peers {
-  private static final int MOST_BUNDLED = 512;
-  private static final int MOST_BUNDLED_BYTES = 1 << 20;
+  private static final int MAX_BUNDLED = 512;
+  private static final int MAX_BUNDLED_BYTES = 1 << 20;
 
-  /** A bundle above this has blocks of data in it. */
+  /** A bundle above this size is treated as bulk data. */
   private static final int BULK_BYTES = 4096;
 
   private final int self;
   private final EventLoop loop;
   private final Network network;
   private final MessageHandler handler;
-  private final long patienceNanos;
+  private final long batchDelayNanos;
   private final long silenceNanos;
   private final LongSupplier freeBlocks;
-  private final LongSupplier logRoom;
+  private final LongSupplier logSpace;
   private final TreeMap<Integer, Peer> peers = new TreeMap<>();
   private long bundles;
   private boolean closed;
@@ -43,28 +43,28 @@ final class Peers {
       EventLoop loop,
       Network network,
       MessageHandler handler,
-      long patienceNanos,
+      long batchDelayNanos,
       long silenceNanos,
       LongSupplier freeBlocks,
-      LongSupplier logRoom) {
+      LongSupplier logSpace) {
     this.self = self;
     this.loop = loop;
     this.network = network;
     this.handler = handler;
-    this.patienceNanos = patienceNanos;
+    this.batchDelayNanos = batchDelayNanos;
     this.silenceNanos = silenceNanos;
     this.freeBlocks = freeBlocks;
-    this.logRoom = logRoom;
+    this.logSpace = logSpace;
   }
 
-  /** Remembers where a node is, unless something newer is known. */
+  /** Records a node's address, unless one is already known. */
   void introduce(GroupMember member) {
     if (member.node() != self) {
       peers.computeIfAbsent(member.node(), node -> new Peer(member.address()));
     }
   }
 
-  /** Takes the newest address of a node. */
+  /** Updates a node's address. */
   void moved(GroupMember member) {
     if (member.node() != self) {
       Peer peer = peers.computeIfAbsent(member.node(), node -> new Peer(member.address()));
@@ -76,13 +76,15 @@ final class Peers {
   }
 
   /**
-   * @param ample whether that much log space lets writes proceed at full speed
+   * Records the free space that a node has reported.
+   *
+   * @param ample whether its log space lets writes proceed at full speed
    */
   void heard(int node, long free, long room, boolean ample) {
     Peer peer = peers.get(node);
     if (peer != null) {
       peer.freeBlocks = free;
-      peer.logRoom = room;
+      peer.logSpace = room;
       peer.heardNanos = loop.clock().nanoTime();
       if (!ample && peer.ample) {
         peer.shortSinceNanos = peer.heardNanos;
@@ -97,8 +99,8 @@ final class Peers {
   }
 
   /** The free space of the node's log as last reported; unlimited if it is silent. */
-  long logRoom(int node) {
-    return silent(node) ? Long.MAX_VALUE : peers.get(node).logRoom;
+  long logSpace(int node) {
+    return silent(node) ? Long.MAX_VALUE : peers.get(node).logSpace;
   }
 
   /** Whether the node is short of log space, and has been for less than that long. */
@@ -120,17 +122,17 @@ final class Peers {
   void send(int node, RaftMessage message) {
     Peer peer = peers.get(node);
     if (peer == null || closed) {
-      return; // as if lost on the way
+      return; // treated as lost
     }
     int bytes = message.roughBytes();
-    if (peer.bytes + bytes > MOST_BUNDLED_BYTES || peer.messages.size() == MOST_BUNDLED) {
+    if (peer.bytes + bytes > MAX_BUNDLED_BYTES || peer.messages.size() == MAX_BUNDLED) {
       flush(peer);
     }
     peer.messages.add(message);
     peer.bytes += bytes;
     if (canWait(message)) {
       if (peer.timer == null && !peer.scheduled) {
-        peer.timer = loop.schedule(patienceNanos, () -> flush(peer));
+        peer.timer = loop.schedule(batchDelayNanos, () -> flush(peer));
       }
     } else if (!peer.scheduled) {
       peer.scheduled = true;
@@ -138,7 +140,7 @@ final class Peers {
     }
   }
 
-  /** Sends a message by itself, at once. */
+  /** Sends a message at once, outside a bundle. */
   void post(int node, Message message) {
     Peer peer = peers.get(node);
     if (peer != null && !closed) {
@@ -146,13 +148,13 @@ final class Peers {
     }
   }
 
-  /** Tells those whose writes may wait for this node's log that there is room again. */
-  void announceRoom(long much) {
-    if (logRoom.getAsLong() < much) {
+  /** Notifies the peers whose writes may be waiting for this node's log space. */
+  void announceSpace(long much) {
+    if (logSpace.getAsLong() < much) {
       return;
     }
     for (Peer peer : peers.values()) {
-      if (peer.toldRoom < much) {
+      if (peer.announcedSpace < much) {
         sendBundle(peer);
       }
     }
@@ -183,15 +185,15 @@ final class Peers {
       return;
     }
     Link link = link(peer);
-    peer.toldRoom = Math.max(0, logRoom.getAsLong());
+    peer.announcedSpace = Math.max(0, logSpace.getAsLong());
     List<RaftMessage> messages = peer.messages;
     boolean bulk = peer.bytes > BULK_BYTES;
     peer.messages = new ArrayList<>();
     peer.bytes = 0;
-    if (bulk) { // heartbeats go by themselves, for a link may have a way past bulk data for them
+    if (bulk) { // Heartbeats go separately, because a link may let them bypass bulk data.
       List<RaftMessage> first = new ArrayList<>();
       List<RaftMessage> rest = new ArrayList<>();
-      messages.forEach(message -> (tellsState(message) ? first : rest).add(message));
+      messages.forEach(message -> (isHeartbeatOrStatus(message) ? first : rest).add(message));
       for (List<RaftMessage> part : List.of(first, rest)) {
         if (!part.isEmpty()) {
           sendBundle(peer, link, part);
@@ -204,10 +206,10 @@ final class Peers {
 
   private void sendBundle(Peer peer, Link link, List<RaftMessage> messages) {
     bundles++;
-    link.send(new PeerBundle(self, freeBlocks.getAsLong(), peer.toldRoom, messages));
+    link.send(new PeerBundle(self, freeBlocks.getAsLong(), peer.announcedSpace, messages));
   }
 
-  private static boolean tellsState(RaftMessage message) {
+  private static boolean isHeartbeatOrStatus(RaftMessage message) {
     return message instanceof RaftMessage.Heartbeat || message instanceof RaftMessage.Status;
   }
 
@@ -234,11 +236,11 @@ final class Peers {
     boolean scheduled;
     Timer timer;
     long freeBlocks = Long.MAX_VALUE;
-    long logRoom = Long.MAX_VALUE;
+    long logSpace = Long.MAX_VALUE;
     long heardNanos;
     boolean ample = true;
     long shortSinceNanos;
-    long toldRoom = Long.MAX_VALUE;
+    long announcedSpace = Long.MAX_VALUE;
 
     Peer(Address address) {
       this.address = address;

@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Stands in for a ChunkServer whose disk was refused or can not be opened: serves nothing, touches
- * nothing, and tells PolarCtrl the reason until it is closed, so that the node shows as FAILED and
- * not as silent. One loop only.
+ * Replaces a ChunkServer whose disk was refused or cannot be opened. It serves nothing and leaves
+ * the disk untouched, but reports the reason to PolarCtrl, so that the node shows as FAILED rather
+ * than unreachable. Confined to one event loop.
  */
 public final class RefusedDisk {
   private final ChunkServerConfig config;
@@ -27,6 +27,8 @@ public final class RefusedDisk {
   private boolean closed;
 
   /**
+   * Creates the reporter.
+   *
    * @param incarnation differs between starts of the node
    */
   public RefusedDisk(

@@ -7,9 +7,8 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * After a start: which replicas are not back in their groups yet. One is back when it has applied
- * all that its log holds and has the barrier of the leader that it follows, or is. Each is awaited
- * once; what it does later is no longer this class's business.
+ * Tracks which replicas have not rejoined their groups since the start. A replica has rejoined once
+ * it has applied its whole log and has the current leader's barrier. It is not tracked after that.
  */
 final class Rejoining {
   private final TreeSet<ChunkId> awaited;
@@ -18,7 +17,7 @@ final class Rejoining {
     awaited = new TreeSet<>(groups.keySet());
   }
 
-  /** Looks at those still awaited; whether none is left. */
+  /** Checks the remaining replicas, and returns whether all have rejoined. */
   boolean over(Map<ChunkId, Group> groups) {
     awaited.removeIf(chunk -> !groups.containsKey(chunk) || back(groups.get(chunk).replica()));
     return awaited.isEmpty();

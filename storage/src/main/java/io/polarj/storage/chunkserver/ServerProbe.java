@@ -2,16 +2,16 @@ package io.polarj.storage.chunkserver;
 
 import io.polarj.platform.loop.Probe;
 
-/** Rare places of the server; see {@link Probe}. */
+/** Rare events in the server. The names are exported as metrics. See {@link Probe}. */
 public enum ServerProbe implements Probe {
-  /** A group was handed to another voter because this disk is slow. */
+  /** Leadership was transferred because this disk is slow. */
   SLOW_DISK_HANDED_OVER,
-  /** The same because this node applies or reclaims its log later than the other voters. */
+  /** Leadership was transferred because this node applies or reclaims its log later than others. */
   LAGGING_LEADER_HANDED_OVER,
-  /** The same because this disk is full and those of a majority are not. */
+  /** Leadership was transferred because this disk is full and those of a majority are not. */
   FULL_DISK_HANDED_OVER,
   /** A write was refused because a disk is full. */
   NO_SPACE,
-  /** A write was refused because a disk, its log or the memory for writes was full for long. */
+  /** A write was refused because a disk, its WAL or the write-back cache stayed full. */
   BUSY
 }

@@ -1,5 +1,5 @@
 /**
- * The ChunkServer: one disk, the replicas on it, and the network, on one event loop. See the
- * module's README for the way of a write and a read.
+ * The ChunkServer: one disk, its replicas and the network, on one event loop. The module's README
+ * describes the write and read paths.
  */
 package io.polarj.storage.chunkserver;

@@ -5,9 +5,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 
 /**
- * Aligned direct buffers for reuse, in sizes of powers of two from 4 KiB, because making one costs
- * more than the I/O it carries. What is given back beyond the limit of a size is left to the
- * collector. One loop only.
+ * A pool of aligned direct buffers in power-of-two sizes from 4 KiB. Allocating one costs more than
+ * the I/O that it carries. Buffers released beyond a size's limit are left to the garbage
+ * collector. Confined to one event loop.
  */
 public final class BufferPool {
   private static final int SMALLEST_SHIFT = 12;
@@ -25,9 +25,7 @@ public final class BufferPool {
     free = made;
   }
 
-  /**
-   * A buffer of at least that many bytes, little-endian, its limit at {@code bytes}, not zeroed.
-   */
+  /** Returns a little-endian buffer with its limit at {@code bytes}. It is not zeroed. */
   public ByteBuffer take(int bytes) {
     int sizeClass = sizeClass(bytes);
     ByteBuffer buffer = free[sizeClass].pollLast();
@@ -37,8 +35,8 @@ public final class BufferPool {
     return buffer.clear().limit(bytes);
   }
 
-  /** The caller forgets the buffer. */
-  public void give(ByteBuffer buffer) {
+  /** Returns a buffer to the pool. The caller must not use it afterwards. */
+  public void release(ByteBuffer buffer) {
     int sizeClass = sizeClass(buffer.capacity());
     ArrayDeque<ByteBuffer> list = free[sizeClass];
     if ((long) (list.size() + 1) * buffer.capacity() <= KEEP_BYTES_PER_CLASS) {

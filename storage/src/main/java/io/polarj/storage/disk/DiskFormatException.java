@@ -2,9 +2,7 @@ package io.polarj.storage.disk;
 
 import java.io.IOException;
 
-/**
- * What is on the disk is not what this ChunkServer may use; the message says why and what to do.
- */
+/** This ChunkServer cannot use the disk's content. The message gives the cause and the remedy. */
 public final class DiskFormatException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -3,15 +3,14 @@ package io.polarj.storage.disk;
 import io.polarj.storage.protocol.StorageLimits;
 
 /**
- * Where everything stands on the disk, in bytes from its start:
+ * The layout of a disk, in bytes from its start:
  *
- * <pre>
- * superblock A | superblock B | checkpoint A | checkpoint B | WAL | block table (2 slots) | blocks
+ * <pre>superblock A, superblock B, checkpoint A, checkpoint B, WAL, block table (2 slots), blocks
  * </pre>
  *
- * With a separate log the WAL stands on a device of its own, behind that device's header ({@link
- * WalHeader}), and its offset counts there. Fixed when the disk is formatted and kept in the
- * superblock. All parts are multiples of 4 KiB, the blocks start at a multiple of 64 KiB.
+ * <p>A separate WAL is stored on its own device after a {@link WalHeader}, and its offset refers to
+ * that device. The layout is fixed when the disk is formatted and is stored in the superblock. All
+ * areas are multiples of 4 KiB, and the blocks start at a multiple of 64 KiB.
  */
 public record DiskGeometry(
     long deviceBytes,
@@ -51,11 +50,11 @@ public record DiskGeometry(
             && tableOffset % PAGE_BYTES == 0
             && dataOffset % BLOCK_BYTES == 0,
         "alignment");
-    long behindCheckpoints = checkpointOffset + 2 * checkpointAreaBytes;
+    long afterCheckpoints = checkpointOffset + 2 * checkpointAreaBytes;
     check(
         checkpointOffset >= HEAD_BYTES
-            && walOffset >= (separateWal ? WalHeader.AREA_OFFSET : behindCheckpoints)
-            && tableOffset >= (separateWal ? behindCheckpoints : walOffset + walBytes)
+            && walOffset >= (separateWal ? WalHeader.AREA_OFFSET : afterCheckpoints)
+            && tableOffset >= (separateWal ? afterCheckpoints : walOffset + walBytes)
             && tablePages * DESCRIPTORS_PER_PAGE >= blockCount
             && dataOffset >= tableOffset + 2 * tablePages * PAGE_BYTES
             && dataOffset + blockCount * BLOCK_BYTES <= deviceBytes,
@@ -63,25 +62,25 @@ public record DiskGeometry(
   }
 
   /**
-   * The layout for a device.
+   * Computes the layout of a device.
    *
-   * @param chunkStateBytes room in each checkpoint for the state of all chunks together
+   * @param chunkStateBytes the space in each checkpoint for the state of all chunks
    */
   public static DiskGeometry of(long deviceBytes, long walBytes, long chunkStateBytes) {
     return of(deviceBytes, walBytes, chunkStateBytes, false);
   }
 
   /**
-   * The layout for a device whose log stands on another one.
+   * Computes the layout of a device whose WAL is on a separate one.
    *
-   * @param walDeviceBytes size of that other device
+   * @param walDeviceBytes the size of the WAL device
    */
   public static DiskGeometry withSeparateWal(
       long deviceBytes, long walDeviceBytes, long chunkStateBytes) {
     long walBytes = (walDeviceBytes - WalHeader.AREA_OFFSET) / PAGE_BYTES * PAGE_BYTES;
     if (walBytes < MIN_WAL_BYTES) {
       throw new IllegalArgumentException(
-          "a log device of " + walDeviceBytes + " bytes is too small; give it a larger one");
+          "a log device of " + walDeviceBytes + " bytes is too small; use a larger one");
     }
     return of(deviceBytes, walBytes, chunkStateBytes, true);
   }
@@ -119,7 +118,7 @@ public record DiskGeometry(
             + deviceBytes
             + " bytes has no space for a WAL of "
             + wal
-            + " bytes and data; give it a larger disk or a smaller WAL");
+            + " bytes and data; use a larger disk or a smaller WAL");
   }
 
   public long checkpointArea(long generation) {
@@ -140,7 +139,7 @@ public record DiskGeometry(
 
   private static void check(boolean holds, String what) {
     if (!holds) {
-      throw new IllegalArgumentException("disk geometry: " + what + " cannot be");
+      throw new IllegalArgumentException("disk geometry: invalid " + what);
     }
   }
 }

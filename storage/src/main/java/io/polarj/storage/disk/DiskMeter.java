@@ -6,19 +6,19 @@ import java.util.ArrayDeque;
 import org.HdrHistogram.Histogram;
 
 /**
- * Counts and times the I/Os of a disk, and judges from the last ten seconds whether it is slow or
- * failing. Latencies are those of the last one to two minutes: among all since the server's start a
- * disk that becomes slow would not show. One loop only.
+ * Counts and times a disk's I/Os, and decides from the last ten seconds whether it is slow or
+ * failing. Latencies cover the last one to two minutes, because totals since the start would hide a
+ * disk that has become slow. Confined to one event loop.
  */
 public final class DiskMeter {
   private static final int SLOTS = 10;
   private static final long SLOT_NANOS = 1_000_000_000L;
-  private static final int FEWEST_TO_JUDGE = 10;
+  private static final int MIN_SAMPLES = 10;
   private static final int STALL_FACTOR = 5;
-  private static final long LONGEST_MICROS = 60_000_000L;
+  private static final long MAX_MICROS = 60_000_000L;
 
-  /** So many failed reads in ten seconds are more than repair should have to deal with. */
-  public static final int MOST_READ_ERRORS = 64;
+  /** More failed reads than this in ten seconds fail the disk instead of being repaired. */
+  public static final int MAX_READ_ERRORS = 64;
 
   private final Clock clock;
   private final long slowNanos;
@@ -26,18 +26,16 @@ public final class DiskMeter {
   private final Counter writes = new Counter();
   private final Counter flushes = new Counter();
 
-  /** The oldest first; those behind it may have ended. */
+  /** Oldest first. The first is in flight; later ones may have completed. */
   private final ArrayDeque<Request> pending = new ArrayDeque<>();
 
   private int inFlight;
   private final Slot[] slots = new Slot[SLOTS];
 
-  /** One kind of request. */
+  /** The statistics of one kind of request. */
   private final class Counter {
-    /** Emptied in turn, one each minute: the one that was emptied longer ago tells. */
-    private final Histogram[] micros = {
-      new Histogram(LONGEST_MICROS, 2), new Histogram(LONGEST_MICROS, 2)
-    };
+    /** Reset alternately, one each minute. The older one is reported. */
+    private final Histogram[] micros = {new Histogram(MAX_MICROS, 2), new Histogram(MAX_MICROS, 2)};
 
     private long minute;
     long count;
@@ -47,7 +45,7 @@ public final class DiskMeter {
     void took(long nanos) {
       forget();
       for (Histogram histogram : micros) {
-        histogram.recordValue(Math.min(LONGEST_MICROS, nanos / 1_000));
+        histogram.recordValue(Math.min(MAX_MICROS, nanos / 1_000));
       }
     }
 
@@ -75,7 +73,7 @@ public final class DiskMeter {
     }
   }
 
-  /** What ended within one second. */
+  /** The requests completed within one second. */
   private static final class Slot {
     long second = -1;
     int ended;
@@ -83,7 +81,7 @@ public final class DiskMeter {
     int readErrors;
   }
 
-  /** A request under way; ends once. */
+  /** A request in flight. */
   final class Request {
     private final Counter counter;
     private final int bytes;
@@ -120,8 +118,10 @@ public final class DiskMeter {
   }
 
   /**
-   * @param slowNanos a disk is slow when half of the requests of ten seconds take longer, or one
-   *     takes five times as long; 0 to judge nothing
+   * Creates a meter.
+   *
+   * @param slowNanos the disk is slow if half of the requests in ten seconds take longer, or one
+   *     takes five times as long; 0 disables the check
    */
   public DiskMeter(Clock clock, long slowNanos) {
     this.clock = clock;
@@ -156,7 +156,7 @@ public final class DiskMeter {
         slow += slot.slow;
       }
     }
-    return ended >= FEWEST_TO_JUDGE && slow * 2 > ended;
+    return ended >= MIN_SAMPLES && slow * 2 > ended;
   }
 
   /** Reads that failed in the last ten seconds. */

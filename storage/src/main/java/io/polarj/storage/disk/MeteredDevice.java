@@ -5,7 +5,7 @@ import io.polarj.platform.disk.HostSpace;
 import io.polarj.platform.disk.IoCallback;
 import java.nio.ByteBuffer;
 
-/** A device whose requests a {@link DiskMeter} counts and times. One loop only. */
+/** A device whose requests a {@link DiskMeter} counts and times. Confined to one event loop. */
 public final class MeteredDevice implements BlockDevice {
   private final BlockDevice device;
   private final DiskMeter meter;
@@ -30,7 +30,7 @@ public final class MeteredDevice implements BlockDevice {
     device.write(offset, source, timed(meter.write(source.remaining()), done));
   }
 
-  /** Counts as a write and as a flush, each as long as both took. */
+  /** Counts as a write and as a flush, each with the combined latency. */
   @Override
   public void writeDurably(long offset, ByteBuffer source, IoCallback done) {
     device.writeDurably(

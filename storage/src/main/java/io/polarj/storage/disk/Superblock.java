@@ -4,16 +4,13 @@ import io.polarj.platform.disk.AlignedBuffers;
 import java.nio.ByteBuffer;
 
 /**
- * What a disk is: format, owner, layout. Written once, when the disk is formatted, in two copies,
- * and never again. {@code diskId} is random and salts every checksum of the disk's metadata.
+ * A disk's format version, owner and layout. Written in two copies when the disk is formatted, and
+ * never changed. {@code diskId} is random and salts every metadata checksum.
  */
 public record Superblock(long diskId, long clusterId, int nodeId, DiskGeometry geometry) {
   public static final int BYTES = 4096;
 
-  /**
-   * The only format that is read. 1 and 2 (with a log on a separate device) had no versions of
-   * blocks, so no chunk snapshots.
-   */
+  /** The only supported format. Versions 1 and 2 had no block versions, and hence no snapshots. */
   public static final int FORMAT_VERSION = 3;
 
   private static final int SEPARATE_WAL_AT = 120;
@@ -38,7 +35,7 @@ public record Superblock(long diskId, long clusterId, int nodeId, DiskGeometry g
     return out.clear();
   }
 
-  /** Whether the bytes claim to be a superblock, intact or not. */
+  /** Whether the bytes start with the superblock's magic number, intact or not. */
   static boolean hasMagic(ByteBuffer in) {
     return in.getLong(0) == MAGIC;
   }
@@ -63,7 +60,7 @@ public record Superblock(long diskId, long clusterId, int nodeId, DiskGeometry g
       throw new DiskFormatException(
           "disk format version "
               + version
-              + " has no chunk snapshots and is not read any more; format the disk and let"
+              + " has no chunk snapshots and is no longer supported; format the disk and let"
               + " PolarCtrl rebuild its replicas from the other members");
     }
     if (in.getInt(48) != DiskGeometry.BLOCK_BYTES || in.getInt(52) != DiskGeometry.SECTOR_BYTES) {

@@ -6,7 +6,7 @@ import io.polarj.platform.disk.IoCallback;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Writes and finds the two superblock copies of a device. Lives on the device's loop. */
+/** Reads and writes the two superblock copies of a device. Confined to the device's loop. */
 public final class SuperblockStore {
   private final BlockDevice device;
 
@@ -14,7 +14,9 @@ public final class SuperblockStore {
     this.device = device;
   }
 
-  /** Reads both copies; one intact copy is enough. Answers null when neither has the magic. */
+  /**
+   * Reads both copies, of which one must be intact. Yields null if neither has the magic number.
+   */
   public void find(Outcome<Superblock> done) {
     if (device.size() < DiskGeometry.SUPERBLOCK_B_OFFSET + Superblock.BYTES) {
       done.completed(

@@ -6,8 +6,8 @@ import io.polarj.platform.disk.IoCallback;
 import java.nio.ByteBuffer;
 
 /**
- * What a separate log device says of itself: which disk it belongs to. Written once, when the disk
- * is formatted, in two copies; the disk's random id ties the two together. Stateless.
+ * The header of a separate WAL device, which ties it to its disk by the disk's random ID. Written
+ * in two copies when the disk is formatted. Stateless.
  */
 public final class WalHeader {
   /** The log area begins here. */
@@ -24,7 +24,7 @@ public final class WalHeader {
 
   private WalHeader() {}
 
-  /** Makes the device the log of that disk. */
+  /** Formats the device as the WAL of the disk. */
   public static void write(BlockDevice wal, Superblock disk, IoCallback done) {
     ByteBuffer header = AlignedBuffers.allocate(BYTES);
     header.putLong(MAGIC).putInt(VERSION).putInt(BYTES).putLong(disk.diskId());
@@ -58,7 +58,7 @@ public final class WalHeader {
         });
   }
 
-  /** Refuses, by name, every device but the log of that disk. */
+  /** Fails, naming the mismatch, unless the device is the WAL of the disk. */
   public static void check(BlockDevice wal, Superblock disk, IoCallback done) {
     if (wal.size() < AREA_OFFSET + disk.geometry().walBytes()) {
       done.completed(
@@ -78,7 +78,7 @@ public final class WalHeader {
         });
   }
 
-  /** Answers null when the device is free for a new log, else the reason why it is not. */
+  /** Fails unless the device is large enough and not in use as a WAL. */
   public static void checkFree(BlockDevice wal, IoCallback done) {
     if (wal.size() < AREA_OFFSET + DiskGeometry.MIN_WAL_BYTES) {
       done.completed(new DiskFormatException("the log device is too small"));
@@ -92,9 +92,9 @@ public final class WalHeader {
           } else {
             done.completed(
                 new DiskFormatException(
-                    "the log device is the log of node %d of cluster %d already; say so if it may"
+                    "the log device already belongs to node %d of cluster %d; formatting it would lose"
                             .formatted(header.getInt(32), header.getLong(24))
-                        + " be lost"));
+                        + " that log"));
           }
         });
   }
@@ -121,7 +121,8 @@ public final class WalHeader {
     }
     if (header.getLong(40) != disk.geometry().walOffset()
         || header.getLong(48) != disk.geometry().walBytes()) {
-      return new DiskFormatException("the log device has another layout than its disk says");
+      return new DiskFormatException(
+          "the layout of the log device differs from the one in the disk's superblock");
     }
     return null;
   }

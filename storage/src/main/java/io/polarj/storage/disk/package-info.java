@@ -1,5 +1,5 @@
 /**
- * The disk as the ChunkServer sees it: geometry, superblock, checksums, buffers. See the module's
- * README for the byte tables.
+ * The ChunkServer's disk: geometry, superblock, checksums and buffers. FORMAT.md gives the byte
+ * layouts.
  */
 package io.polarj.storage.disk;

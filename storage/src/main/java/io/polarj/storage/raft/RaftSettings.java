@@ -1,6 +1,6 @@
 package io.polarj.storage.raft;
 
-import io.polarj.storage.settings.RecordDraft;
+import io.polarj.storage.settings.RecordBuilder;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -37,7 +37,8 @@ public record RaftSettings(
     int queueLimit,
     Set<InjectedBug> injectedBugs) {
 
-  public static final RaftSettings DEFAULT = RecordDraft.finish(RaftSettings.class, new Draft());
+  public static final RaftSettings DEFAULT =
+      RecordBuilder.finish(RaftSettings.class, new Builder());
 
   public RaftSettings {
     if (lookBehind < 0 || lookBehind > 64) {
@@ -68,20 +69,20 @@ public record RaftSettings(
 
   /** Sets the election timeout to between {@code millis} and 1.75 times that. */
   public RaftSettings withElectionMillis(int millis) {
-    return with(draft -> {
-      draft.heartbeatMillis = Math.max(1, millis / 4);
-      draft.electionMinMillis = millis;
-      draft.electionMaxMillis = millis * 7 / 4;
+    return with(builder -> {
+      builder.heartbeatMillis = Math.max(1, millis / 4);
+      builder.electionMinMillis = millis;
+      builder.electionMaxMillis = millis * 7 / 4;
     });
   }
 
   /** Returns a modified copy: {@code with(builder -> builder.lookBehind = ...)}. */
-  public RaftSettings with(Consumer<Draft> change) {
-    return RecordDraft.change(this, new Draft(), change);
+  public RaftSettings with(Consumer<Builder> change) {
+    return RecordBuilder.change(this, new Builder(), change);
   }
 
   /** The components, initialized to their defaults. */
-  public static final class Draft {
+  public static final class Builder {
     public int heartbeatMillis = 100;
     public int electionMinMillis = 400;
     public int electionMaxMillis = 700;

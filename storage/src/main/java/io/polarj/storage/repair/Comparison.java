@@ -10,29 +10,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A leader compares its blocks' checksums with those of all members at once, {@link
- * RepairCodec#MOST_COMPARED} blocks at a time. The checksums come from the block tables, so this
- * reads nothing.
+ * Compares the leader's block checksums with those of all members, {@link RepairCodec#MAX_COMPARED}
+ * blocks at a time. The checksums come from the block tables, so no data is read.
  *
- * <p>When do different checksums mean different states? A member's block holds the effect of every
- * entry that touches it up to what the member has applied, and perhaps of later ones, none above
- * the serving leader's last index. So if the leader's log has no entry that touches the block above
- * the lower of the two applied indices, both blocks are as of the same index and must be equal. If
- * it has one, or has trimmed those indices, nothing is known: the comparison is repeated a little
- * later.
+ * <p>A member's block reflects every overlapping entry up to its applied index, and possibly later
+ * ones up to the leader's last index. If the leader's log has no entry for the block above the
+ * lower of the two applied indexes, both blocks must therefore be equal. If it has one, or has
+ * trimmed those indexes, the comparison is inconclusive and is retried.
  *
- * <p>A difference so found, with both blocks intact by their own tables, is no decay: a disk has
- * lost a write that it had confirmed, or a law is broken. Nothing is overwritten here. It is logged
- * and counted, with the member that alone differs from all others if there is one ({@link
- * Differences}), and looked at again every few seconds until the blocks are equal; PolarCtrl or an
- * operator has the replica made anew. One loop only.
+ * <p>If both blocks match their own tables, a difference is not bit rot: a disk has lost a
+ * confirmed write, or an invariant is violated. Nothing is overwritten. The difference is logged
+ * and recorded in {@link Differences}, with the divergent member if there is exactly one. It is
+ * rechecked every few seconds, until PolarCtrl or an operator has rebuilt the replica. Confined to
+ * one event loop.
  */
 final class Comparison {
   private static final Logger LOG = LoggerFactory.getLogger(Comparison.class);
-  private static final long ANSWER_NANOS = 1_000_000_000L;
+  private static final long REPLY_TIMEOUT_NANOS = 1_000_000_000L;
   private static final long RETRY_NANOS = 200_000_000L;
-  private static final long AGAIN_NANOS = 10_000_000_000L;
-  private static final int MOST_RETRIES = 20;
+  private static final long RECHECK_NANOS = 10_000_000_000L;
+  private static final int MAX_RETRIES = 20;
 
   private final Repairs repairs;
   private final EventLoop loop;
@@ -44,36 +41,36 @@ final class Comparison {
   }
 
   /** Compares the whole chunk with every member, if this node leads it. */
-  void begin(Patient patient) {
-    begin(patient, false);
+  void begin(ReplicaHealth replica) {
+    begin(replica, false);
   }
 
-  private void begin(Patient patient, boolean onlyKnown) {
-    if (!repairs.cares(patient)) {
+  private void begin(ReplicaHealth replica, boolean onlyKnown) {
+    if (!repairs.tracks(replica)) {
       return;
     }
-    ReplicaStatus status = patient.raft.status();
+    ReplicaStatus status = replica.raft.status();
     if (!status.serving()) {
-      patient.differences.clear(); // what a former leader knew is the new one's to find
+      replica.differences.clear(); // the new leader makes its own comparison
       return;
     }
-    if (!patient.comparing) {
-      patient.comparing = true;
-      patient.differences.renew(status.term(), patient.raft.members());
-      new Run(patient, status.term(), onlyKnown).ask();
+    if (!replica.comparing) {
+      replica.comparing = true;
+      replica.differences.renew(status.term(), replica.raft.members());
+      new Run(replica, status.term(), onlyKnown).ask();
     }
   }
 
-  /** Answers a leader's question about a replica of this node. */
-  void answer(Patient patient, RepairMessage.Compare question) {
+  /** Replies to a leader's request for a local replica's checksums. */
+  void answer(ReplicaHealth replica, RepairMessage.Compare question) {
     int[] digests = {};
     long applied = 0;
-    if (patient != null && question.block() < patient.blocks().blockCount()) {
-      applied = patient.raft.applied();
-      int count = Math.min(question.count(), patient.blocks().blockCount() - question.block());
+    if (replica != null && question.block() < replica.blocks().blockCount()) {
+      applied = replica.raft.applied();
+      int count = Math.min(question.count(), replica.blocks().blockCount() - question.block());
       digests = new int[count];
       for (int i = 0; i < count; i++) {
-        digests[i] = patient.sectors().digest(question.block() + i);
+        digests[i] = replica.sectors().digest(question.block() + i);
       }
     }
     repairs.send(
@@ -89,20 +86,20 @@ final class Comparison {
     }
   }
 
-  /** The voter that alone differs from all others, as this node knows while it leads; or 0. */
-  static int odd(Patient patient) {
-    ReplicaStatus status = patient.raft.status();
-    return status.serving() ? patient.differences.odd(status.term(), patient.raft.members()) : 0;
+  /** The only divergent voter, or 0 if there is none or this node is not the leader. */
+  static int odd(ReplicaHealth replica) {
+    ReplicaStatus status = replica.raft.status();
+    return status.serving() ? replica.differences.odd(status.term(), replica.raft.members()) : 0;
   }
 
-  /** One comparison of a chunk, or of what is known to differ in it. */
+  /** One comparison of a whole chunk, or of its known differences. */
   private final class Run {
-    private final Patient patient;
+    private final ReplicaHealth replica;
     private final long term;
     private final Membership members;
     private final boolean onlyKnown;
 
-    /** Members that have answered so far. */
+    /** The members that have answered every request so far. */
     private final TreeSet<Integer> answering = new TreeSet<>();
 
     private final TreeMap<Integer, RepairMessage.Compared> answers = new TreeMap<>();
@@ -110,10 +107,10 @@ final class Comparison {
     private int block;
     private int retries;
 
-    Run(Patient patient, long term, boolean onlyKnown) {
-      this.patient = patient;
+    Run(ReplicaHealth replica, long term, boolean onlyKnown) {
+      this.replica = replica;
       this.term = term;
-      this.members = patient.raft.members();
+      this.members = replica.raft.members();
       this.onlyKnown = onlyKnown;
       for (int member : members.nodes()) {
         if (member != repairs.self()) {
@@ -124,11 +121,11 @@ final class Comparison {
 
     void ask() {
       if (onlyKnown) {
-        block = patient.differences.next(block);
+        block = replica.differences.next(block);
       }
       if (!current()) {
-        patient.comparing = false;
-        loop.schedule(RETRY_NANOS, () -> begin(patient, onlyKnown)); // with those that it is now
+        replica.comparing = false;
+        loop.schedule(RETRY_NANOS, () -> begin(replica, onlyKnown)); // with the new membership
         return;
       }
       if (answering.isEmpty() || block < 0 || count() <= 0) {
@@ -142,33 +139,33 @@ final class Comparison {
         repairs.send(
             member,
             new RepairMessage.Compare(
-                patient.chunk(), repairs.self(), id, block, RepairCodec.MOST_COMPARED));
+                replica.chunk(), repairs.self(), id, block, RepairCodec.MAX_COMPARED));
       }
       long question = id;
-      loop.schedule(ANSWER_NANOS, () -> overdue(question));
+      loop.schedule(REPLY_TIMEOUT_NANOS, () -> overdue(question));
     }
 
     private boolean current() {
-      ReplicaStatus status = patient.raft.status();
-      return repairs.cares(patient)
+      ReplicaStatus status = replica.raft.status();
+      return repairs.tracks(replica)
           && status.serving()
           && status.term() == term
-          && patient.raft.members().equals(members);
+          && replica.raft.members().equals(members);
     }
 
     private int count() {
-      return Math.min(RepairCodec.MOST_COMPARED, patient.blocks().blockCount() - block);
+      return Math.min(RepairCodec.MAX_COMPARED, replica.blocks().blockCount() - block);
     }
 
     private void end() {
-      patient.comparing = false;
-      if (patient.differences.blocks() > 0 && !patient.comparesAgain) {
-        patient.comparesAgain = true;
+      replica.comparing = false;
+      if (replica.differences.blocks() > 0 && !replica.comparesAgain) {
+        replica.comparesAgain = true;
         loop.schedule(
-            AGAIN_NANOS,
+            RECHECK_NANOS,
             () -> {
-              patient.comparesAgain = false;
-              begin(patient, true);
+              replica.comparesAgain = false;
+              begin(replica, true);
             });
       }
     }
@@ -180,14 +177,14 @@ final class Comparison {
       if (answer.block() == block && answer.digests().length == count()) {
         answers.put(answer.from(), answer);
       } else {
-        answering.remove(answer.from()); // it has no such replica now
+        answering.remove(answer.from()); // the member no longer has the replica
       }
       if (answers.size() == answering.size()) {
         answered();
       }
     }
 
-    /** Goes on with those that answer; the next pass asks the others again. */
+    /** Continues with the members that have answered. The next pass asks the others again. */
     private void overdue(long question) {
       if (asked.get(question) == this) {
         answering.retainAll(answers.keySet());
@@ -202,7 +199,7 @@ final class Comparison {
       for (int i = 0; i < count && current(); i++) {
         unknown |= !compare(i);
       }
-      if (unknown && retries < MOST_RETRIES) {
+      if (unknown && retries < MAX_RETRIES) {
         retries++;
         loop.schedule(RETRY_NANOS, this::ask);
         return;
@@ -212,11 +209,11 @@ final class Comparison {
       ask();
     }
 
-    /** False when not all can be said now that those who answer could tell. */
+    /** Compares one block. Returns false if the result for some reply is inconclusive. */
     private boolean compare(int i) {
       int at = block + i;
-      int own = patient.sectors().digest(at);
-      Differences.Difference known = patient.differences.at(at);
+      int own = replica.sectors().digest(at);
+      Differences.Difference known = replica.differences.at(at);
       if (known == null && answers.values().stream().allMatch(one -> one.digests()[i] == own)) {
         return true;
       }
@@ -227,33 +224,33 @@ final class Comparison {
         differing.addAll(known.members());
       }
       for (RepairMessage.Compared answer : answers.values()) {
-        long low = Math.min(patient.raft.applied(), answer.applied());
+        long low = Math.min(replica.raft.applied(), answer.applied());
         if (sameState(at, low)) {
           digests.put(answer.from(), answer.digests()[i]);
           if (answer.digests()[i] == own) {
             differing.remove(answer.from());
           } else if (differing.add(answer.from())) {
-            tell(at, answer.from(), low);
+            logDifference(at, answer.from(), low);
           }
         }
       }
       boolean all = digests.size() == members.nodes().length;
       boolean asBefore = known != null && known.members().equals(differing);
       int before = asBefore ? known.odd() : 0;
-      patient.differences.put(at, differing, all ? Differences.odd(members, digests) : before);
+      replica.differences.put(at, differing, all ? Differences.odd(members, digests) : before);
       return digests.size() == 1 + answers.size();
     }
 
     private boolean sameState(int at, long low) {
-      return patient.raft.untouchedAbove(
+      return replica.raft.untouchedAbove(
           low, (long) at * DiskGeometry.BLOCK_BYTES, DiskGeometry.BLOCK_BYTES);
     }
 
-    private void tell(int at, int member, long low) {
+    private void logDifference(int at, int member, long low) {
       LOG.error(
           "chunk {}: block {} of node {} differs from the leader's on node {} although both are"
-              + " intact as of index {}; `polarj ctl chunks` says what is done about it",
-          patient.chunk(),
+              + " intact as of index {}; see `polarj ctl chunks` for the state of the repair",
+          replica.chunk(),
           at,
           member,
           repairs.self(),

@@ -6,18 +6,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What a leader knows of blocks that are not the same on all members though each is intact.
+ * The leader's record of blocks that are intact but differ between members.
  *
- * <p>A verdict on who is odd holds for one term and one membership: a member that left and came
- * back has other bytes. A write can only end a difference, so a block that can not be compared
- * right now keeps the verdict it had. One loop only.
+ * <p>The identification of a divergent voter holds for one term and one membership, because a
+ * member that left and rejoined has new data. A write can only remove a difference, so a block that
+ * cannot be compared at the moment keeps its last result. Confined to one event loop.
  */
 final class Differences {
   /**
-   * Of one block.
+   * The difference in one block.
    *
-   * @param members those that differ from the leader; never empty
-   * @param odd the voter that is wrong as far as all the others agree, or 0
+   * @param members the members that differ from the leader; never empty
+   * @param odd the voter that differs while all others agree, or 0
    */
   record Difference(TreeSet<Integer> members, int odd) {}
 
@@ -25,7 +25,7 @@ final class Differences {
   private long term;
   private Membership members = Membership.NONE;
 
-  /** Before a comparison: what was found in another term or of other members says less now. */
+  /** Resets the divergent voters if the term or membership has changed. Call before comparing. */
   void renew(long newTerm, Membership newMembers) {
     if (holds(newTerm, newMembers)) {
       return;
@@ -49,18 +49,18 @@ final class Differences {
     byBlock.clear();
   }
 
-  /** Null when it is the same on all members, as far as it is known. */
+  /** Returns null if the block is not known to differ. */
   Difference at(int block) {
     return byBlock.get(block);
   }
 
-  /** The first block from there on that is known to differ, or -1. */
+  /** The first block at or after the given one that is known to differ, or -1. */
   int next(int block) {
     Integer found = byBlock.ceilingKey(block);
     return found == null ? -1 : found;
   }
 
-  /** Replaces what is known of the block; without members that differ there is nothing to know. */
+  /** Records the result for a block. An empty set removes the block. */
   void put(int block, TreeSet<Integer> differing, int odd) {
     if (differing.isEmpty()) {
       byBlock.remove(block);
@@ -73,7 +73,7 @@ final class Differences {
     return byBlock.size();
   }
 
-  /** The one voter that is odd in every block that differs; 0 when there is none. */
+  /** The voter that is the divergent one in every differing block, or 0. */
   int odd(long nowTerm, Membership nowMembers) {
     if (byBlock.isEmpty() || !holds(nowTerm, nowMembers)) {
       return 0;
@@ -83,9 +83,8 @@ final class Differences {
   }
 
   /**
-   * Who is odd in a block: the voter whose digest differs from those of all other members, which
-   * agree with each other and are a majority of the voters without it. 0 when there is none, or
-   * when a member's digest is missing.
+   * Returns the voter whose digest differs from those of all other members, provided that they
+   * agree and form a majority without it. Returns 0 if there is none, or if a digest is missing.
    */
   static int odd(Membership members, Map<Integer, Integer> digests) {
     for (int node : members.nodes()) {

@@ -8,47 +8,47 @@ import java.util.Arrays;
 import java.util.Iterator;
 
 /**
- * Gives other members verified sectors of this node's replicas, if it has applied what they have,
- * or if the sectors have the checksums that they name. Those it looks for in its log too. What it
- * finds damaged itself it leaves out. One loop only.
+ * Supplies verified sectors of local replicas to other members. It does so if the local replica has
+ * applied as much as the requester, or if the sectors match the requested checksums, in which case
+ * it also searches its log. Sectors that are damaged here are omitted. Confined to one event loop.
  */
 final class Donor {
-  private static final int MOST_SERVED = 32;
+  private static final int MAX_SERVED = 32;
   private static final int SECTOR_BYTES = DiskGeometry.SECTOR_BYTES;
 
   private final int self;
-  private final Outlet outlet;
+  private final RepairTransport transport;
   private int serving;
 
-  Donor(int self, Outlet outlet) {
+  Donor(int self, RepairTransport transport) {
     this.self = self;
-    this.outlet = outlet;
+    this.transport = transport;
   }
 
-  void fetch(Patient patient, RepairMessage.FetchSectors request) {
-    Answer answer = new Answer(request, patient == null ? 0 : patient.raft.applied());
+  void fetch(ReplicaHealth replica, RepairMessage.FetchSectors request) {
+    Answer answer = new Answer(request, replica == null ? 0 : replica.raft.applied());
     boolean byChecksum = request.crcs().length > 0;
     boolean able =
-        patient != null
-            && (byChecksum || patient.raft.replayed())
-            && patient.raft.applied() >= request.applied()
-            && request.block() < patient.blocks().blockCount()
-            && patient.blocks().shows(request.snapshot())
-            && serving < MOST_SERVED;
+        replica != null
+            && (byChecksum || replica.raft.replayed())
+            && replica.raft.applied() >= request.applied()
+            && request.block() < replica.blocks().blockCount()
+            && replica.blocks().shows(request.snapshot())
+            && serving < MAX_SERVED;
     if (!able || request.sectors() == 0) {
       answer.send();
       return;
     }
     serving++;
-    answer.read(patient);
+    answer.read(replica);
   }
 
-  void fetchEntry(Patient patient, RepairMessage.FetchEntry request) {
-    if (patient == null || serving >= MOST_SERVED) {
-      return; // asked again later
+  void fetchEntry(ReplicaHealth replica, RepairMessage.FetchEntry request) {
+    if (replica == null || serving >= MAX_SERVED) {
+      return; // the requester retries
     }
     serving++;
-    patient.stored.readEntry(
+    replica.stored.readEntry(
         request.index(),
         entry -> {
           serving--;
@@ -56,7 +56,7 @@ final class Donor {
               entry != null
                   && entry.header().segment() == request.segment()
                   && entry.header().crc() == request.crc();
-          outlet.send(
+          transport.send(
               request.from(),
               new RepairMessage.EntryFound(
                   request.chunk(),
@@ -67,7 +67,7 @@ final class Donor {
         });
   }
 
-  /** Collects the sectors of one answer. */
+  /** Collects the sectors of one reply. */
   private final class Answer {
     private final RepairMessage.FetchSectors request;
     private final long applied;
@@ -82,9 +82,9 @@ final class Donor {
       this.bytes = new byte[DiskGeometry.BLOCK_BYTES];
     }
 
-    void read(Patient patient) {
-      ChunkBlocks blocks = patient.blocks();
-      stored = patient.stored;
+    void read(ReplicaHealth replica) {
+      ChunkBlocks blocks = replica.blocks();
+      stored = replica.stored;
       open = Integer.bitCount(request.sectors());
       for (int sector = 0; sector < DiskGeometry.SECTORS_PER_BLOCK; sector++) {
         if ((request.sectors() >>> sector & 1) != 0) {
@@ -118,7 +118,7 @@ final class Donor {
       }
     }
 
-    /** Looks into one log entry after the other, the newest first. */
+    /** Searches the log entries, newest first. */
     private void search(int sector, int wanted, Iterator<Long> entries) {
       if (!entries.hasNext()) {
         take(sector, null);
@@ -159,7 +159,7 @@ final class Donor {
           at++;
         }
       }
-      outlet.send(
+      transport.send(
           request.from(),
           new RepairMessage.SectorsFound(
               request.chunk(), self, request.id(), applied, request.block(), found, crcs, packed));

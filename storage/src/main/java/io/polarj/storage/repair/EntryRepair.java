@@ -9,21 +9,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings back the payload of a log entry whose header this replica still has: asks one member after
- * the other until one has the entry of that index and segment. Safe, because within a segment an
- * index holds one value or nothing (INV-RAFT-1), and the payload must have the checksum that the
- * header here names. One loop only.
+ * Repairs the payload of a log entry whose header is intact. Asks each member in turn for the entry
+ * with that index and segment. This is safe because they identify one entry (INV-RAFT-1), and the
+ * payload must match the checksum in the local header. Confined to one event loop.
  */
 final class EntryRepair {
   private static final Logger LOG = LoggerFactory.getLogger(EntryRepair.class);
   private static final long FIRST_WAIT_NANOS = 50_000_000L;
-  private static final long LONGEST_WAIT_NANOS = 5_000_000_000L;
+  private static final long MAX_WAIT_NANOS = 5_000_000_000L;
 
-  /** When every member was asked so often, it is taken that all of them have trimmed the entry. */
+  /** After this many rounds, all members are assumed to have trimmed the entry. */
   private static final int ROUNDS = 4;
 
   private final Repairs repairs;
-  private final Patient patient;
+  private final ReplicaHealth replica;
   private final EntryHeader header;
   private final BooleanSupplier wanted;
   private final Consumer<byte[]> found;
@@ -33,34 +32,33 @@ final class EntryRepair {
 
   EntryRepair(
       Repairs repairs,
-      Patient patient,
+      ReplicaHealth replica,
       EntryHeader header,
       BooleanSupplier wanted,
       Consumer<byte[]> found) {
     this.repairs = repairs;
-    this.patient = patient;
+    this.replica = replica;
     this.header = header;
     this.wanted = wanted;
     this.found = found;
   }
 
-  /** Asks the next member; what does not answer in time is asked again later. */
+  /** Asks the next member. One that does not reply in time is asked again in the next round. */
   void ask() {
     repairs.forgetEntry(askedId);
-    if (!wanted.getAsBoolean() || !repairs.cares(patient)) {
-      patient.entryRepairs.remove(this);
+    if (!wanted.getAsBoolean() || !repairs.tracks(replica)) {
+      replica.entryRepairs.remove(this);
       return;
     }
-    int[] members = patient.raft.members().nodes();
+    int[] members = replica.raft.members().nodes();
     if (members.length == 0) {
-      return; // a newcomer has lost nothing
+      return; // a new replica has no entries to repair
     }
     if (asks >= ROUNDS * members.length) {
-      patient.raft.trimUpTo(header.index()); // if it is applied, nobody needs it any more
+      replica.raft.trimUpTo(header.index()); // an applied entry is no longer needed
     }
     int member = members[asks % members.length];
-    long wait =
-        Math.min(LONGEST_WAIT_NANOS, FIRST_WAIT_NANOS << Math.min(7, asks / members.length));
+    long wait = Math.min(MAX_WAIT_NANOS, FIRST_WAIT_NANOS << Math.min(7, asks / members.length));
     asks++;
     if (member == repairs.self()) {
       timer = repairs.loop().schedule(1, this::ask);
@@ -70,7 +68,7 @@ final class EntryRepair {
     repairs.send(
         member,
         new RepairMessage.FetchEntry(
-            patient.chunk(),
+            replica.chunk(),
             repairs.self(),
             askedId,
             header.index(),
@@ -91,13 +89,13 @@ final class EntryRepair {
             && answer.payload().length == header.payloadBytes()
             && LogEntry.crcOf(answer.payload()) == header.crc();
     if (!right) {
-      return; // the next member is asked when the time is over
+      return; // the timer asks the next member
     }
     close();
-    patient.entryRepairs.remove(this);
+    replica.entryRepairs.remove(this);
     LOG.info(
         "chunk {}: log entry {} repaired from node {}",
-        patient.chunk(),
+        replica.chunk(),
         header.index(),
         answer.from());
     found.accept(answer.payload());

@@ -8,15 +8,15 @@ import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.StorageLimits;
 
 /**
- * Bytes of {@link RepairMessage}s: chunk (long, int), sender (int), id (long), then the fields in
- * record order; arrays behind an int count. Type ids from 0x0310. Stateless.
+ * Encodes {@link RepairMessage}s, with type IDs from 0x0310: the chunk (long, int), the sender
+ * (int), the ID (long), then the fields in record order. Arrays have an int count prefix.
+ * Stateless.
  */
 public final class RepairCodec {
-  /** The first type id. */
   public static final int TYPE_BASE = 0x0310;
 
   /** Blocks in one comparison. */
-  static final int MOST_COMPARED = 256;
+  static final int MAX_COMPARED = 256;
 
   private static final int FETCH_SECTORS = TYPE_BASE;
   private static final int SECTORS_FOUND = TYPE_BASE + 1;
@@ -28,7 +28,7 @@ public final class RepairCodec {
 
   private RepairCodec() {}
 
-  /** Writes the message and answers its type id. */
+  /** Writes the message and returns its type ID. */
   public static int encode(RepairMessage message, MessageWriter out) {
     out.putLong(message.chunk().volume()).putInt(message.chunk().index());
     out.putInt(message.from()).putLong(message.id());
@@ -74,7 +74,7 @@ public final class RepairCodec {
       throw new MalformedMessageException(bad.getMessage());
     }
     if (in.remaining() != 0) {
-      throw new MalformedMessageException("repair message: " + in.remaining() + " bytes too many");
+      throw new MalformedMessageException("repair message: " + in.remaining() + " trailing bytes");
     }
     return message;
   }
@@ -97,7 +97,7 @@ public final class RepairCodec {
       case COMPARE -> {
         int block = natural(in.getInt());
         int count = in.getInt();
-        if (count < 1 || count > MOST_COMPARED) {
+        if (count < 1 || count > MAX_COMPARED) {
           throw new MalformedMessageException("comparison of " + count + " blocks");
         }
         yield new RepairMessage.Compare(chunk, from, id, block, count);
@@ -106,7 +106,7 @@ public final class RepairCodec {
         int block = natural(in.getInt());
         long applied = in.getLong();
         int[] digests = ints(in);
-        if (digests.length > MOST_COMPARED) {
+        if (digests.length > MAX_COMPARED) {
           throw new MalformedMessageException("comparison of " + digests.length + " blocks");
         }
         yield new RepairMessage.Compared(chunk, from, id, block, applied, digests);

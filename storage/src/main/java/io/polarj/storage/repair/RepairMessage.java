@@ -5,8 +5,8 @@ import io.polarj.storage.protocol.ChunkId;
 import java.util.Objects;
 
 /**
- * What ChunkServers ask each other to keep replicas right. An answer repeats the request's {@code
- * id}; a lost message is asked for again.
+ * The repair and comparison messages between ChunkServers. A reply repeats the request's {@code
+ * id}, and the requester retries after a lost message.
  */
 public sealed interface RepairMessage extends Message {
   ChunkId chunk();
@@ -17,13 +17,13 @@ public sealed interface RepairMessage extends Message {
   long id();
 
   /**
-   * Asks for sectors of one block.
+   * Requests sectors of one block.
    *
-   * @param applied what the asked replica must have applied at least
-   * @param snapshot whose view of the block is wanted, 0 for what it is now
-   * @param sectors bit s asks for the block's sector s
-   * @param crcs the checksum that each of them must have: then it is looked for in the log too;
-   *     empty when only blocks count
+   * @param applied the minimum applied index of the receiver
+   * @param snapshot the snapshot to read, or 0 for the current content
+   * @param sectors bit s requests sector s of the block
+   * @param crcs the required checksum of each sector, which lets the receiver search its log too;
+   *     empty to read only the blocks
    */
   record FetchSectors(
       ChunkId chunk,
@@ -43,10 +43,10 @@ public sealed interface RepairMessage extends Message {
   /**
    * The sectors that could be read and verified.
    *
-   * @param applied what the sender has applied at least
-   * @param sectors which of those asked for are here; none when the sender is behind
-   * @param crcs CRC32C of each
-   * @param bytes one sector behind the other
+   * @param applied a lower bound on the sender's applied index
+   * @param sectors the mask of sectors returned; 0 if the sender lags
+   * @param crcs the CRC32C of each sector
+   * @param bytes the sectors, concatenated
    */
   record SectorsFound(
       ChunkId chunk,
@@ -65,7 +65,7 @@ public sealed interface RepairMessage extends Message {
     }
   }
 
-  /** Asks for the payload of the log entry that was written there in that segment. */
+  /** Requests the payload of the log entry with that index and segment. */
   record FetchEntry(ChunkId chunk, int from, long id, long index, long segment, int crc)
       implements RepairMessage {
     public FetchEntry {
@@ -90,10 +90,10 @@ public sealed interface RepairMessage extends Message {
   }
 
   /**
-   * The checksums, of one moment.
+   * The block digests, taken at one instant.
    *
-   * @param applied everything up to here is in the blocks
-   * @param digests one per block; empty when the sender can not say
+   * @param applied the sender's applied prefix
+   * @param digests one per block; empty if the sender does not have the blocks
    */
   record Compared(ChunkId chunk, int from, long id, int block, long applied, int[] digests)
       implements RepairMessage {

@@ -2,11 +2,11 @@ package io.polarj.storage.repair;
 
 import io.polarj.platform.loop.Probe;
 
-/** Rare places of the repair of damaged sectors; see {@link Probe}. */
+/** Rare events in sector repair. The names are exported as metrics. See {@link Probe}. */
 public enum RepairProbe implements Probe {
   SECTORS_REPAIRED,
-  /** No answer came from the member that was asked. */
+  /** A member did not reply in time. */
   MEMBER_SILENT,
-  /** Nobody could help now; everybody is asked again later. */
+  /** No member supplied the sectors in this round, so another follows. */
   NOBODY_HELPED
 }

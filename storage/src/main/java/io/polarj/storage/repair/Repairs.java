@@ -13,24 +13,24 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Repairs what reads of this node's replicas find damaged, and gives other nodes what they lack. A
- * few blocks are under repair at a time; the others wait their turn.
+ * Repairs the damage that reads find in this node's replicas, and serves the repairs of other
+ * nodes. A limited number of blocks is repaired at a time.
  *
- * <p>Place in the data path: ChunkSectors finds a sector that fails its checksum → {@link
- * SectorRepair} asks other members → ChunkSectors takes the bytes into the dirty sectors. Who
- * wanted to read waits with {@link #whenSound}. Sans-I/O, one loop only.
+ * <p>{@code ChunkSectors} finds a sector that fails its checksum, {@link SectorRepair} fetches it
+ * from another member, and {@code ChunkSectors} stores it as a dirty sector. Readers wait in {@link
+ * #whenIntact}. Sans-I/O. Confined to one event loop.
  */
 public final class Repairs {
-  private static final int MOST_BUSY = 16;
+  private static final int MAX_ACTIVE = 16;
 
   private final int self;
   private final EventLoop loop;
   private final Disk disk;
-  private final Outlet outlet;
-  private final Set<InjectedBug> planted;
+  private final RepairTransport transport;
+  private final Set<InjectedBug> injectedBugs;
   private final Donor donor;
   private final Comparison comparison;
-  private final TreeMap<ChunkId, Patient> patients = new TreeMap<>();
+  private final TreeMap<ChunkId, ReplicaHealth> replicas = new TreeMap<>();
   private final TreeMap<Long, SectorRepair> asked = new TreeMap<>();
   private final TreeMap<Long, EntryRepair> askedEntries = new TreeMap<>();
   private final ArrayDeque<SectorRepair> queue = new ArrayDeque<>();
@@ -38,165 +38,170 @@ public final class Repairs {
   private long lastId;
   private boolean closed;
 
-  public Repairs(int self, EventLoop loop, Disk disk, Outlet outlet, Set<InjectedBug> planted) {
+  public Repairs(
+      int self,
+      EventLoop loop,
+      Disk disk,
+      RepairTransport transport,
+      Set<InjectedBug> injectedBugs) {
     this.self = self;
     this.loop = loop;
     this.disk = disk;
-    this.outlet = outlet;
-    this.planted = Set.copyOf(planted);
-    this.donor = new Donor(self, outlet);
+    this.transport = transport;
+    this.injectedBugs = Set.copyOf(injectedBugs);
+    this.donor = new Donor(self, transport);
     this.comparison = new Comparison(this, loop);
   }
 
-  /** Takes care of a replica from now on. */
+  /** Starts to track a replica. */
   public void add(DiskReplica stored, RaftReplica raft) {
-    Patient patient = new Patient(stored, raft);
-    patients.put(patient.chunk(), patient);
-    raft.yieldWhile(() -> !patient.repairs.isEmpty());
+    ReplicaHealth replica = new ReplicaHealth(stored, raft);
+    replicas.put(replica.chunk(), replica);
+    raft.yieldWhile(() -> !replica.repairs.isEmpty());
     stored
         .blocks()
-        .onDamage((block, snapshot, sectors) -> damaged(patient, block, snapshot, sectors));
+        .onDamage((block, snapshot, sectors) -> damaged(replica, block, snapshot, sectors));
     stored.onLostEntries((header, wanted, found) -> {
-      EntryRepair repair = new EntryRepair(this, patient, header, wanted, found);
-      patient.entryRepairs.add(repair);
+      EntryRepair repair = new EntryRepair(this, replica, header, wanted, found);
+      replica.entryRepairs.add(repair);
       loop.execute(repair::ask);
     });
   }
 
-  /** The replica is gone. */
+  /** Stops tracking a deleted replica. */
   public void remove(ChunkId chunk) {
-    Patient patient = patients.remove(chunk);
-    if (patient != null) {
-      patient.close();
-      patient.repairs.clear();
-      patient.release();
+    ReplicaHealth replica = replicas.remove(chunk);
+    if (replica != null) {
+      replica.close();
+      replica.repairs.clear();
+      replica.release();
     }
   }
 
   public void close() {
     closed = true;
-    patients.values().forEach(Patient::close);
+    replicas.values().forEach(ReplicaHealth::close);
   }
 
   public ChunkReport.Health health(ChunkId chunk) {
-    Patient patient = patients.get(chunk);
-    return patient == null
+    ReplicaHealth replica = replicas.get(chunk);
+    return replica == null
         ? ChunkReport.Health.SOUND
         : new ChunkReport.Health(
-            patient.damaged,
-            patient.repaired,
-            patient.open(),
-            patient.scrubbed,
-            patient.passes,
-            patient.differences.blocks(),
-            Comparison.odd(patient));
+            replica.damaged,
+            replica.repaired,
+            replica.open(),
+            replica.scrubbed,
+            replica.passes,
+            replica.differences.blocks(),
+            Comparison.odd(replica));
   }
 
-  /** Of all replicas together; passes are the fewest of any, and no member is odd. */
+  /** The totals of all replicas. {@code passes} is their minimum, and {@code odd} is 0. */
   public ChunkReport.Health total() {
     long damaged = 0;
     long repaired = 0;
     long scrubbed = 0;
-    long passes = patients.isEmpty() ? 0 : Long.MAX_VALUE;
+    long passes = replicas.isEmpty() ? 0 : Long.MAX_VALUE;
     int open = 0;
     int divergent = 0;
-    for (Patient patient : patients.values()) {
-      damaged += patient.damaged;
-      repaired += patient.repaired;
-      scrubbed += patient.scrubbed;
-      passes = Math.min(passes, patient.passes);
-      open += patient.open();
-      divergent += patient.differences.blocks();
+    for (ReplicaHealth replica : replicas.values()) {
+      damaged += replica.damaged;
+      repaired += replica.repaired;
+      scrubbed += replica.scrubbed;
+      passes = Math.min(passes, replica.passes);
+      open += replica.open();
+      divergent += replica.differences.blocks();
     }
     return new ChunkReport.Health(damaged, repaired, open, scrubbed, passes, divergent, 0);
   }
 
-  /** Whether something of the range is known to be damaged. */
+  /** Whether the range has known damage. */
   public boolean damaged(ChunkId chunk, long offset, int length) {
-    Patient patient = patients.get(chunk);
-    return patient != null && !patient.sound(block(offset), block(offset + length - 1));
+    ReplicaHealth replica = replicas.get(chunk);
+    return replica != null && !replica.intact(block(offset), block(offset + length - 1));
   }
 
   /**
-   * Runs the task once nothing of the range is known to be damaged, and lets the repair hurry.
-   * Answers a way to give up waiting.
+   * Runs the task once the range has no known damage, and expedites its repair. Returns an action
+   * that cancels the wait.
    */
-  public Runnable whenSound(ChunkId chunk, long offset, int length, Runnable healed) {
-    Patient patient = patients.get(chunk);
+  public Runnable whenIntact(ChunkId chunk, long offset, int length, Runnable healed) {
+    ReplicaHealth replica = replicas.get(chunk);
     int first = block(offset);
     int last = block(offset + length - 1);
-    if (patient == null || patient.sound(first, last)) {
+    if (replica == null || replica.intact(first, last)) {
       loop.execute(healed);
       return () -> {};
     }
-    Patient.Waiter waiter = new Patient.Waiter(first, last, healed);
-    patient.waiters.add(waiter);
-    patient.of(first, last).values().forEach(SectorRepair::hurry);
-    return () -> patient.waiters.remove(waiter);
+    ReplicaHealth.Waiter waiter = new ReplicaHealth.Waiter(first, last, healed);
+    replica.waiters.add(waiter);
+    replica.of(first, last).values().forEach(SectorRepair::hurry);
+    return () -> replica.waiters.remove(waiter);
   }
 
   public void onMessage(RepairMessage message) {
     if (closed) {
       return;
     }
-    Patient patient = patients.get(message.chunk());
+    ReplicaHealth replica = replicas.get(message.chunk());
     switch (message) {
-      case RepairMessage.FetchSectors m -> donor.fetch(patient, m);
+      case RepairMessage.FetchSectors m -> donor.fetch(replica, m);
       case RepairMessage.SectorsFound m -> {
         SectorRepair repair = asked.remove(m.id());
         if (repair != null) {
           repair.onFound(m);
         }
       }
-      case RepairMessage.FetchEntry m -> donor.fetchEntry(patient, m);
+      case RepairMessage.FetchEntry m -> donor.fetchEntry(replica, m);
       case RepairMessage.EntryFound m -> {
         EntryRepair repair = askedEntries.remove(m.id());
         if (repair != null) {
           repair.onFound(m);
         }
       }
-      case RepairMessage.Compare m -> comparison.answer(patient, m);
+      case RepairMessage.Compare m -> comparison.answer(replica, m);
       case RepairMessage.Compared m -> comparison.onCompared(m);
     }
   }
 
-  private void damaged(Patient patient, int block, int snapshot, int sectors) {
-    if (closed || !patient.raft.replayed() || patients.get(patient.chunk()) != patient) {
-      return; // before the replay a block may be newer than its checksum, which harms nobody
+  private void damaged(ReplicaHealth replica, int block, int snapshot, int sectors) {
+    if (closed || !replica.raft.replayed() || replicas.get(replica.chunk()) != replica) {
+      return; // until the log is replayed, a block may legitimately be newer than its checksum
     }
-    long key = Patient.key(block, snapshot);
-    SectorRepair repair = patient.repairs.get(key);
+    long key = ReplicaHealth.key(block, snapshot);
+    SectorRepair repair = replica.repairs.get(key);
     boolean begins = repair == null;
     if (begins) {
-      repair = new SectorRepair(this, patient, block, snapshot);
-      patient.repairs.put(key, repair);
+      repair = new SectorRepair(this, replica, block, snapshot);
+      replica.repairs.put(key, repair);
     }
-    patient.damaged += repair.add(sectors);
+    replica.damaged += repair.add(sectors);
     if (begins) {
       enqueue(repair);
     }
   }
 
-  // ---- for the repairs
+  // ---- used by the individual repairs
 
   int self() {
     return self;
   }
 
-  TreeMap<ChunkId, Patient> patients() {
-    return patients;
+  TreeMap<ChunkId, ReplicaHealth> replicas() {
+    return replicas;
   }
 
   Comparison comparison() {
     return comparison;
   }
 
-  boolean cares(Patient patient) {
-    return !closed && patients.get(patient.chunk()) == patient;
+  boolean tracks(ReplicaHealth replica) {
+    return !closed && replicas.get(replica.chunk()) == replica;
   }
 
   long allocatedBlocks() {
-    return patients.values().stream().mapToLong(one -> one.blocks().allocatedBlocks()).sum();
+    return replicas.values().stream().mapToLong(one -> one.blocks().allocatedBlocks()).sum();
   }
 
   EventLoop loop() {
@@ -204,7 +209,7 @@ public final class Repairs {
   }
 
   boolean injects(InjectedBug bug) {
-    return planted.contains(bug);
+    return injectedBugs.contains(bug);
   }
 
   long nextId() {
@@ -232,7 +237,7 @@ public final class Repairs {
   }
 
   void send(int node, RepairMessage message) {
-    outlet.send(node, message);
+    transport.send(node, message);
   }
 
   void enqueue(SectorRepair repair) {
@@ -245,30 +250,30 @@ public final class Repairs {
    * restart before the next checkpoint would bring the damage back. If the disk fails instead, the
    * sector stays open. Concurrent repairs share a checkpoint.
    */
-  void countWhenDurable(Patient patient) {
-    patient.unsynced++;
+  void countWhenDurable(ReplicaHealth replica) {
+    replica.unsynced++;
     disk.sync(error -> {
       if (error == null) {
-        patient.unsynced--;
-        patient.repaired++;
+        replica.unsynced--;
+        replica.repaired++;
       }
     });
   }
 
-  /** A repair has ended its round. */
+  /** Called when a repair has finished a round. */
   void paused() {
     busy--;
     startNext();
   }
 
-  void ended(Patient patient, int block, int snapshot) {
-    patient.repairs.remove(Patient.key(block, snapshot));
-    patient.release();
+  void ended(ReplicaHealth replica, int block, int snapshot) {
+    replica.repairs.remove(ReplicaHealth.key(block, snapshot));
+    replica.release();
   }
 
   private void startNext() {
     loop.execute(() -> {
-      if (!closed && busy < MOST_BUSY && !queue.isEmpty()) {
+      if (!closed && busy < MAX_ACTIVE && !queue.isEmpty()) {
         busy++;
         queue.pollFirst().begin();
       }

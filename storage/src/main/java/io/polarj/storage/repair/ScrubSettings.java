@@ -1,10 +1,10 @@
 package io.polarj.storage.repair;
 
 /**
- * How a node verifies its replicas in the background.
+ * The settings of background verification.
  *
- * @param periodMillis every allocated block is read once in so long; 0 turns it off
- * @param bytesPerSecond never reads faster than this, be the node idle or late
+ * @param periodMillis every allocated block is read once per period; 0 disables scrubbing
+ * @param bytesPerSecond the maximum read rate
  */
 public record ScrubSettings(long periodMillis, long bytesPerSecond) {
   /** Once a day, at most 32 MiB/s. */

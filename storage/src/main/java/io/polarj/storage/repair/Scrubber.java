@@ -7,13 +7,12 @@ import io.polarj.storage.protocol.ChunkId;
 import java.util.Map;
 
 /**
- * Reads every allocated block of every replica of this node once in a period and verifies it; what
- * is damaged is repaired as after any read. While clients are served it reads only as fast as the
- * period needs, while they rest as fast as the limit allows, one block at a time. Having gone
- * through a chunk that this node leads, it has the members' checksums compared. An operator may
- * have a pass begin at any time, also when the period is off.
+ * Reads and verifies every allocated block on this node once per period, one block at a time.
+ * Damage is repaired as after any read. While clients are active, it reads only as fast as the
+ * period requires, and otherwise at the rate limit. After each chunk that this node leads, it
+ * starts a {@link Comparison}. An operator can start a pass at any time, even if the period is 0.
  *
- * <p>Sans-I/O, one loop only.
+ * <p>Sans-I/O. Confined to one event loop.
  */
 public final class Scrubber {
   private static final long TICK_NANOS = 50_000_000L;
@@ -55,8 +54,8 @@ public final class Scrubber {
   }
 
   /**
-   * Begins a pass now that goes as fast as the limit allows, whoever is served meanwhile; goes on
-   * with the present one if that is such a pass.
+   * Starts a pass at the rate limit, regardless of client load. Does nothing if such a pass is
+   * running.
    */
   public void hurry() {
     if (closed || hurried) {
@@ -76,12 +75,12 @@ public final class Scrubber {
     }
   }
 
-  /** A client has asked for something. */
+  /** Records a client request. */
   public void clientActive() {
     busy = true;
   }
 
-  /** Passes through the whole disk since start. */
+  /** Complete passes over the disk since the start. */
   public long passes() {
     return passes;
   }
@@ -91,7 +90,7 @@ public final class Scrubber {
     return scrubbed;
   }
 
-  /** How far the present pass is, in thousandths. */
+  /** The progress of the current pass, in thousandths. */
   public int progressPermille() {
     return resting || passBlocks == 0 ? 1000 : (int) Math.min(1000, passDone * 1000 / passBlocks);
   }
@@ -130,7 +129,7 @@ public final class Scrubber {
     next();
   }
 
-  /** Blocks per second with which the pass ends in time, with a tenth to spare. */
+  /** The blocks per second needed to finish the pass in 90% of the period. */
   private double neededRate(long now) {
     double left = settings.periodMillis() * 0.9e-3 - (now - passBeganNanos) * 1e-9;
     double blocks = Math.max(1, passBlocks - passDone);
@@ -141,8 +140,8 @@ public final class Scrubber {
     if (closed || reading || resting || budget < 1) {
       return;
     }
-    Patient patient = findBlock();
-    if (patient == null) {
+    ReplicaHealth replica = findBlock();
+    if (replica == null) {
       passes++;
       resting = true;
       hurried = false;
@@ -150,7 +149,7 @@ public final class Scrubber {
     }
     budget--;
     reading = true;
-    patient
+    replica
         .sectors()
         .verify(
             block++,
@@ -158,33 +157,33 @@ public final class Scrubber {
               reading = false;
               passDone++;
               scrubbed++;
-              patient.scrubbed++;
+              replica.scrubbed++;
               next();
             });
   }
 
   /** Moves to the next allocated block; null at the end of the last chunk. */
-  private Patient findBlock() {
+  private ReplicaHealth findBlock() {
     while (true) {
-      Map.Entry<ChunkId, Patient> at =
-          chunk == null ? repairs.patients().firstEntry() : repairs.patients().ceilingEntry(chunk);
+      Map.Entry<ChunkId, ReplicaHealth> at =
+          chunk == null ? repairs.replicas().firstEntry() : repairs.replicas().ceilingEntry(chunk);
       if (at == null) {
         return null;
       }
-      Patient patient = at.getValue();
+      ReplicaHealth replica = at.getValue();
       if (!at.getKey().equals(chunk)) {
         chunk = at.getKey();
         block = 0;
       }
       int found =
-          block < patient.blocks().blockCount() ? patient.blocks().nextAllocated(block) : -1;
+          block < replica.blocks().blockCount() ? replica.blocks().nextAllocated(block) : -1;
       if (found >= 0) {
         block = found;
-        return patient;
+        return replica;
       }
-      patient.passes++;
-      comparison.begin(patient);
-      Map.Entry<ChunkId, Patient> after = repairs.patients().higherEntry(chunk);
+      replica.passes++;
+      comparison.begin(replica);
+      Map.Entry<ChunkId, ReplicaHealth> after = repairs.replicas().higherEntry(chunk);
       if (after == null) {
         return null;
       }

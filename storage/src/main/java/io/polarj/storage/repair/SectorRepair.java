@@ -10,27 +10,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the damaged sectors of one block back: asks one member after the other, the leader first,
- * and after a round without success again, ever more seldom.
+ * Repairs the damaged sectors of one block. Asks each member in turn, the leader first, and repeats
+ * an unsuccessful round with exponential back-off.
  *
- * <p>What may be taken (S5): the asked member must have applied everything that this replica has
- * applied to the block, and the bytes must have the checksum that the block table here says now. So
- * neither an older nor a newer state comes in; if a newer write is applied here meanwhile, it has
- * replaced the whole sector and there is nothing to repair any more. What a snapshot shows never
- * changes: there the asked member only has to have the snapshot.
+ * <p>The donor must have applied every entry that this replica has applied to the block, and the
+ * bytes must match the current checksum in the local block table (S5). A repair thus never installs
+ * an older or newer state. A write applied meanwhile replaces the whole sector and cancels its
+ * repair. A snapshot's data never changes, so for it the donor only needs to have the snapshot.
  *
- * <p>When nobody has applied as much, the checksum alone decides: the others may be behind because
- * they need a copy from here, which the damage prevents. One of them has applied the state that is
- * wanted, or has it in its log and can not apply it yet. One loop only.
+ * <p>If no member has applied enough, the checksum alone decides. The others may be lagging because
+ * they need a full copy from this replica, which the damage prevents. One of them has the required
+ * data in its blocks, or in a log entry that it cannot apply yet. Confined to one event loop.
  */
 final class SectorRepair {
   private static final Logger LOG = LoggerFactory.getLogger(SectorRepair.class);
-  private static final long ANSWER_NANOS = 300_000_000L;
+  private static final long REPLY_TIMEOUT_NANOS = 300_000_000L;
   private static final long FIRST_PAUSE_NANOS = 50_000_000L;
-  private static final long LONGEST_PAUSE_NANOS = 10_000_000_000L;
+  private static final long MAX_PAUSE_NANOS = 10_000_000_000L;
 
   private final Repairs repairs;
-  private final Patient patient;
+  private final ReplicaHealth replica;
   private final int block;
   private final int snapshot;
   private int sectors;
@@ -43,11 +42,13 @@ final class SectorRepair {
   private Timer timer;
 
   /**
-   * @param snapshot whose view of the block is damaged, 0 for what it is now
+   * Creates a repair.
+   *
+   * @param snapshot the snapshot whose data is damaged, or 0 for the current content
    */
-  SectorRepair(Repairs repairs, Patient patient, int block, int snapshot) {
+  SectorRepair(Repairs repairs, ReplicaHealth replica, int block, int snapshot) {
     this.repairs = repairs;
-    this.patient = patient;
+    this.replica = replica;
     this.block = block;
     this.snapshot = snapshot;
   }
@@ -56,22 +57,22 @@ final class SectorRepair {
     return Integer.bitCount(sectors);
   }
 
-  /** Adds damaged sectors; answers how many are new. */
+  /** Adds damaged sectors, and returns how many are new. */
   int add(int damaged) {
     int added = damaged & ~sectors;
     sectors |= damaged;
     return Integer.bitCount(added);
   }
 
-  /** Begins a round; it ends by giving its place back to {@link Repairs#paused}. */
+  /** Starts a round, which releases its slot through {@link Repairs#paused}. */
   void begin() {
     if (ended) {
       repairs.paused();
       return;
     }
     active = true;
-    members = patient.raft.members().nodes();
-    int leader = patient.raft.status().leaderHint();
+    members = replica.raft.members().nodes();
+    int leader = replica.raft.status().leaderHint();
     for (int i = 0; i < members.length; i++) {
       if (members[i] == leader) {
         members[i] = members[0];
@@ -82,7 +83,7 @@ final class SectorRepair {
     ask();
   }
 
-  /** Does not wait for its time any longer, because a client does. */
+  /** Skips the back-off, because a client is waiting. */
   void hurry() {
     if (!active && timer != null) {
       timer.cancel();
@@ -125,25 +126,26 @@ final class SectorRepair {
   }
 
   private void take(int sector, byte[] bytes, int donor) {
-    ChunkSectors.Repair outcome = patient.sectors().repair(block, snapshot, sector, bytes);
+    ChunkSectors.Repair outcome = replica.sectors().repair(block, snapshot, sector, bytes);
     switch (outcome) {
       case TAKEN -> {
-        repairs.countWhenDurable(patient);
+        repairs.countWhenDurable(replica);
         sectors &= ~(1 << sector);
         LOG.info(
             "chunk {}: sector {} of block {} repaired from node {}",
-            patient.chunk(),
+            replica.chunk(),
             sector,
             block,
             donor);
       }
       case NOT_NEEDED -> sectors &= ~(1 << sector);
-      case OTHER_BYTES -> patient.refused++;
+      case OTHER_BYTES -> replica.refused++;
     }
   }
 
   private void ask() {
-    sectors = patient.sectors().onDisk(block, snapshot, sectors); // the others were written again
+    sectors =
+        replica.sectors().onDisk(block, snapshot, sectors); // drops sectors that were overwritten
     while (next < members.length && members[next] == repairs.self()) {
       next++;
     }
@@ -152,25 +154,25 @@ final class SectorRepair {
       active = false;
       repairs.paused();
       repairs.loop().reached(RepairProbe.SECTORS_REPAIRED);
-      repairs.ended(patient, block, snapshot);
+      repairs.ended(replica, block, snapshot);
     } else if (next == members.length) {
       pause();
     } else {
       askedId = repairs.nextId(this);
-      boolean careless = repairs.injects(InjectedBug.REPAIR_FROM_STALE_PEER);
-      boolean byChecksum = rounds > 0 && !careless;
+      boolean injected = repairs.injects(InjectedBug.REPAIR_FROM_STALE_PEER);
+      boolean byChecksum = rounds > 0 && !injected;
       repairs.send(
           members[next],
           new RepairMessage.FetchSectors(
-              patient.chunk(),
+              replica.chunk(),
               repairs.self(),
               askedId,
-              byChecksum || careless || snapshot != 0 ? 0 : patient.appliedThrough(block),
+              byChecksum || injected || snapshot != 0 ? 0 : replica.appliedThrough(block),
               block,
               snapshot,
               sectors,
-              byChecksum ? patient.sectors().checksums(block, snapshot, sectors) : new int[0]));
-      timer = repairs.loop().schedule(ANSWER_NANOS, this::unanswered);
+              byChecksum ? replica.sectors().checksums(block, snapshot, sectors) : new int[0]));
+      timer = repairs.loop().schedule(REPLY_TIMEOUT_NANOS, this::unanswered);
     }
   }
 
@@ -187,13 +189,13 @@ final class SectorRepair {
     active = false;
     if (rounds == 3) {
       LOG.error(
-          "chunk {}: no member can replace the damaged sectors {} of block {} now; reads of them"
-              + " fail",
-          patient.chunk(),
+          "chunk {}: no member can supply the damaged sectors {} of block {}; reads of them"
+              + " fail until one can",
+          replica.chunk(),
           Integer.toBinaryString(sectors),
           block);
     }
-    long pause = Math.min(LONGEST_PAUSE_NANOS, FIRST_PAUSE_NANOS << Math.min(rounds - 1, 10));
+    long pause = Math.min(MAX_PAUSE_NANOS, FIRST_PAUSE_NANOS << Math.min(rounds - 1, 10));
     timer =
         repairs
             .loop()

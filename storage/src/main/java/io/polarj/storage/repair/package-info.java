@@ -1,6 +1,6 @@
 /**
- * Keeps the bytes of the replicas right: what fails its checksum is fetched from another member
- * ({@link io.polarj.storage.repair.Repairs}), and everything is read and compared now and then
- * ({@link io.polarj.storage.repair.Scrubber}). The module's README has the rules.
+ * Data integrity. {@link io.polarj.storage.repair.Repairs} fetches data that fails its checksum
+ * from another member, and {@link io.polarj.storage.repair.Scrubber} periodically verifies and
+ * compares all blocks. The module's README gives the rules.
  */
 package io.polarj.storage.repair;

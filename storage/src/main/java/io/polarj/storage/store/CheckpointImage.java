@@ -14,13 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A checkpoint as it stands in one of the two areas; the README has its bytes.
+ * A checkpoint as it is stored in one of the two areas. FORMAT.md gives the layout.
  *
  * @param generation counts the checkpoints of the disk from 1
- * @param replayFrom the batch at which reading the log begins
- * @param stateAt records below it are in this image, but for entries
+ * @param replayFrom the WAL batch at which replay begins
+ * @param stateAt the image reflects all WAL records below this position, except log entries
  * @param nextReplica the number of the next replica
- * @param pageVersions of the block table
+ * @param pageVersions the versions of the block table's pages
  */
 record CheckpointImage(
     long generation,
@@ -33,7 +33,7 @@ record CheckpointImage(
   static final int HEADER_BYTES = 96;
   private static final int VERSION = 3;
 
-  /** Had no applied entries: what the log retains is applied again. */
+  /** The version without applied entries, for which the whole retained log is reapplied. */
   private static final int WITHOUT_APPLIED = 2;
 
   /** Reads {@code PJCP} in a hex dump. */
@@ -49,7 +49,7 @@ record CheckpointImage(
     return new CheckpointImage(1, 0, 0, 0, 1, new long[pages], List.of());
   }
 
-  /** The image, padded to whole 4 KiB. */
+  /** Encodes the image, padded to a multiple of 4 KiB. */
   ByteBuffer encode(long diskId, long areaBytes) throws DiskFormatException {
     MessageWriter states = new MessageWriter(4096);
     for (ReplicaState replica : replicas) {
@@ -77,7 +77,7 @@ record CheckpointImage(
     return out.clear();
   }
 
-  /** Bytes of the whole image, 0 when the header is none of this disk. */
+  /** The length of the image, or 0 if the header does not belong to this disk. */
   static long length(ByteBuffer header, long diskId, long areaBytes) {
     long length = header.getLong(24);
     boolean mine = header.getInt(0) == MAGIC && header.getLong(8) == diskId;

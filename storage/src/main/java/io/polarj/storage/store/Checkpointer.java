@@ -13,22 +13,24 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Writes checkpoints and cuts the log behind them.
+ * Writes checkpoints and truncates the WAL. A checkpoint has these steps:
  *
- * <p>One checkpoint: at one moment, take the state of all replicas, the changed pages of the block
- * table and the log's end; then write the sectors that were dirty at that moment, the pages (into
- * the slots the last checkpoint does not use), and wait until the log is durable up to that end;
- * flush; write the image into the older area; flush: now it counts; cut the log.
+ * <ol>
+ *   <li>Capture, at one instant, the state of all replicas, the changed pages of the block table
+ *       and the end of the WAL.
+ *   <li>Write the sectors that were dirty and the pages, the latter to the slots that the last
+ *       checkpoint does not use. Wait until the WAL is durable up to the captured end. Flush.
+ *   <li>Write the image to the older area, and flush. The checkpoint is now in effect.
+ *   <li>Truncate the WAL, and free the blocks that were discarded before the capture.
+ * </ol>
  *
- * <p>Blocks that were discarded before that moment are free from then on: no checkpoint names them.
- *
- * <p>INV-CKPT-1: an image is written only after everything it vouches for was flushed. INV-CKPT-2:
- * the log is cut only after the image was flushed, and never above an entry that some replica still
- * has. INV-CKPT-3: nothing a checkpoint needs is overwritten before the next one counts. One loop
- * only.
+ * <p>INV-CKPT-1: an image is written only after everything that it covers is flushed. INV-CKPT-2:
+ * the WAL is truncated only after the image is flushed, and never past an entry that a replica
+ * retains. INV-CKPT-3: nothing that a checkpoint needs is overwritten until the next one is
+ * durable. Confined to one event loop.
  */
 final class Checkpointer {
-  private static final long PATIENCE_NANOS = 1_000_000_000L;
+  private static final long HURRY_AFTER_NANOS = 1_000_000_000L;
 
   private final Disk disk;
   private final DiskGeometry geometry;
@@ -74,22 +76,22 @@ final class Checkpointer {
     }
   }
 
-  /** Clients' writes come first for a while, if the log has room. */
+  /** Client writes have priority for a while, unless the WAL is filling up. */
   private void hurryIfNeeded() {
     long lasts = disk.loop.clock().nanoTime() - begunNanos;
-    if (lasts > PATIENCE_NANOS || disk.space.crowded()) {
+    if (lasts > HURRY_AFTER_NANOS || disk.space.underPressure()) {
       disk.dirty.hurry();
     }
   }
 
   /**
-   * Begins a checkpoint when the log is more than half full and much of that is dead: entries may
-   * have been forgotten since the last one although nothing new was written. Without either it
-   * would win nothing: an entry that can not be read can not be moved, and pins what follows it.
+   * Starts a checkpoint if the WAL is more than half full and much of it is dead. Entries may have
+   * been trimmed since the last checkpoint even without new writes. If neither happened, a
+   * checkpoint would free nothing: an unreadable entry cannot be moved, and pins the WAL after it.
    */
-  void relieve() {
-    boolean news = disk.wal().end() != lastEnd || disk.space.live() != lastLive;
-    if (disk.failure() == null && news && disk.space.worthCutting()) {
+  void reclaimWal() {
+    boolean changed = disk.wal().end() != lastEnd || disk.space.live() != lastLive;
+    if (disk.failure() == null && changed && disk.space.worthTruncating()) {
       moving = true;
       startSoon();
     }
@@ -105,7 +107,7 @@ final class Checkpointer {
     }
   }
 
-  /** Not at once: requests that come in the same turn of the loop share one checkpoint. */
+  /** Deferred, so that the requests of one loop iteration share a checkpoint. */
   private void startSoon() {
     if (!running) {
       running = true;
@@ -115,9 +117,9 @@ final class Checkpointer {
   }
 
   /**
-   * Entries that can not be trimmed would keep the log from being cut: the oldest of those in its
-   * older half are written again at its end, as many as fit into half of what is free. Done again
-   * and again, that wins back everything between them.
+   * Rewrites retained entries from the older half of the WAL at its end, so that they do not
+   * prevent truncation. The oldest move first, using up to half of the free space. Repeating this
+   * reclaims all dead space between them.
    */
   private void moveOldEntries() {
     if (!moving && !disk.space.tight()) {
@@ -181,8 +183,8 @@ final class Checkpointer {
     }
     long cutAt = replayFrom;
     Runnable write = () -> writeImage(image, cutAt, retired);
-    boolean careless = disk.planted.contains(InjectedBug.CHECKPOINT_BEFORE_FLUSH);
-    Countdown before = new Countdown(careless ? write : () -> flush(write));
+    boolean injected = disk.injectedBugs.contains(InjectedBug.CHECKPOINT_BEFORE_FLUSH);
+    Countdown before = new Countdown(injected ? write : () -> flush(write));
     before.add();
     disk.dirty.drain(() -> before.completed(null));
     before.add();
@@ -210,7 +212,7 @@ final class Checkpointer {
     return geometry.checkpointAreaBytes();
   }
 
-  /** Encodes all pages now, as the state of this moment, and sends them off. */
+  /** Encodes all pages at once, so that they are consistent, and starts writing them. */
   private void writePages(BitSet pages, Countdown before) {
     for (int page = pages.nextSetBit(0); page >= 0; page = pages.nextSetBit(page + 1)) {
       ByteBuffer buffer = disk.buffers.take(DiskGeometry.PAGE_BYTES);
@@ -222,7 +224,7 @@ final class Checkpointer {
           offset,
           buffer,
           error -> {
-            disk.buffers.give(buffer);
+            disk.buffers.release(buffer);
             before.completed(error);
           });
     }
@@ -273,7 +275,7 @@ final class Checkpointer {
     }
   }
 
-  /** Runs the next step when all parts have ended well; the first error fails the disk. */
+  /** Runs the next step when all parts have succeeded. The first error fails the disk. */
   private final class Countdown implements IoCallback {
     private final Runnable next;
     private int open = 1;
@@ -286,7 +288,7 @@ final class Checkpointer {
       open++;
     }
 
-    /** All parts were added. */
+    /** Signals that all parts have been added. */
     void arm() {
       completed(null);
     }

@@ -4,10 +4,10 @@ import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.net.MessageWriter;
-import io.polarj.storage.block.BlockRoom;
 import io.polarj.storage.block.BlockTable;
 import io.polarj.storage.block.ChunkBlocks;
 import io.polarj.storage.block.DirtySectors;
+import io.polarj.storage.block.SpaceWaiters;
 import io.polarj.storage.disk.BufferPool;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.disk.Outcome;
@@ -30,11 +30,11 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * An open disk. Opened by {@link DiskOpener}, formatted by {@link DiskFormatter}.
+ * An open disk. {@link DiskFormatter} formats it, and {@link DiskOpener} opens it.
  *
- * <p>After the first I/O error the disk is failed for good: nothing is acknowledged any more, every
- * pending callback gets the error, and whoever watches is told once. A data block that finds no
- * room on the file system that holds the disk is no such error: it waits. One loop only.
+ * <p>The first I/O error fails the disk permanently: nothing more is acknowledged, every pending
+ * callback gets the error, and the watcher is notified once. A data block for which the host file
+ * system has no space is not an error; its write waits. Confined to one event loop.
  */
 public final class Disk {
   final BlockDevice device;
@@ -48,10 +48,10 @@ public final class Disk {
   private final ChunkBlocks.Shared shared;
   private final LogCache logCache;
   final LogSpace space = new LogSpace();
-  private final HostRoom host;
-  private final long mostBlocks;
-  private final SpaceReturn idle;
-  final Set<InjectedBug> planted;
+  private final HostCapacity host;
+  private final long maxBlocks;
+  private final SpaceReleaser idle;
+  final Set<InjectedBug> injectedBugs;
   private final WalArea area;
   private Checkpointer checkpointer;
   private Wal wal;
@@ -69,13 +69,13 @@ public final class Disk {
       DiskOptions options) {
     this.device = device;
     this.loop = loop;
-    this.planted = options.planted();
+    this.injectedBugs = options.injectedBugs();
     this.superblock = superblock;
     DiskGeometry geometry = superblock.geometry();
-    this.host = new HostRoom(device, geometry);
-    this.mostBlocks = options.mostBlocks();
+    this.host = new HostCapacity(device, geometry);
+    this.maxBlocks = options.maxBlocks();
     this.table = new BlockTable(geometry, superblock.diskId());
-    this.idle = new SpaceReturn(device, loop, geometry, table, options.idleMillis() * 1_000_000L);
+    this.idle = new SpaceReleaser(device, loop, geometry, table, options.idleMillis() * 1_000_000L);
     this.dirty =
         new DirtySectors(device, geometry, table, buffers, options.writeBackBytes(), this::fail);
     this.logCache = new LogCache(options.logCacheBytes());
@@ -88,10 +88,10 @@ public final class Disk {
             buffers,
             geometry,
             table,
-            new BlockRoom(loop, table, this::reclaim, () -> failure != null),
+            new SpaceWaiters(loop, table, this::reclaim, () -> failure != null),
             dirty,
             this::sync,
-            options.planted());
+            options.injectedBugs());
   }
 
   public Superblock superblock() {
@@ -107,18 +107,18 @@ public final class Disk {
     return byChunk.get(chunk);
   }
 
-  /** Those that can hold data, used and free ones together. */
+  /** The number of blocks that can hold data, used or free. */
   public long totalBlocks() {
     return usedBlocks() + freeBlocks();
   }
 
   /**
-   * Those that can be written: fewer than the table has when the disk's file system runs full, or
-   * when the process has no memory for more.
+   * The number of blocks that can be allocated. It is below the table's count if the host file
+   * system or the process's memory is the limit.
    */
   public long freeBlocks() {
-    long most = Math.min(host.blocks(), mostBlocks);
-    long free = Math.min(most - usedBlocks(), table.free()) - table.emergencyBlocks();
+    long max = Math.min(host.blocks(), maxBlocks);
+    long free = Math.min(max - usedBlocks(), table.free()) - table.emergencyBlocks();
     return dirty.lacksSpace() ? 0 : Math.max(0, free);
   }
 
@@ -132,18 +132,18 @@ public final class Disk {
   }
 
   /**
-   * Looks how full the file system is that holds the disk, tries again what found no room there,
-   * and gives back what the disk needs no more. Cheap; call it often.
+   * Polls the host file system's free space, retries writes that ran out of space, and releases
+   * unused blocks. Cheap; call it often.
    */
-  public void lookAtHost() {
-    host.look(dirty.bytes());
+  public void pollHost() {
+    host.poll(dirty.bytes());
     if (host.limits()) {
       table.reuseFirst();
     }
     dirty.retry();
     shared.room().exhausted(freeBlocks() == 0);
     if (host.sparse()) {
-      idle.goOn(dirty.lacksSpace(), freeBlocks() > table.emergencyBlocks());
+      idle.advance(dirty.lacksSpace(), freeBlocks() > table.emergencyBlocks());
     }
     shared.room().reclaimIfDue();
   }
@@ -164,12 +164,12 @@ public final class Disk {
     }
   }
 
-  /** Why there are no more free blocks. */
-  public String scarcity() {
-    String left = freeBlocks() + " free blocks are left for what is committed elsewhere";
-    if (mostBlocks < Math.min(host.blocks(), table.blockCount())) {
+  /** Explains why the disk has no more free blocks. */
+  public String describeFullness() {
+    String left = freeBlocks() + " free blocks are reserved for writes that other leaders commit";
+    if (maxBlocks < Math.min(host.blocks(), table.blockCount())) {
       return "%s: the process has memory for %d GiB of data; give it more heap"
-          .formatted(left, mostBlocks * DiskGeometry.BLOCK_BYTES >> 30);
+          .formatted(left, maxBlocks * DiskGeometry.BLOCK_BYTES >> 30);
     }
     return host.limits() || dirty.lacksSpace() ? left + ": " + host : left;
   }
@@ -186,8 +186,8 @@ public final class Disk {
     return wal.capacity();
   }
 
-  public int mostRecordBytes() {
-    return wal.mostRecordBytes() - StoreCodec.ENTRY_HEAD_BYTES;
+  public int maxRecordBytes() {
+    return wal.maxRecordBytes() - StoreCodec.ENTRY_HEAD_BYTES;
   }
 
   /** A number that differs between starts. */
@@ -199,7 +199,7 @@ public final class Disk {
     return checkpointer.completed();
   }
 
-  /** Null while all is well. */
+  /** The error that failed the disk, or null. */
   public IOException failure() {
     return failure;
   }
@@ -208,7 +208,7 @@ public final class Disk {
     failureWatcher = watcher;
   }
 
-  /** Makes a replica; the outcome comes when it is durable. */
+  /** Creates a replica, and completes when it is durable. */
   public void create(
       ChunkId chunk,
       long chunkBytes,
@@ -218,7 +218,7 @@ public final class Disk {
     create(chunk, chunkBytes, epoch, members, VolumeLabel.UNKNOWN, 0, done);
   }
 
-  /** Makes a replica that remembers its volume's label and its generation. */
+  /** Creates a replica with a volume label and a generation. */
   public void create(
       ChunkId chunk,
       long chunkBytes,
@@ -231,10 +231,10 @@ public final class Disk {
   }
 
   /**
-   * Makes a replica that begins as what a snapshot of another one shows, whose blocks it reads as
-   * long as it has none of its own.
+   * Creates a clone of another replica's snapshot. It reads the parent's blocks until it has its
+   * own.
    *
-   * @param origin null for a replica that begins empty
+   * @param origin the parent, or null for an empty replica
    */
   public void create(
       ChunkId chunk,
@@ -274,7 +274,7 @@ public final class Disk {
         error -> done.completed(error == null ? replica : null, error));
   }
 
-  /** A chunk whose replica here is a clone of that one's and reads its blocks, or null. */
+  /** A chunk whose local replica is a clone that shares this chunk's blocks, or null. */
   public ChunkId cloneOf(ChunkId chunk) {
     long number = byChunk.get(chunk).info().number();
     for (DiskReplica replica : replicas.values()) {
@@ -286,24 +286,24 @@ public final class Disk {
   }
 
   /**
-   * Copies what a clone reads of its parent into blocks of its own; done when it needs the parent
-   * no more, whatever happens then. A crash in between loses nothing: it is begun again.
+   * Copies the blocks that a clone shares with its parent. Completes when the clone is durably
+   * independent. After a crash, the operation is started again.
    */
   public void detach(ChunkId chunk, IoCallback done) {
     DiskReplica replica = byChunk.get(chunk);
     replica
         .blocks()
-        .ownAll(error -> {
+        .copySharedBlocks(error -> {
           if (error != null) {
             done.completed(error);
             return;
           }
-          sync(synced -> { // before the record, which gives the parent's blocks away
+          sync(synced -> { // must precede the record, which releases the parent's blocks
             if (synced != null || byChunk.get(chunk) != replica) {
               done.completed(synced);
               return;
             }
-            replica.disownOrigin(); // a checkpoint from here on waits for the record
+            replica.disownOrigin(); // any later checkpoint waits for the record
             wal.append(
                 RecordType.DETACH,
                 replica.info().number(),
@@ -319,16 +319,16 @@ public final class Disk {
         });
   }
 
-  /** These are the names of the replica's snapshots from now on; done when that is durable. */
+  /** Replaces the names of the replica's snapshots, and completes when that is durable. */
   public void nameSnapshots(ChunkId chunk, List<SnapshotName> names, IoCallback done) {
     DiskReplica replica = byChunk.get(chunk);
-    replica.named(names); // at once: a checkpoint stands for every record that was begun before it
+    replica.named(names); // immediately, since a checkpoint must reflect every earlier record
     MessageWriter head = new MessageWriter();
     SnapshotNameCodec.put(head, names);
     wal.append(RecordType.NAMES, replica.info().number(), head.toByteArray(), new byte[0], done);
   }
 
-  /** Drops the chunk's replica; its blocks are free once that is durable. */
+  /** Deletes the chunk's replica. Its blocks are freed once the deletion is durable. */
   public void delete(ChunkId chunk, IoCallback done) {
     DiskReplica replica = byChunk.remove(chunk);
     replicas.remove(replica.info().number());
@@ -346,25 +346,27 @@ public final class Disk {
         });
   }
 
-  /** Makes everything applied so far durable in blocks and table: the next checkpoint's end. */
+  /**
+   * Completes after the next checkpoint, when everything applied so far is durable in the blocks.
+   */
   public void sync(IoCallback done) {
     checkpointer.request(done);
   }
 
   /**
-   * To be done before {@link #create} of a clone, which reads its parent's blocks at once, after a
-   * restart too, when the parent may still be applying its log again. With what the snapshot shows
-   * durable in blocks and table, that log changes nothing of it.
+   * Must precede the {@link #create} of a clone. After a restart, the clone may read its parent's
+   * blocks while the parent is still replaying its log. Once the snapshot is durable in the blocks
+   * and the table, that replay cannot change it.
    */
   public void syncForClone(IoCallback done) {
-    if (planted.contains(InjectedBug.CLONE_BEFORE_DURABLE)) {
+    if (injectedBugs.contains(InjectedBug.CLONE_BEFORE_DURABLE)) {
       loop.execute(() -> done.completed(null));
     } else {
       sync(done);
     }
   }
 
-  /** Begins a checkpoint when discarded blocks wait for one to be free. Cheap. */
+  /** Starts a checkpoint if discarded blocks are waiting to be freed. Cheap. */
   public void reclaim() {
     if (table.hasRetired() && !reclaiming && failure == null) {
       reclaiming = true;
@@ -377,14 +379,14 @@ public final class Disk {
     checkpointer.startIfDue();
   }
 
-  /** How much clients may still bring into the log; less than nothing when relief is late. */
-  public long logRoomBytes() {
-    return space.clientRoom();
+  /** The WAL space available to client writes. Negative if reclamation is lagging. */
+  public long logSpaceBytes() {
+    return space.clientSpace();
   }
 
-  /** Whether replicas should trim their logs up to {@link DiskReplica#trimmableForRoom}. */
-  public boolean logCrowded() {
-    return space.crowded();
+  /** Whether replicas should trim their logs up to {@link DiskReplica#reclaimableIndex}. */
+  public boolean logUnderPressure() {
+    return space.underPressure();
   }
 
   /** Whether retained entries are about to block clients, or block a write of this size. */
@@ -392,7 +394,7 @@ public final class Disk {
     return space.pinned(neededBytes);
   }
 
-  /** Told after every checkpoint. */
+  /** Sets the callback that runs after every checkpoint. */
   public void onCheckpoint(Runnable watcher) {
     checkpointWatcher = watcher;
   }
@@ -401,9 +403,9 @@ public final class Disk {
     checkpointWatcher.run();
   }
 
-  /** Begins a checkpoint when the log is filling and can be cut. Cheap. */
-  public void relieveLog() {
-    checkpointer.relieve();
+  /** Starts a checkpoint if the WAL is filling up and can be truncated. Cheap. */
+  public void reclaimLog() {
+    checkpointer.reclaimWal();
   }
 
   /** Stops the disk: nothing more is acknowledged. */
@@ -451,7 +453,7 @@ public final class Disk {
       DiskReplica origin = replicas.get(info.origin());
       if (origin == null) {
         throw new IllegalArgumentException(
-            "replica %d is a clone of replica %d, which is not here"
+            "replica %d is a clone of replica %d, which is not on this disk"
                 .formatted(info.number(), info.origin()));
       }
       replica.clonedFrom(origin);
@@ -471,7 +473,7 @@ public final class Disk {
 
   void opened(WalEnd end, long tail, long generation) {
     wal = new Wal(area, loop, buffers, end, tail, this::fail);
-    if (planted.contains(InjectedBug.LOG_BEFORE_FLUSH)) {
+    if (injectedBugs.contains(InjectedBug.LOG_BEFORE_FLUSH)) {
       wal.confirmUnflushed();
     }
     space.open(wal);
@@ -479,7 +481,7 @@ public final class Disk {
       replica.diskLog().open(wal);
     }
     checkpointer = new Checkpointer(this, generation);
-    lookAtHost();
+    pollHost();
   }
 
   List<CheckpointImage.ReplicaState> states() {

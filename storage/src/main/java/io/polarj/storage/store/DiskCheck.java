@@ -16,14 +16,15 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Verifies a disk that no ChunkServer has open: superblock, checkpoint, block table and log (by
- * recovering them without writing), every log entry's payload, and the checksum of every sector of
- * every allocated block. A sector whose bytes do not match, but which an entry that is still in the
- * log writes, was in flight when the server stopped and is written again at its start: it is
- * counted as pending, not as corrupt. Reads only. One loop only.
+ * Verifies a disk that no ChunkServer has open, without writing to it. It recovers the superblock,
+ * checkpoint, block table and WAL, then verifies every log entry's payload and every written
+ * sector.
+ *
+ * <p>A mismatching sector that a retained log entry covers was in flight when the server stopped,
+ * and is rewritten at startup. It counts as pending, not as corrupt. Confined to one event loop.
  */
 public final class DiskCheck {
-  private static final int MOST_FINDINGS = 100;
+  private static final int MAX_FINDINGS = 100;
   private final BlockDevice device;
   private final BlockDevice wal;
   private final EventLoop loop;
@@ -37,10 +38,10 @@ public final class DiskCheck {
   private long entries;
 
   /**
-   * What was found.
+   * The result of a check.
    *
    * @param copies the chunks of which the disk has a voting replica
-   * @param findings what is wrong, the first hundred of it; empty when all is well
+   * @param findings the first hundred problems; empty if the disk is healthy
    */
   public record Report(
       long clusterId,
@@ -68,7 +69,9 @@ public final class DiskCheck {
   }
 
   /**
-   * @param wal the device of the disk's log, or null when the disk keeps its log in itself
+   * Creates a check.
+   *
+   * @param wal the separate WAL device, or null if the WAL is on the disk
    */
   public DiskCheck(BlockDevice device, BlockDevice wal, EventLoop loop) {
     this.device = device;
@@ -76,7 +79,7 @@ public final class DiskCheck {
     this.loop = loop;
   }
 
-  /** An error instead of a report means that the disk could not be opened at all; it says why. */
+  /** Runs the check. It yields an error instead of a report if the disk cannot be opened. */
   public void run(Outcome<Report> outcome) {
     done = outcome;
     new DiskOpener(device, wal, loop, new DiskOptions(0, 1 << 20))
@@ -141,7 +144,7 @@ public final class DiskCheck {
           } else {
             checkSectors(block, buffer);
           }
-          disk.buffers.give(buffer);
+          disk.buffers.release(buffer);
           checkBlock(disk.table.nextUsed(block + 1));
         });
   }
@@ -187,7 +190,7 @@ public final class DiskCheck {
         null);
   }
 
-  /** A replica that is still being filled is a learner, or knows no members yet. */
+  /** Excludes replicas that are still being copied, which are learners or have no membership. */
   private List<ChunkId> copies() {
     return disk.replicas().stream()
         .filter(replica -> {
@@ -201,7 +204,7 @@ public final class DiskCheck {
   }
 
   private void found(String finding) {
-    if (findings.size() < MOST_FINDINGS) {
+    if (findings.size() < MAX_FINDINGS) {
       findings.add(finding);
     }
   }

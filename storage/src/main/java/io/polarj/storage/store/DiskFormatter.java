@@ -10,9 +10,9 @@ import io.polarj.storage.disk.WalHeader;
 import java.io.IOException;
 
 /**
- * Makes a device a ChunkServer's disk: the header of a separate log device, the first checkpoint,
- * then the superblock, so that a half-formatted disk has none. Whatever older bytes are there can
- * not pass for this disk's, because its random id is new.
+ * Formats a device as a ChunkServer's disk. Writes the header of a separate WAL device, the first
+ * checkpoint, and finally the superblock, so that a partly formatted disk has none. Old data cannot
+ * pass as this disk's, because the random disk ID is new.
  */
 public final class DiskFormatter {
   private final BlockDevice device;
@@ -23,7 +23,9 @@ public final class DiskFormatter {
   }
 
   /**
-   * @param wal the device for the log, or null when the disk keeps its log in itself
+   * Creates a formatter.
+   *
+   * @param wal the separate WAL device, or null to keep the WAL on the disk
    */
   public DiskFormatter(BlockDevice device, BlockDevice wal) {
     this.device = device;
@@ -31,8 +33,10 @@ public final class DiskFormatter {
   }
 
   /**
-   * @param diskId random
-   * @param overwrite also when the device is a PolarJ disk already, whose data are then lost
+   * Formats the disk.
+   *
+   * @param diskId a random number
+   * @param overwrite whether to format a device that is already a PolarJ disk, losing its data
    */
   public void format(
       long diskId,
@@ -57,9 +61,9 @@ public final class DiskFormatter {
             error != null
                 ? error
                 : new DiskFormatException(
-                    "the device is the disk of node %d of cluster %d already; say so if its"
+                    "the device is already the disk of node %d of cluster %d; formatting it would lose"
                             .formatted(found.nodeId(), found.clusterId())
-                        + " data may be lost"));
+                        + " its data"));
       } else if (wal == null) {
         allocate(superblock, store, done);
       } else {

@@ -14,7 +14,7 @@ import io.polarj.storage.raft.log.RaftLog;
 import io.polarj.storage.raft.log.RecoveredLog;
 import io.polarj.storage.raft.log.Snapshot;
 import io.polarj.storage.wal.Wal;
-import io.polarj.storage.wal.WalPlace;
+import io.polarj.storage.wal.WalPosition;
 import io.polarj.storage.wal.WalRecord;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,27 +24,27 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * One replica's log inside the disk's write-ahead log: knows where each entry stands. The order of
- * the calls is the order of the records, so a crash leaves a prefix of them.
+ * One replica's log within the disk's WAL. Tracks the position of each entry. Records are appended
+ * in call order, so a crash leaves a prefix of the calls.
  *
- * <p>Invariant INV-STORE-1: the write-ahead log is never cut above the oldest entry here. One loop
- * only.
+ * <p>INV-STORE-1: the WAL is never truncated past the oldest entry of this log. Confined to one
+ * event loop.
  */
 final class DiskLog implements RaftLog {
   private static final byte[] NOTHING = new byte[0];
 
-  /** An entry and its place. */
+  /** An entry and its WAL position. */
   static final class Stored {
     final EntryHeader header;
-    WalPlace place;
+    WalPosition place;
     byte[] payload;
     boolean durable;
     boolean forgotten;
 
-    /** Its payload can not be read back. */
+    /** Whether its payload is unreadable. */
     boolean damaged;
 
-    Stored(EntryHeader header, WalPlace place, byte[] payload) {
+    Stored(EntryHeader header, WalPosition place, byte[] payload) {
       this.header = header;
       this.place = place;
       this.payload = payload;
@@ -77,7 +77,7 @@ final class DiskLog implements RaftLog {
     entries.values().forEach(stored -> space.add(stored.header));
   }
 
-  /** The replica is gone. */
+  /** Releases the entries of a deleted replica. */
   void close() {
     forgetAll(entries);
   }
@@ -132,14 +132,14 @@ final class DiskLog implements RaftLog {
         NOTHING,
         error -> {
           if (error == null) {
-            // Until now the replica may have read them.
+            // The replica may read these entries until the snapshot is durable.
             forgetAll(entries.headMap(newer.index(), true));
           }
           durable.completed(error);
         });
   }
 
-  /** A damaged entry comes back from another member, or never. */
+  /** A read of a damaged entry completes only if another member supplies it. */
   @Override
   public void read(long index, EntryCallback done) {
     Stored stored = entries.get(index);
@@ -154,7 +154,7 @@ final class DiskLog implements RaftLog {
         });
   }
 
-  /** Reads what this disk has. */
+  /** Reads the entry from this disk only. */
   void readHere(long index, EntryCallback done) {
     Stored stored = entries.get(index);
     if (stored == null) {
@@ -204,7 +204,7 @@ final class DiskLog implements RaftLog {
         stored.header, () -> entries.get(index) == stored, payload -> fetched(stored, payload));
   }
 
-  /** The payload has the checksum of the entry's header; it is stored again at the log's end. */
+  /** Stores a fetched payload, which matches the header's checksum, at the end of the WAL. */
   private void fetched(Stored stored, byte[] payload) {
     List<EntryCallback> waiting = fetching.remove(stored.header.index());
     if (entries.get(stored.header.index()) != stored || waiting == null) {
@@ -221,7 +221,7 @@ final class DiskLog implements RaftLog {
     source = newSource;
   }
 
-  /** Begins to fetch what the start has found damaged. */
+  /** Starts to fetch the entries that recovery found damaged. */
   void fetchLost() {
     for (Stored stored : new ArrayList<>(entries.values())) {
       if (stored.damaged) {
@@ -255,10 +255,10 @@ final class DiskLog implements RaftLog {
   }
 
   /**
-   * Takes a record of this replica in, in log order.
+   * Replays one of this replica's records. Records must come in WAL order.
    *
-   * @param afterCheckpoint false when the checkpoint's state is newer than the record: then only
-   *     what concerns the entries counts
+   * @param afterCheckpoint false if the checkpoint is newer than the record, in which case only its
+   *     effect on the entries is replayed
    */
   void replay(WalRecord record, boolean afterCheckpoint) {
     MessageReader head = new MessageReader(record.head());
@@ -303,7 +303,7 @@ final class DiskLog implements RaftLog {
 
   // ---- checkpoint
 
-  /** Who says which entries the blocks hold; until then it is what the last checkpoint knew. */
+  /** Sets the source of the applied entries. Until then, those of the last checkpoint are used. */
   void onCheckpoint(Supplier<AppliedEntries> source) {
     applied = source;
   }
@@ -320,7 +320,7 @@ final class DiskLog implements RaftLog {
     return snapshot;
   }
 
-  /** The oldest batch still needed, or the given one when none is. */
+  /** The position of the oldest batch still needed, or {@code none}. */
   long oldestPlace(long none) {
     long oldest = none;
     for (Stored stored : entries.values()) {
@@ -329,18 +329,18 @@ final class DiskLog implements RaftLog {
     return oldest;
   }
 
-  /** The highest index whose entry stands below the position and may be trimmed for room, or 0. */
+  /** The highest index whose entry is stored below the position, or 0. */
   long lastIndexBelow(long position) {
     long last = 0;
     for (Stored stored : entries.values()) {
       if (stored.place.batch() < position) {
-        last = stored.header.index(); // moved ones below it stand higher and go too
+        last = stored.header.index(); // lower indexes that were moved are trimmed with it
       }
     }
     return last;
   }
 
-  /** Entries that stand below the position, to be moved to the log's end. */
+  /** The durable entries stored below the position, which are candidates for moving. */
   List<Stored> entriesBelow(long position) {
     List<Stored> below = new ArrayList<>();
     for (Stored stored : entries.values()) {
@@ -351,9 +351,7 @@ final class DiskLog implements RaftLog {
     return below;
   }
 
-  /**
-   * Writes the entry again at the end of the log, unless it was forgotten or replaced meanwhile.
-   */
+  /** Rewrites the entry at the end of the WAL, unless it was removed or replaced meanwhile. */
   void move(LogEntry entry) {
     Stored old = entries.get(entry.index());
     if (old != null && old.durable && old.header.equals(entry.header())) {
@@ -389,12 +387,12 @@ final class DiskLog implements RaftLog {
     return found;
   }
 
-  /** Where on the log's device a payload stands behind which a newer batch is durable, or -1. */
+  /** The device offset of a payload that precedes a newer durable batch, or -1. */
   long placeOfPayload() {
     for (Stored stored : entries.values()) {
       boolean settled = stored.durable && stored.place.batch() < wal.newestBatch();
       if (settled && !stored.damaged && stored.header.payloadBytes() > 0) {
-        return wal.placeOfBody(stored.place, StoreCodec.ENTRY_HEAD_BYTES);
+        return wal.bodyOffset(stored.place, StoreCodec.ENTRY_HEAD_BYTES);
       }
     }
     return -1;
@@ -412,7 +410,7 @@ final class DiskLog implements RaftLog {
   private void forget(Stored stored) {
     if (stored != null) {
       if (stored.damaged) {
-        fetching.remove(stored.header.index()); // who still wants it asks again
+        fetching.remove(stored.header.index()); // readers that still need it retry
       }
       space.remove(stored.header);
       stored.forgotten = true;

@@ -19,8 +19,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Recovery: superblock, newest whole checkpoint, block table, then the log from where the
- * checkpoint says. Changes no content, so a crash during recovery harms nothing. One loop only.
+ * Recovers a disk: reads the superblock, the newest valid checkpoint and the block table, then
+ * replays the WAL from the checkpoint's position. It changes no content, so a crash during recovery
+ * is harmless. Confined to one event loop.
  */
 public final class DiskOpener {
   private static final int PAGES_PER_READ = 128;
@@ -39,7 +40,9 @@ public final class DiskOpener {
   }
 
   /**
-   * @param wal the device of the disk's log, or null when the disk keeps its log in itself
+   * Creates an opener.
+   *
+   * @param wal the separate WAL device, or null if the WAL is on the disk
    */
   public DiskOpener(BlockDevice device, BlockDevice wal, EventLoop loop, DiskOptions options) {
     this.device = device;
@@ -55,7 +58,7 @@ public final class DiskOpener {
     new SuperblockStore(device).open(clusterId, nodeId, this::superblockFound);
   }
 
-  /** Opens the disk whoever's it is, for looking at it. */
+  /** Opens the disk of any node, for inspection. */
   public void openAny(Outcome<Disk> outcome) {
     done = outcome;
     new SuperblockStore(device)
@@ -77,7 +80,7 @@ public final class DiskOpener {
         done.completed(
             null,
             new DiskFormatException(
-                "the disk of node %d keeps its log in itself; start it without a log device"
+                "the disk of node %d has an internal log; start it without a log device"
                     .formatted(superblock.nodeId())));
         return;
       }
@@ -86,7 +89,7 @@ public final class DiskOpener {
       done.completed(
           null,
           new DiskFormatException(
-              "the disk of node %d (id %x) keeps its log on a separate device; name it"
+              "the disk of node %d (id %x) keeps its log on a separate device; specify that device"
                   .formatted(superblock.nodeId(), superblock.diskId())));
     } else {
       WalHeader.check(
@@ -102,7 +105,7 @@ public final class DiskOpener {
     }
   }
 
-  /** A disk that was formatted before its areas were allocated gets that now. */
+  /** Also preallocates the fixed areas, for disks that were formatted without preallocation. */
   private void begin(Superblock superblock, BlockDevice log) {
     disk = new Disk(device, log, loop, superblock, options);
     if (!serves) {
@@ -214,7 +217,7 @@ public final class DiskOpener {
         buffer,
         error -> {
           IOException wrong = error != null ? error : decodePages(first, count, buffer);
-          disk.buffers.give(buffer);
+          disk.buffers.release(buffer);
           if (wrong != null) {
             done.completed(null, wrong);
           } else {
@@ -249,7 +252,7 @@ public final class DiskOpener {
         done.completed(
             null,
             new DiskFormatException(
-                "block %d belongs to replica %d at %d, which cannot be"
+                "block %d has an invalid owner or position: replica %d at %d"
                     .formatted(block, disk.table.owner(block), disk.table.logical(block))));
         return;
       }
@@ -287,7 +290,7 @@ public final class DiskOpener {
         disk.remove(record.owner());
       } else {
         DiskReplica replica = disk.replicas.get(record.owner());
-        if (replica != null) { // else it was deleted since
+        if (replica != null) { // otherwise it has been deleted
           replica.diskLog().replay(record, after);
         }
       }
@@ -317,8 +320,8 @@ public final class DiskOpener {
   }
 
   /**
-   * A process that was killed may have left behind what it had written and not flushed. It was read
-   * here and will be vouched for, so it has to survive a power cut from now on.
+   * Flushes the devices. A killed process may have left unflushed writes. Recovery has read them
+   * and the replicas will rely on them, so they must survive a power loss.
    */
   private void makeDurable(Runnable then) {
     if (!serves) {

@@ -6,16 +6,16 @@ import io.polarj.storage.raft.InjectedBug;
 import java.util.Set;
 
 /**
- * Memory and habits of an open disk.
+ * The options of an open disk.
  *
- * @param logCacheBytes payloads of log entries kept for reading
- * @param writeBackBytes applied sectors that gather before writing them to their blocks begins
- * @param slowMillis the disk is reported slow when half of its requests take longer; 0: never
- * @param idleMillis blocks of a sparse disk that are free for longer give their space back to the
- *     file system that holds it; 0: never
- * @param blockMemoryBytes what the process has for what it knows of the disk's blocks; the disk
- *     takes as much data as that is enough for, {@link BlockTable#MEMORY_PER_BLOCK} each
- * @param planted bugs that a test plants; never set elsewhere
+ * @param logCacheBytes the size of the cache of log entry payloads
+ * @param writeBackBytes the size of dirty sectors at which write-back starts
+ * @param slowMillis the disk is reported slow if half of its requests take longer; 0 for never
+ * @param idleMillis blocks of a sparse disk that are free for longer are released to the host file
+ *     system; 0 for never
+ * @param blockMemoryBytes the heap available for block metadata, which limits the used blocks at
+ *     {@link BlockTable#MEMORY_PER_BLOCK} each
+ * @param injectedBugs bugs to inject; empty except in tests
  */
 public record DiskOptions(
     long logCacheBytes,
@@ -23,7 +23,7 @@ public record DiskOptions(
     int slowMillis,
     int idleMillis,
     long blockMemoryBytes,
-    Set<InjectedBug> planted) {
+    Set<InjectedBug> injectedBugs) {
   private static final int DEFAULT_SLOW_MILLIS = 500;
   private static final int DEFAULT_IDLE_MILLIS = 60_000;
   public static final DiskOptions DEFAULT = new DiskOptions(64L << 20, 16L << 20);
@@ -40,16 +40,17 @@ public record DiskOptions(
 
   public DiskOptions withSlowMillis(int millis) {
     return new DiskOptions(
-        logCacheBytes, writeBackBytes, millis, idleMillis, blockMemoryBytes, planted);
+        logCacheBytes, writeBackBytes, millis, idleMillis, blockMemoryBytes, injectedBugs);
   }
 
   public DiskOptions withIdleMillis(int millis) {
     return new DiskOptions(
-        logCacheBytes, writeBackBytes, slowMillis, millis, blockMemoryBytes, planted);
+        logCacheBytes, writeBackBytes, slowMillis, millis, blockMemoryBytes, injectedBugs);
   }
 
   public DiskOptions withBlockMemory(long bytes) {
-    return new DiskOptions(logCacheBytes, writeBackBytes, slowMillis, idleMillis, bytes, planted);
+    return new DiskOptions(
+        logCacheBytes, writeBackBytes, slowMillis, idleMillis, bytes, injectedBugs);
   }
 
   /** The block memory that a disk of that size may need. */
@@ -57,18 +58,18 @@ public record DiskOptions(
     return diskBytes / DiskGeometry.BLOCK_BYTES * BlockTable.MEMORY_PER_BLOCK;
   }
 
-  /** As many blocks may be in use at the same time. */
-  long mostBlocks() {
+  /** The maximum number of blocks in use. */
+  long maxBlocks() {
     return blockMemoryBytes / BlockTable.MEMORY_PER_BLOCK;
   }
 
-  public DiskOptions planting(Set<InjectedBug> bugs) {
+  public DiskOptions withInjectedBugs(Set<InjectedBug> bugs) {
     return new DiskOptions(
         logCacheBytes, writeBackBytes, slowMillis, idleMillis, blockMemoryBytes, bugs);
   }
 
   public DiskOptions {
-    planted = Set.copyOf(planted);
+    injectedBugs = Set.copyOf(injectedBugs);
     if (logCacheBytes < 0
         || writeBackBytes < 0
         || slowMillis < 0

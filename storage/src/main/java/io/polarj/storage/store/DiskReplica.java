@@ -31,7 +31,7 @@ public final class DiskReplica {
     return info;
   }
 
-  /** What it is a clone of and still reads. */
+  /** The parent's snapshot, if this is a clone that has not been detached. */
   public CreateChunk.Origin origin() {
     return origin;
   }
@@ -39,10 +39,11 @@ public final class DiskReplica {
   void clonedFrom(DiskReplica parent) {
     origin = new CreateChunk.Origin(parent.info.chunk(), info.originSnapshot());
     blocks.clonedFrom(parent.blocks, info.originSnapshot());
-    log.recover(log.hardState(), Snapshot.OF_CLONE, log.applied()); // a checkpoint may know better
+    log.recover(
+        log.hardState(), Snapshot.OF_CLONE, log.applied()); // a checkpoint may override this
   }
 
-  /** Says of itself that it has all its blocks; true as soon as the log says so too. */
+  /** Drops the origin from the stored metadata. The DETACH record makes that durable. */
   void disownOrigin() {
     info = info.detached();
   }
@@ -51,7 +52,7 @@ public final class DiskReplica {
     info = info.named(names);
   }
 
-  /** It has all its blocks itself, durably. */
+  /** Releases the parent, once the DETACH record is durable. */
   void detached() {
     disownOrigin();
     origin = CreateChunk.Origin.NONE;
@@ -67,16 +68,16 @@ public final class DiskReplica {
   }
 
   /**
-   * Up to which index the log should be trimmed when it is crowded: every replica gives up what
-   * stands in the older part, an idle one too, so that the log can be cut there.
+   * The index up to which to trim when the WAL is filling up. Every replica, even an idle one, must
+   * drop its entries in the older part so that the WAL can be truncated there.
    */
-  public long trimmableForRoom() {
+  public long reclaimableIndex() {
     return log.lastIndexBelow(space.retainFrom());
   }
 
   /**
-   * Where on the log's device the payload of some entry stands, or -1: damage there is no torn end
-   * of the log. For tests that do the damage.
+   * The device offset of some entry's payload that is not in the WAL's last batch, or -1. For tests
+   * that corrupt it.
    */
   public long placeOfLoggedPayload() {
     return log.placeOfPayload();
@@ -87,13 +88,13 @@ public final class DiskReplica {
     return log.damagedEntries();
   }
 
-  /** Where lost entries come from; those already known to be lost are fetched at once. */
+  /** Sets the source of lost payloads, and starts to fetch those already known to be lost. */
   public void onLostEntries(LostEntries source) {
     log.onLost(source);
     log.fetchLost();
   }
 
-  /** Reads a log entry as far as this disk has it; null when it does not. */
+  /** Reads a log entry from this disk. Yields null if it is absent or damaged. */
   public void readEntry(long index, Consumer<LogEntry> done) {
     log.readHere(index, (entry, error) -> done.accept(entry));
   }
@@ -104,14 +105,14 @@ public final class DiskReplica {
   }
 
   /**
-   * Every checkpoint asks which entries the blocks hold at its moment, and remembers them with the
-   * blocks: these are not applied again after a start.
+   * Sets the source of the applied entries that each checkpoint records. They are not reapplied
+   * after a restart.
    */
   public void onCheckpoint(Supplier<AppliedEntries> applied) {
     log.onCheckpoint(applied);
   }
 
-  /** What the log holds; for the replica's start. */
+  /** The recovered log, from which the replica starts. */
   public RecoveredLog recovered() {
     return log.recovered();
   }

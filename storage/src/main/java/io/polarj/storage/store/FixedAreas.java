@@ -5,17 +5,17 @@ import io.polarj.platform.disk.IoCallback;
 import io.polarj.storage.disk.DiskGeometry;
 
 /**
- * Everything on a disk but its data blocks: superblocks, checkpoints, log, block table. They are
- * never without space, however full the file system is that holds the disk: a checkpoint or a log
- * that can not be written would end it. Data blocks get theirs when they are first written.
+ * Preallocates the superblocks, checkpoints, WAL and block table on the host file system, because a
+ * failed checkpoint or WAL write would fail the disk. Data blocks get their space when they are
+ * first written.
  */
 final class FixedAreas {
   private FixedAreas() {}
 
   /**
-   * Gives them their space, unless they have it.
+   * Preallocates the areas. Idempotent.
    *
-   * @param wal the separate device of the log, or null
+   * @param wal the separate WAL device, or null
    */
   static void allocate(
       BlockDevice device, BlockDevice wal, DiskGeometry geometry, IoCallback done) {

@@ -3,9 +3,9 @@ package io.polarj.storage.store;
 import java.util.ArrayDeque;
 
 /**
- * Bounds the memory for payloads of log entries, over all replicas of a disk: beyond the limit the
- * oldest entries are read back from the log when they are wanted. An entry that is not durable yet
- * stays. One loop only.
+ * Bounds the memory for log entry payloads across all replicas of a disk. Beyond the limit, the
+ * oldest durable payloads are evicted, and are read from the WAL on demand. Confined to one event
+ * loop.
  */
 final class LogCache {
   private final long limitBytes;

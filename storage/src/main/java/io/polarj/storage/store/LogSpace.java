@@ -4,20 +4,20 @@ import io.polarj.storage.raft.log.EntryHeader;
 import io.polarj.storage.wal.Wal;
 
 /**
- * Who may still write into the log. What can always be won back is everything but the live entries:
- * those that some replica still has. So these are bounded too, and the rest is kept in steps, each
- * for whom must not be stopped by those before:
+ * Admission control for the WAL. All space except that of live entries, which some replica retains,
+ * can be reclaimed. Live entries are therefore bounded too. Each class of writer has a higher limit
+ * than those that must not block it:
  *
  * <pre>
- *   client's new write       used ≤ 12/16, live ≤ 10/16
- *   entry for a follower     used ≤ 13/16, live ≤ 10/16
- *   what a follower lacks    used ≤ 14/16   (without it nothing above it can be applied and trimmed)
- *   moved entries            half of what is free
- *   states of replicas       the rest
+ * a client's new write              used ≤ 12/16, live ≤ 10/16
+ * an entry on a follower            used ≤ 13/16, live ≤ 10/16
+ * a follower's lowest missing entry used ≤ 14/16 (later ones need it to be applied and trimmed)
+ * moved entries                     half of the free space
+ * replica state                     the rest
  * </pre>
  *
- * <p>Relief (trimming, checkpoints, moving) begins at used 8/16 or live 6/16, so that even the
- * largest record, which takes 4/16, finds room after it. One loop only.
+ * <p>Reclamation (trimming, checkpoints and moving) starts at 8/16 used or 6/16 live, so that even
+ * the largest record, which takes 4/16, fits afterwards. Confined to one event loop.
  */
 final class LogSpace {
   private Wal wal;
@@ -35,13 +35,13 @@ final class LogSpace {
     live -= bytes(header);
   }
 
-  /** Bytes of the entries that replicas still have. */
+  /** The size of the entries that replicas retain. */
   long live() {
     return live;
   }
 
-  /** How much clients may still bring; less than nothing when relief is late. */
-  long clientRoom() {
+  /** The space available to client writes. Negative if reclamation is lagging. */
+  long clientSpace() {
     return Math.min(sixteenths(12) - wal.used(), sixteenths(10) - live);
   }
 
@@ -54,7 +54,7 @@ final class LogSpace {
   }
 
   /** Whether entries should be trimmed. */
-  boolean crowded() {
+  boolean underPressure() {
     return wal.used() > sixteenths(8) || live > sixteenths(6);
   }
 
@@ -63,17 +63,17 @@ final class LogSpace {
     return live + Math.max(neededBytes, sixteenths(2)) > sixteenths(10);
   }
 
-  /** Whether a checkpoint would give much free. */
-  boolean worthCutting() {
+  /** Whether a checkpoint would free a substantial part of the WAL. */
+  boolean worthTruncating() {
     return wal.used() > sixteenths(8) && wal.used() - live > sixteenths(2);
   }
 
-  /** Whether every checkpoint must win back what it can. */
+  /** Whether every checkpoint must also move old entries. */
   boolean tight() {
     return wal.used() > sixteenths(10) && wal.used() - live > sixteenths(2);
   }
 
-  /** Entries above this position stay for followers that are a little behind. */
+  /** Entries above this position are retained for followers that lag slightly. */
   long retainFrom() {
     return wal.end() - sixteenths(4);
   }

@@ -1,6 +1,6 @@
 package io.polarj.storage.store;
 
-/** Types of the records in the write-ahead log; they never change. */
+/** The record types of the WAL. They are stored and must not change. */
 final class RecordType {
   static final int CREATE = 1;
   static final int DELETE = 2;

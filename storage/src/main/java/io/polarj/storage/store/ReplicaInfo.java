@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a replica is, fixed when it is made; only a clone may be detached later, and snapshots get
- * names.
+ * A replica's metadata. It is fixed at creation, except that a clone can be detached and snapshots
+ * can be named.
  *
- * @param number names it on its disk, from 1, never used again: records of a deleted replica can
- *     not be taken for those of a newer one of the same chunk
- * @param volume what PolarCtrl wants to be told again when its database is lost
- * @param generation PolarCtrl's number of this replica, 0 for those a volume began with
- * @param origin number of the replica on this disk that it is a clone of, 0 for none
- * @param originSnapshot the snapshot of that one which it began as
- * @param names of its snapshots, ascending; they too are only for PolarCtrl
+ * @param number identifies the replica on its disk, from 1. Never reused, so that the records of a
+ *     deleted replica cannot be mistaken for those of its successor
+ * @param volume stored for PolarCtrl, in case it loses its database
+ * @param generation PolarCtrl's number for this replica; 0 for a volume's original replicas
+ * @param origin the number of the local replica that this is a clone of, or 0
+ * @param originSnapshot the snapshot of the origin that was cloned
+ * @param names the names of its snapshots, ascending; also stored only for PolarCtrl
  */
 public record ReplicaInfo(
     long number,
@@ -32,9 +32,9 @@ public record ReplicaInfo(
     long origin,
     int originSnapshot,
     List<SnapshotName> names) {
-  private static final long MOST_CHUNK_BYTES = 1L << 40;
+  private static final long MAX_CHUNK_BYTES = 1L << 40;
 
-  /** One that began empty. */
+  /** Describes a replica that is not a clone. */
   public ReplicaInfo(
       long number,
       ChunkId chunk,
@@ -46,7 +46,7 @@ public record ReplicaInfo(
     this(number, chunk, chunkBytes, epoch, members, volume, generation, 0, 0, List.of());
   }
 
-  /** Of a clone that has all its blocks itself by now. */
+  /** The metadata of a clone after it has been detached. */
   ReplicaInfo detached() {
     return new ReplicaInfo(
         number, chunk, chunkBytes, epoch, members, volume, generation, 0, 0, names);
@@ -66,7 +66,7 @@ public record ReplicaInfo(
         others);
   }
 
-  /** What the names take on the disk. */
+  /** The size of the names on disk. */
   public int nameBytes() {
     return names.stream().mapToInt(SnapshotName::bytes).sum();
   }
@@ -77,7 +77,7 @@ public record ReplicaInfo(
     members = List.copyOf(members);
     names = List.copyOf(names);
     if (chunkBytes <= 0
-        || chunkBytes > MOST_CHUNK_BYTES
+        || chunkBytes > MAX_CHUNK_BYTES
         || chunkBytes % DiskGeometry.BLOCK_BYTES != 0) {
       throw new IllegalArgumentException(
           "chunk size " + chunkBytes + " is not a multiple of 64 KiB up to 1 TiB");
@@ -90,7 +90,7 @@ public record ReplicaInfo(
       throw new IllegalArgumentException(members.size() + " members");
     }
     if (names.size() > StorageLimits.MAX_SNAPSHOTS) {
-      throw new IllegalArgumentException(names.size() + " names of snapshots");
+      throw new IllegalArgumentException(names.size() + " snapshot names");
     }
   }
 }

@@ -19,18 +19,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Bytes of what replicas keep on disk, in the log and in checkpoints. Fields stand in record order,
- * little-endian. Decoding throws MalformedMessageException or IllegalArgumentException for what can
- * not be.
+ * Encodes replica state for the WAL and for checkpoints. Fields are little-endian and in record
+ * order. Decoding throws MalformedMessageException or IllegalArgumentException for invalid input.
  */
 final class StoreCodec {
   /** Bytes of an encoded entry header: fixed, so that an entry is read back with one I/O. */
   static final int ENTRY_HEAD_BYTES = 3 * 8 + 1 + 3 * 8 + 2 * 8 + 4 + 8 + 1 + 4 + 2 * 4;
 
   /**
-   * Version of a replica's record, in the upper half of its count of members: 0 ends with the
-   * members, 1 adds the volume's label and the generation, 2 what it is a clone of, 3 the names of
-   * its snapshots.
+   * The version of a replica's record, stored in the upper half of its member count. Version 0 ends
+   * with the members, 1 adds the volume label and the generation, 2 the origin, and 3 the snapshot
+   * names.
    */
   private static final int INFO_VERSION = 3;
 

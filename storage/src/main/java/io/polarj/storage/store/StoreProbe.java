@@ -2,15 +2,15 @@ package io.polarj.storage.store;
 
 import io.polarj.platform.loop.Probe;
 
-/** Rare places of the disk's code; see {@link Probe}. */
+/** Rare events on a disk. The names are exported as metrics. See {@link Probe}. */
 public enum StoreProbe implements Probe {
-  /** A log record was found whose body is damaged. */
+  /** Recovery found a WAL record with a damaged body. */
   RECORD_WITHOUT_BODY,
-  /** A checkpoint was torn, or not written yet, and the other was taken. */
+  /** One checkpoint area was torn or unwritten, so recovery used the other. */
   ONE_CHECKPOINT_ONLY,
-  /** Entries that pinned the log were written again at its end. */
+  /** Entries that pinned the WAL were rewritten at its end. */
   ENTRIES_MOVED,
-  /** Free blocks gave their space back to the file system that holds the disk. */
+  /** Free blocks were released to the host file system. */
   SPACE_GIVEN_BACK,
   DISK_FAILED
 }

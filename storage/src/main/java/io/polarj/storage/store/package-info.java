@@ -1,6 +1,6 @@
 /**
- * One ChunkServer disk put together: log, block table, checkpoints, and the chunk replicas that
- * live on it, each with its {@link io.polarj.storage.raft.log.RaftLog} and {@link
+ * Assembles a ChunkServer's disk: the WAL, the block table, checkpoints, and the replicas, each
+ * with its {@link io.polarj.storage.raft.log.RaftLog} and {@link
  * io.polarj.storage.raft.apply.ChunkStore}.
  */
 package io.polarj.storage.store;

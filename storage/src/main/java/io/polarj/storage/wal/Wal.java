@@ -14,17 +14,20 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Appends records to the disk's log with group commit: while one batch is being written and
- * flushed, whatever arrives gathers in the next.
+ * Appends records to the disk's write-ahead log with group commit. While one batch is being written
+ * and flushed, new records accumulate in the next.
  *
- * <p>Invariants. INV-WAL-1: a record's callback runs without error only after its batch was written
- * and a flush that was submitted after that write has completed. INV-WAL-2: one batch is in flight
- * at a time, so behind a torn batch there is no newer one. INV-WAL-3: a batch starts on a fresh 4
- * KiB block; no durable block is written again before the log was cut behind it. INV-WAL-4:
- * callbacks run in the order of the appends. After the first I/O error nothing is written any more
- * and every callback gets the error.
+ * <ul>
+ *   <li>INV-WAL-1: a record's callback succeeds only after its batch has been written and a later
+ *       flush has completed.
+ *   <li>INV-WAL-2: one batch is in flight at a time, so no batch follows a torn one.
+ *   <li>INV-WAL-3: a batch starts on a fresh 4 KiB block. A durable block is not rewritten until
+ *       the log has been truncated past it.
+ *   <li>INV-WAL-4: callbacks run in append order.
+ * </ul>
  *
- * <p>Lives on one loop. Place in the data path: DiskLog → here → device.
+ * <p>After the first I/O error, nothing more is written and every callback gets that error. In the
+ * write path it sits between {@code DiskLog} and the device. Confined to one event loop.
  */
 public final class Wal {
   private static final int SMALLEST_BUFFER_BYTES = 64 * 1024;
@@ -46,17 +49,19 @@ public final class Wal {
   private boolean startScheduled;
   private boolean confirmsUnflushed;
 
-  /** As the last batch: the next one will hardly have to grow. */
-  private int usualBytes = SMALLEST_BUFFER_BYTES;
+  /** The size of the last batch, so that the next buffer rarely has to grow. */
+  private int nextBufferBytes = SMALLEST_BUFFER_BYTES;
 
   private IOException failure;
   private long batches;
   private long records;
 
   /**
-   * @param start where the log was found to end
+   * Opens the log for appending.
+   *
+   * @param start the end of the log that recovery found
    * @param tail the oldest position still needed
-   * @param onFailure told once, of the first error
+   * @param onFailure called once, with the first error
    */
   public Wal(
       WalArea area,
@@ -78,7 +83,7 @@ public final class Wal {
     this.tail = tail;
   }
 
-  /** Bytes a record of that size may cost at worst: a batch of its own. */
+  /** The most log space that a record can take, which is a batch of its own. */
   public static long worstCost(int headBytes, int bodyBytes) {
     return WalFormat.roundUp(
         WalFormat.BATCH_HEADER_BYTES + WalFormat.recordBytes(headBytes, bodyBytes));
@@ -96,11 +101,11 @@ public final class Wal {
     return end - tail;
   }
 
-  public int mostRecordBytes() {
-    return area.mostRecordBytes();
+  public int maxRecordBytes() {
+    return area.maxRecordBytes();
   }
 
-  /** Position behind everything appended so far. */
+  /** The position after everything appended so far. */
   public long end() {
     return end;
   }
@@ -109,13 +114,13 @@ public final class Wal {
     return durable;
   }
 
-  /** Where the newest durable batch of this session begins; 0 before there is one. */
+  /** The start of this session's newest durable batch, or 0. */
   public long newestBatch() {
     return newestBatch;
   }
 
-  /** Where on the log's device the body of a record begins. */
-  public long placeOfBody(WalPlace place, int headBytes) {
+  /** The device offset of a record's body. */
+  public long bodyOffset(WalPosition place, int headBytes) {
     return area.offset()
         + (place.record() + WalFormat.RECORD_HEADER_BYTES + headBytes) % area.bytes();
   }
@@ -136,13 +141,11 @@ public final class Wal {
     return records;
   }
 
-  /**
-   * Adds a record; answers where it will stand. The callback runs later, never inside this call.
-   */
-  public WalPlace append(int type, long owner, byte[] head, byte[] body, IoCallback done) {
+  /** Appends a record and returns its position. The callback runs later, never inside this call. */
+  public WalPosition append(int type, long owner, byte[] head, byte[] body, IoCallback done) {
     Objects.requireNonNull(done, "done");
     int bytes = WalFormat.recordBytes(head.length, body.length);
-    if ((long) head.length + body.length > mostRecordBytes()) {
+    if ((long) head.length + body.length > maxRecordBytes()) {
       throw new IllegalArgumentException(
           "a record of " + bytes + " bytes is too large for a WAL of " + area.bytes());
     }
@@ -156,7 +159,7 @@ public final class Wal {
     if (failure != null) {
       IOException error = failure;
       loop.execute(() -> done.completed(error));
-      return new WalPlace(end, end);
+      return new WalPosition(end, end);
     }
     Batch batch = waiting.peekLast();
     if (batch == null || !batch.fits(bytes)) {
@@ -167,13 +170,10 @@ public final class Wal {
     end = batch.start + WalFormat.roundUp(batch.buffer.position());
     records++;
     scheduleStart();
-    return new WalPlace(batch.start, position);
+    return new WalPosition(batch.start, position);
   }
 
-  /**
-   * Closes the batch that gathers now: whatever is appended later stands at or above the answer,
-   * everything before below it.
-   */
+  /** Closes the open batch. Returns the position that separates earlier from later records. */
   public long cut() {
     Batch batch = waiting.peekLast();
     if (batch != null) {
@@ -193,12 +193,12 @@ public final class Wal {
     }
   }
 
-  /** That checkpoint counts: whatever is written from now on may rely on it, and names it. */
+  /** Records that a checkpoint is durable. Later batches carry its generation. */
   public void checkpointed(long generation) {
     checkpoint = generation;
   }
 
-  /** Gives everything below the position free, but for what is being read back. */
+  /** Frees the log below the position, except for records that are being read. */
   public void trim(long position) {
     if (position < tail || position > end) {
       throw new IllegalArgumentException(
@@ -207,8 +207,8 @@ public final class Wal {
     tail = reading.isEmpty() ? position : Math.max(tail, Math.min(position, reading.firstKey()));
   }
 
-  /** Reads back a durable record that was not trimmed. */
-  public void read(WalPlace place, int headBytes, int bodyBytes, Outcome<WalRecord> done) {
+  /** Reads a durable record that has not been trimmed. */
+  public void read(WalPosition place, int headBytes, int bodyBytes, Outcome<WalRecord> done) {
     long from = place.record() / WalFormat.BLOCK_BYTES * WalFormat.BLOCK_BYTES;
     int skip = (int) (place.record() - from);
     int bytes = WalFormat.roundUp(skip + WalFormat.recordBytes(headBytes, bodyBytes));
@@ -227,7 +227,7 @@ public final class Wal {
           if (error == null) {
             record = WalFormat.record(buffer, area.diskId(), skip, place);
           }
-          buffers.give(buffer);
+          buffers.release(buffer);
           if (error == null && record == null) {
             done.completed(
                 null, new IOException("log record at " + place.record() + ": wrong checksum"));
@@ -237,7 +237,7 @@ public final class Wal {
         });
   }
 
-  /** Stops for good: what is not durable yet never will be acknowledged. */
+  /** Stops the log permanently. Records that are not yet durable are never acknowledged. */
   public void fail(IOException error) {
     if (failure != null) {
       return;
@@ -256,12 +256,12 @@ public final class Wal {
     onFailure.accept(error);
   }
 
-  /** Plants a broken INV-WAL-1; only tests do. */
+  /** Injects a violation of INV-WAL-1. For tests only. */
   public void confirmUnflushed() {
     confirmsUnflushed = true;
   }
 
-  /** Null while all is well. */
+  /** The error that stopped the log, or null. */
   public IOException failure() {
     return failure;
   }
@@ -301,14 +301,14 @@ public final class Wal {
     durable = batch.start + batch.buffer.limit();
     newestBatch = batch.start;
     batches++;
-    buffers.give(batch.buffer);
+    buffers.release(batch.buffer);
     startNext();
     for (IoCallback callback : batch.callbacks) {
       callback.completed(null);
     }
   }
 
-  /** Records that go to disk together. */
+  /** Records that are written together. */
   private final class Batch {
     final long start;
     final List<IoCallback> callbacks = new ArrayList<>();
@@ -318,12 +318,12 @@ public final class Wal {
 
     Batch(long start) {
       this.start = start;
-      buffer = buffers.take(usualBytes);
+      buffer = buffers.take(nextBufferBytes);
       buffer.position(WalFormat.BATCH_HEADER_BYTES);
     }
 
     boolean fits(int bytes) {
-      return !closed && buffer.position() + bytes <= area.mostBatchBytes();
+      return !closed && buffer.position() + bytes <= area.maxBatchBytes();
     }
 
     long add(int type, long owner, byte[] head, byte[] body, IoCallback done) {
@@ -337,7 +337,7 @@ public final class Wal {
 
     int seal(long sequence, int previous) {
       int length = WalFormat.roundUp(buffer.position());
-      usualBytes = Math.max(SMALLEST_BUFFER_BYTES, length);
+      nextBufferBytes = Math.max(SMALLEST_BUFFER_BYTES, length);
       buffer.limit(length);
       while (buffer.hasRemaining()) {
         buffer.put((byte) 0);
@@ -354,7 +354,7 @@ public final class Wal {
       if (needed > buffer.limit()) {
         ByteBuffer larger = buffers.take(Math.max(needed, 2 * buffer.limit()));
         larger.put(buffer.flip());
-        buffers.give(buffer);
+        buffers.release(buffer);
         buffer = larger;
       }
     }

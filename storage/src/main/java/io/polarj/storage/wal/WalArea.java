@@ -6,20 +6,20 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The circular area of the disk: turns logical positions, which grow for ever, into offsets, and
- * splits what runs over the edge.
+ * The circular WAL area of a device. Maps ever-growing log positions to device offsets, and splits
+ * I/Os that wrap around.
  */
 public record WalArea(BlockDevice device, long offset, long bytes, long diskId) {
-  private static final long MOST_BATCH_BYTES = 2L << 20;
+  private static final long MAX_BATCH_BYTES = 2L << 20;
 
   /** The largest batch. */
-  int mostBatchBytes() {
-    return WalFormat.roundUp((int) Math.min(MOST_BATCH_BYTES, bytes / 4) - 4095);
+  int maxBatchBytes() {
+    return WalFormat.roundUp((int) Math.min(MAX_BATCH_BYTES, bytes / 4) - 4095);
   }
 
-  /** The largest head and body together that one record may have. */
-  public int mostRecordBytes() {
-    return mostBatchBytes() - WalFormat.BATCH_HEADER_BYTES - WalFormat.RECORD_HEADER_BYTES - 8;
+  /** The maximum combined size of a record's head and body. */
+  public int maxRecordBytes() {
+    return maxBatchBytes() - WalFormat.BATCH_HEADER_BYTES - WalFormat.RECORD_HEADER_BYTES - 8;
   }
 
   void read(long position, ByteBuffer target, IoCallback done) {
@@ -30,7 +30,7 @@ public record WalArea(BlockDevice device, long offset, long bytes, long diskId) 
     transfer(position, source, done, device::write);
   }
 
-  /** In one request of the device, but over the edge, where one flush follows two writes. */
+  /** Uses one device request, or two writes and a flush if the data wraps around. */
   void writeDurably(long position, ByteBuffer source, IoCallback done) {
     long at = position % bytes;
     if (at + source.remaining() <= bytes) {
@@ -68,7 +68,7 @@ public record WalArea(BlockDevice device, long offset, long bytes, long diskId) 
     void run(long offset, ByteBuffer buffer, IoCallback done);
   }
 
-  /** Passes on the end of two, with the first error. */
+  /** Completes when both parts have, with the first error. */
   private static final class Both implements IoCallback {
     private final IoCallback done;
     private boolean half;

@@ -4,12 +4,12 @@ import io.polarj.storage.disk.Checksum;
 import java.nio.ByteBuffer;
 
 /**
- * Bytes of batches and records; the README has the tables. A batch header is 64 bytes at a multiple
- * of 4 KiB; records follow, each aligned to 8; zeros fill the last 4 KiB.
+ * Encodes batches and records as FORMAT.md describes. A batch starts at a multiple of 4 KiB with a
+ * 64-byte header. Records follow, aligned to 8 bytes, and zeros pad the last 4 KiB.
  *
- * <p>Why nothing stale is ever taken for a batch: the checksum is salted with the disk's random id;
- * a batch names its own position, which grows for ever, so an earlier lap or a misdirected write
- * does not match; and it names the checksum of the batch before it.
+ * <p>Stale data cannot be mistaken for a batch. The checksum is salted with the disk's random ID. A
+ * batch records its own position, which never repeats, so an earlier lap or a misdirected write
+ * does not match. It also records the checksum of the previous batch.
  */
 final class WalFormat {
   static final int BLOCK_BYTES = 4096;
@@ -24,10 +24,10 @@ final class WalFormat {
   private static final int BATCH_CRC_AT = 60;
 
   /**
-   * What one batch header says.
+   * A decoded batch header.
    *
-   * @param checkpoint generation of the newest checkpoint that counted when the batch was written;
-   *     0 from releases that did not say
+   * @param checkpoint the generation of the newest durable checkpoint when the batch was written; 0
+   *     in batches from releases that did not record it
    */
   record BatchHeader(
       long session,
@@ -49,7 +49,7 @@ final class WalFormat {
     return (bytes + BLOCK_BYTES - 1) & -BLOCK_BYTES;
   }
 
-  /** Puts a record at the buffer's position; the buffer has room. */
+  /** Writes a record at the buffer's position. The caller ensures that it fits. */
   static void putRecord(
       ByteBuffer out, long diskId, int type, long owner, long position, byte[] head, byte[] body) {
     int at = out.position();
@@ -64,8 +64,8 @@ final class WalFormat {
     }
   }
 
-  /** The record at an offset of the buffer, or null when the bytes there are not that record. */
-  static WalRecord record(ByteBuffer in, long diskId, int at, WalPlace place) {
+  /** Decodes the record at an offset of the buffer. Returns null if it is invalid or misplaced. */
+  static WalRecord record(ByteBuffer in, long diskId, int at, WalPosition place) {
     if (at < 0 || in.limit() - at < RECORD_HEADER_BYTES) {
       return null;
     }
@@ -92,10 +92,10 @@ final class WalFormat {
   }
 
   /**
-   * The record at an offset of a damaged batch, or null when there is none whose header and head
-   * are right. Its body is null when that is damaged.
+   * Decodes a record of a damaged batch. Returns null if its header or head is damaged, and a
+   * record with a null body if only the body is.
    */
-  static WalRecord salvage(ByteBuffer in, long diskId, int at, WalPlace place) {
+  static WalRecord salvage(ByteBuffer in, long diskId, int at, WalPosition place) {
     WalRecord whole = record(in, diskId, at, place);
     if (whole != null || at < 0 || in.limit() - at < RECORD_HEADER_BYTES) {
       return whole;
@@ -118,13 +118,13 @@ final class WalFormat {
     return new WalRecord(in.getInt(at + 4), in.getLong(at + 16), place, head, body, bodyBytes);
   }
 
-  /** Of the record's header up to its checksums, and its head. */
+  /** The checksum of the record's header, excluding its checksums, and of its head. */
   private static int headCrc(ByteBuffer in, long diskId, int at, int headBytes) {
     int header = Checksum.salted(diskId, in, at, RECORD_CRC_AT);
     return Checksum.salted(((long) header << 32) ^ diskId, in, at + RECORD_HEADER_BYTES, headBytes);
   }
 
-  /** Completes a batch whose records stand behind the header; its length is a multiple of 4 KiB. */
+  /** Writes the header of a batch whose records are in place. Returns the batch's checksum. */
   static int sealBatch(ByteBuffer out, long diskId, BatchHeader header) {
     out.putInt(0, BATCH_MAGIC).putInt(4, header.length());
     out.putLong(8, diskId).putLong(16, header.session()).putLong(24, header.sequence());
@@ -136,16 +136,16 @@ final class WalFormat {
   }
 
   /**
-   * The header at the start of the buffer if it may be the batch of that position; the checksum is
-   * not tested yet, because the batch may be longer than the buffer.
+   * Decodes the header at the start of the buffer, or returns null if it is not valid for the
+   * position. The checksum is not verified, because the batch may be longer than the buffer.
    */
-  static BatchHeader header(ByteBuffer in, long diskId, long position, int mostBytes) {
+  static BatchHeader header(ByteBuffer in, long diskId, long position, int maxBytes) {
     int length = in.getInt(4);
     if (in.getInt(0) != BATCH_MAGIC
         || in.getLong(8) != diskId
         || in.getLong(32) != position
         || length < BLOCK_BYTES
-        || length > mostBytes
+        || length > maxBytes
         || length % BLOCK_BYTES != 0
         || in.getInt(40) <= 0) {
       return null;
@@ -161,18 +161,18 @@ final class WalFormat {
         in.getInt(BATCH_CRC_AT));
   }
 
-  /** The position that a batch header of this disk names, or -1 when there is none. */
-  static long names(ByteBuffer in, long diskId) {
+  /** The position recorded in a batch header of this disk, or -1 if there is no such header. */
+  static long recordedPosition(ByteBuffer in, long diskId) {
     return in.getInt(0) == BATCH_MAGIC && in.getLong(8) == diskId ? in.getLong(32) : -1;
   }
 
-  /** Whether the whole batch is there and unharmed. */
+  /** Whether the buffer holds the whole batch with a valid checksum. */
   static boolean intact(ByteBuffer in, long diskId, BatchHeader header) {
     return in.limit() >= header.length()
         && header.crc() == crc(in, diskId, 0, BATCH_CRC_AT, header.length());
   }
 
-  /** Of {@code length} bytes from {@code at}, but for the int at {@code crcAt} behind it. */
+  /** The checksum of {@code length} bytes from {@code at}, skipping the int at {@code crcAt}. */
   private static int crc(ByteBuffer in, long diskId, int at, int crcAt, int length) {
     int head = Checksum.salted(diskId, in, at, crcAt);
     int rest = crcAt + Integer.BYTES;

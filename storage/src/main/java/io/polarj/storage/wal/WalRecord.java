@@ -1,12 +1,12 @@
 package io.polarj.storage.wal;
 
 /**
- * A record as it is found again.
+ * A record read from the log.
  *
- * @param type what the owner calls it, 1 to 255
- * @param owner the replica it belongs to
- * @param body null when it is damaged, while header and head are right
- * @param bodyBytes the body's length, also when it is damaged
+ * @param type defined by the owner, 1 to 255
+ * @param owner the replica that it belongs to
+ * @param body null if the body is damaged but the header and head are intact
+ * @param bodyBytes the body's length, even if it is damaged
  */
 public record WalRecord(
-    int type, long owner, WalPlace place, byte[] head, byte[] body, int bodyBytes) {}
+    int type, long owner, WalPosition place, byte[] head, byte[] body, int bodyBytes) {}

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Reads the log from a batch's position to its end. The end is where the next batch is missing or
- * torn. If a newer batch was begun behind such a gap, it is no torn tail (INV-WAL-2) but damage to
- * what was durable. If every record of the damaged batch can still be named, by the checksums of
- * their headers and heads, and lies without a gap up to that newer batch, the log goes on, and
- * records whose bodies are damaged are handed over without them. Otherwise the log is refused,
- * because a replica that forgot what it acknowledged would harm its groups.
+ * Reads the log from a batch's position to its end, where the next batch is missing or torn.
+ *
+ * <p>If a newer batch follows such a gap, the gap is not a torn tail (INV-WAL-2) but damage to
+ * durable data. The scan continues if the headers and heads of all records up to the newer batch
+ * are intact, and delivers records with damaged bodies without them. Otherwise the log is refused,
+ * because a replica that forgot what it acknowledged would be unsafe for its group.
  */
 public final class WalScanner {
   private final WalArea area;
@@ -46,8 +46,10 @@ public final class WalScanner {
   }
 
   /**
-   * @param from where to begin, and the session and generation of the checkpoint that says so; its
-   *     sequence and checksum stand only when the log turns out to be empty
+   * Starts a scan.
+   *
+   * @param from the start position, with the session and generation of the checkpoint that names
+   *     it; its sequence and checksum are used only if the log is empty
    */
   public static void scan(
       WalArea area,
@@ -67,7 +69,7 @@ public final class WalScanner {
     area.read(last.position(), block, error -> headerRead(block, error));
   }
 
-  /** The checkpoint may be of a later session than the oldest batches it needs. */
+  /** The checkpoint may be from a later session than the oldest batches that it needs. */
   private WalEnd found() {
     return new WalEnd(
         last.position(),
@@ -81,12 +83,12 @@ public final class WalScanner {
     WalFormat.BatchHeader header =
         error != null
             ? null
-            : WalFormat.header(block, area.diskId(), last.position(), area.mostBatchBytes());
+            : WalFormat.header(block, area.diskId(), last.position(), area.maxBatchBytes());
     long newerLap =
-        error == null && WalFormat.names(block, area.diskId()) > last.position()
-            ? WalFormat.names(block, area.diskId())
+        error == null && WalFormat.recordedPosition(block, area.diskId()) > last.position()
+            ? WalFormat.recordedPosition(block, area.diskId())
             : -1;
-    buffers.give(block);
+    buffers.release(block);
     if (error != null) {
       done.completed(null, error);
     } else if (newerLap >= 0) {
@@ -101,8 +103,8 @@ public final class WalScanner {
   }
 
   /**
-   * What was found of the table and the replicas is older than the log believes: entries behind it
-   * may be trimmed, and blocks that it names have others' content.
+   * The recovered checkpoint is older than the one that the log relies on. The entries after it may
+   * be trimmed, and its blocks may have been reused.
    */
   private static DiskFormatException lost(String sign) {
     return new DiskFormatException(
@@ -122,21 +124,21 @@ public final class WalScanner {
 
   private void batchRead(WalFormat.BatchHeader header, ByteBuffer batch, IOException error) {
     boolean intact = error == null && WalFormat.intact(batch, area.diskId(), header);
-    IOException wrong = error;
+    IOException failure = error;
     if (intact && header.checkpoint() > checkpoint) {
-      wrong =
+      failure =
           lost(
               "checkpoint "
                   + header.checkpoint()
-                  + " counted when "
+                  + " was durable when position "
                   + header.position()
                   + " was written");
     } else if (intact) {
-      wrong = deliver(header, batch);
+      failure = deliver(header, batch);
     }
-    buffers.give(batch);
-    if (wrong != null) {
-      done.completed(null, wrong);
+    buffers.release(batch);
+    if (failure != null) {
+      done.completed(null, failure);
     } else if (!intact) {
       ended();
     } else {
@@ -155,7 +157,7 @@ public final class WalScanner {
   private IOException deliver(WalFormat.BatchHeader header, ByteBuffer batch) {
     int at = WalFormat.BATCH_HEADER_BYTES;
     for (int i = 0; i < header.records(); i++) {
-      WalPlace place = new WalPlace(header.position(), header.position() + at);
+      WalPosition place = new WalPosition(header.position(), header.position() + at);
       WalRecord record = WalFormat.record(batch, area.diskId(), at, place);
       if (record == null) {
         return new DiskFormatException(
@@ -168,18 +170,18 @@ public final class WalScanner {
     return null;
   }
 
-  /** Nothing valid stands at the end; looks whether something newer stands behind it. */
+  /** Called at the first invalid batch. Checks whether a newer batch follows it. */
   private void ended() {
     int bytes =
-        (int) Math.min(area.mostBatchBytes() + WalFormat.BLOCK_BYTES, limit - last.position());
-    ByteBuffer behind = buffers.take(bytes);
+        (int) Math.min(area.maxBatchBytes() + WalFormat.BLOCK_BYTES, limit - last.position());
+    ByteBuffer following = buffers.take(bytes);
     area.read(
         last.position(),
-        behind,
+        following,
         error -> {
-          WalFormat.BatchHeader newer = error == null ? newerBatch(behind) : null;
-          boolean salvaged = newer != null && salvage(behind, newer);
-          buffers.give(behind);
+          WalFormat.BatchHeader newer = error == null ? newerBatch(following) : null;
+          boolean salvaged = newer != null && salvage(following, newer);
+          buffers.release(following);
           if (error != null) {
             done.completed(null, error);
           } else if (salvaged) {
@@ -197,12 +199,12 @@ public final class WalScanner {
         });
   }
 
-  /** Its header is enough, whatever became of the rest: before it was written, all was durable. */
-  private WalFormat.BatchHeader newerBatch(ByteBuffer behind) {
-    for (int at = WalFormat.BLOCK_BYTES; at < behind.limit(); at += WalFormat.BLOCK_BYTES) {
-      ByteBuffer part = behind.slice(at, behind.limit() - at).order(ByteOrder.LITTLE_ENDIAN);
+  /** A valid header is enough: all earlier batches were durable before it was written. */
+  private WalFormat.BatchHeader newerBatch(ByteBuffer following) {
+    for (int at = WalFormat.BLOCK_BYTES; at < following.limit(); at += WalFormat.BLOCK_BYTES) {
+      ByteBuffer part = following.slice(at, following.limit() - at).order(ByteOrder.LITTLE_ENDIAN);
       WalFormat.BatchHeader header =
-          WalFormat.header(part, area.diskId(), last.position() + at, area.mostBatchBytes());
+          WalFormat.header(part, area.diskId(), last.position() + at, area.maxBatchBytes());
       if (header != null) {
         return header;
       }
@@ -211,8 +213,8 @@ public final class WalScanner {
   }
 
   /**
-   * Hands over the records of the damaged batch, if they can all be named; then the newer batch is
-   * next.
+   * Delivers the records of the damaged batch if all can be identified, and moves to the newer
+   * batch.
    */
   private boolean salvage(ByteBuffer batch, WalFormat.BatchHeader newer) {
     if (!first && newer.sequence() != last.sequence() + 2) {
@@ -222,7 +224,7 @@ public final class WalScanner {
     List<WalRecord> found = new ArrayList<>();
     int at = WalFormat.BATCH_HEADER_BYTES;
     while (at < length) {
-      WalPlace place = new WalPlace(last.position(), last.position() + at);
+      WalPosition place = new WalPosition(last.position(), last.position() + at);
       WalRecord record = WalFormat.salvage(batch, area.diskId(), at, place);
       if (record == null) {
         break;

@@ -1,5 +1,5 @@
 /**
- * The disk's one write-ahead log: a circular area of batches, each written and flushed as a whole
- * before anything in it counts as durable. Byte tables stand in the module's README.
+ * The disk's write-ahead log: a circular area of batches. A record is durable once its whole batch
+ * is written and flushed. FORMAT.md gives the byte layouts.
  */
 package io.polarj.storage.wal;

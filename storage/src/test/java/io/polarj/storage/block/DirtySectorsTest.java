@@ -1,4 +1,4 @@
-// Writing back goes slowly while nothing presses, for clients wait for the log on the same disk.
+// Write-back is throttled unless it is urgent, because clients wait for the WAL on the same disk.
 package io.polarj.storage.block;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,9 +22,9 @@ class DirtySectorsTest {
   private int drained;
 
   @Test
-  void aCheckpointHasFewBlocksWrittenAtATime() {
+  void checkpointWritesFewBlocksAtATime() {
     put(0, GATHERED / 2);
-    assertThat(device.writes).as("not before enough has gathered").isEmpty();
+    assertThat(device.writes).as("below the write-back threshold").isEmpty();
     dirty.drain(() -> drained++);
     for (int written = 0; written < GATHERED / 2; written++) {
       assertThat(drained).isZero();
@@ -36,7 +36,7 @@ class DirtySectorsTest {
   }
 
   @Test
-  void whoWaitsHasManyWrittenAtOnceUntilNothingIsLeft() {
+  void hurryRaisesConcurrencyUntilTheCacheIsEmpty() {
     put(0, GATHERED / 2);
     dirty.drain(() -> drained++);
     dirty.hurry();
@@ -47,18 +47,18 @@ class DirtySectorsTest {
     assertThat(drained).isEqualTo(1);
     put(0, GATHERED / 2);
     dirty.drain(() -> drained++);
-    assertThat(device.writes).as("the hurry is over").hasSize(FEW);
+    assertThat(device.writes).as("write-back is throttled again").hasSize(FEW);
   }
 
   @Test
-  void moreAreWrittenAtOnceWhenTheyPileUp() {
+  void concurrencyRisesWhenDirtySectorsAccumulate() {
     put(0, 2 * GATHERED - 1);
     assertThat(device.writes).hasSize(FEW);
     put(2 * GATHERED - 1, 1);
     assertThat(device.writes).hasSize(ALL_AT_ONCE);
   }
 
-  /** One sector in each of the blocks. */
+  /** Dirties one sector in each of the blocks. */
   private void put(int firstBlock, int blocks) {
     for (int block = firstBlock; block < firstBlock + blocks; block++) {
       dirty.put(block, 3, new byte[SECTOR], 0);
@@ -78,7 +78,7 @@ class DirtySectorsTest {
         });
   }
 
-  /** Keeps every write until the test ends it. */
+  /** Holds every write until the test completes it. */
   private static final class Held implements BlockDevice {
     final ArrayDeque<IoCallback> writes = new ArrayDeque<>();
 
@@ -98,12 +98,12 @@ class DirtySectorsTest {
 
     @Override
     public void read(long offset, ByteBuffer target, IoCallback done) {
-      throw new AssertionError("nothing is read here");
+      throw new AssertionError("unexpected read");
     }
 
     @Override
     public void flush(IoCallback done) {
-      throw new AssertionError("nothing is flushed here");
+      throw new AssertionError("unexpected flush");
     }
 
     @Override

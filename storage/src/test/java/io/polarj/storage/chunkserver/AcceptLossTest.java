@@ -24,9 +24,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A chunk that has lost its majority for good goes on with the replica that is left. */
+/** A chunk that has permanently lost its majority continues on the surviving replica. */
 class AcceptLossTest {
-  private final VirtualCluster cluster = new VirtualCluster(draft -> {});
+  private final VirtualCluster cluster = new VirtualCluster(builder -> {});
   private int survivor;
 
   private void loseTheOthers() {
@@ -62,9 +62,9 @@ class AcceptLossTest {
   }
 
   @Test
-  void replicaThatIsLeftServesAloneWithWhatItHas() {
+  void survivorServesItsDataAlone() {
     loseTheOthers();
-    assertThat(accept(survivor)).as("the leader was heard just now").isEqualTo(Status.BUSY);
+    assertThat(accept(survivor)).as("the leader was heard recently").isEqualTo(Status.BUSY);
     cluster.loop.advance(10 * SECOND);
     assertThat(cluster.servers[survivor].replica(CHUNK).leads()).isFalse();
     assertThat(accept(survivor)).isEqualTo(Status.OK);
@@ -78,7 +78,7 @@ class AcceptLossTest {
   }
 
   @Test
-  void thoseGivenUpDoNotTakeTheChunkBack() {
+  void abandonedReplicasCannotTakeTheChunkBack() {
     loseTheOthers();
     cluster.loop.advance(10 * SECOND);
     assertThat(accept(survivor)).isEqualTo(Status.OK);
@@ -91,15 +91,15 @@ class AcceptLossTest {
     cluster.loop.advance(30 * SECOND);
     assertThat(cluster.servers[survivor].replica(CHUNK).status().serving()).isTrue();
     assertThat(readSurvivor(0, 8192)).isEqualTo(page(3, 8192));
-    assertThatThoseGivenUpHaveEnded();
+    assertAbandonedReplicasHaveStopped();
   }
 
   @Test
-  void thoseGivenUpDoNotTakeTheChunkBackFromItsNewGroup() {
+  void abandonedReplicasCannotTakeTheChunkFromItsNewGroup() {
     loseTheOthers();
     cluster.loop.advance(10 * SECOND);
     assertThat(accept(survivor)).isEqualTo(Status.OK);
-    giveCompany();
+    addSecondVoter();
     cluster.write(0, page(3, 8192));
     cluster.settle();
     cluster.stop(survivor);
@@ -109,17 +109,19 @@ class AcceptLossTest {
       }
     }
     cluster.loop.advance(30 * SECOND);
-    assertThat(cluster.leader()).as("nobody is there who could tell them").isNotEqualTo(survivor);
+    assertThat(cluster.leader())
+        .as("the abandoned replicas have not heard from the new group")
+        .isNotEqualTo(survivor);
     cluster.start(survivor);
     cluster.loop.advance(30 * SECOND);
-    assertThatThoseGivenUpHaveEnded();
+    assertAbandonedReplicasHaveStopped();
     int leader = cluster.servers[survivor].replica(CHUNK).leads() ? survivor : SPARE;
     assertThat(cluster.servers[leader].replica(CHUNK).status().serving()).isTrue();
     assertThat(read(leader, 0, 8192)).isEqualTo(page(3, 8192));
   }
 
-  /** The spare node votes too from then on. */
-  private void giveCompany() {
+  /** Adds the spare node as a second voter. */
+  private void addSecondVoter() {
     cluster.startSpare();
     GroupMember left = new GroupMember(survivor, VirtualCluster.address(survivor));
     GroupMember added = new GroupMember(SPARE, VirtualCluster.address(SPARE));
@@ -140,7 +142,7 @@ class AcceptLossTest {
     assertThat(reply.status()).as(reply.message()).isEqualTo(Status.OK);
   }
 
-  private void assertThatThoseGivenUpHaveEnded() {
+  private void assertAbandonedReplicasHaveStopped() {
     for (int node = 1; node <= NODES; node++) {
       if (node != survivor) {
         assertThat(cluster.servers[node].replica(CHUNK).status().role())
@@ -151,26 +153,28 @@ class AcceptLossTest {
   }
 
   @Test
-  void groupWithALeaderGivesNobodyUp() {
+  void groupWithALeaderRefusesToAcceptALoss() {
     cluster.write(0, page(1, 4096));
     assertThat(accept(cluster.follower(0))).isEqualTo(Status.BUSY);
     assertThat(accept(cluster.leader())).isEqualTo(Status.BUSY);
     assertThat(cluster.servers[cluster.leader()].replica(CHUNK).members().voters()).hasSize(3);
   }
 
-  /** PolarCtrl begins chunks anew in this way whose other nodes were lost before they made them. */
+  /**
+   * PolarCtrl uses this for chunks whose other nodes were lost before they created their replicas.
+   */
   @Test
-  void replicaThatNeverHadCompanyGoesOnAloneAboveTheTermsOfTheOthers() {
-    ChunkId unborn = new ChunkId(CHUNK.volume(), CHUNK.index() + 1);
+  void replicaWhosePeersWereNeverCreatedContinuesInAHigherTerm() {
+    ChunkId partial = new ChunkId(CHUNK.volume(), CHUNK.index() + 1);
     List<GroupMember> members =
         IntStream.rangeClosed(1, NODES)
             .mapToObj(node -> new GroupMember(node, VirtualCluster.address(node)))
             .toList();
-    ask(1, new CreateChunk(6, unborn, VirtualCluster.CHUNK_BYTES, 1, members));
+    ask(1, new CreateChunk(6, partial, VirtualCluster.CHUNK_BYTES, 1, members));
     cluster.loop.advance(10 * SECOND);
-    assertThat(cluster.servers[1].replica(unborn).leads()).isFalse();
-    ask(1, new AcceptLoss(7, unborn));
-    ReplicaStatus status = cluster.servers[1].replica(unborn).status();
+    assertThat(cluster.servers[1].replica(partial).leads()).isFalse();
+    ask(1, new AcceptLoss(7, partial));
+    ReplicaStatus status = cluster.servers[1].replica(partial).status();
     assertThat(status.serving()).isTrue();
     assertThat(GroupTerm.losses(status.term())).isOne();
   }

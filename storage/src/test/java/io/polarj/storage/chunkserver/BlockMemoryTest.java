@@ -16,17 +16,17 @@ import io.polarj.storage.protocol.WriteReply;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a server knows of blocks takes memory: for those that are written, and not without end. */
+/** Block metadata takes memory only for written blocks, and is bounded. */
 final class BlockMemoryTest {
   private static final int BLOCK = 64 << 10;
   private static final long LARGE_CHUNK_BYTES = 1L << 40;
 
-  /** On each server. With a map of all its blocks each would take 192 MiB. */
+  /** Per server. A full block map would take 192 MiB for each chunk. */
   private static final int CHUNKS = 15;
 
   @Test
-  void largeChunksThatNobodyWroteTakeNone() {
-    VirtualCluster cluster = new VirtualCluster(draft -> {});
+  void unwrittenLargeChunksTakeNoMemory() {
+    VirtualCluster cluster = new VirtualCluster(builder -> {});
     for (int replica = 0; replica < CHUNKS * NODES; replica++) {
       int node = replica % NODES + 1;
       List<GroupMember> alone = List.of(new GroupMember(node, VirtualCluster.address(node)));
@@ -39,11 +39,12 @@ final class BlockMemoryTest {
   }
 
   @Test
-  void diskIsFullWhenThereIsNoneForMoreBlocks() {
+  void diskIsFullWhenBlockMemoryIsExhausted() {
     int blocks = 12;
     VirtualCluster cluster =
-        new VirtualCluster(draft ->
-            draft.disk = draft.disk.withBlockMemory((long) blocks * BlockTable.MEMORY_PER_BLOCK));
+        new VirtualCluster(builder ->
+            builder.disk =
+                builder.disk.withBlockMemory((long) blocks * BlockTable.MEMORY_PER_BLOCK));
     int written = 0;
     Status last = Status.OK;
     while (last == Status.OK && written <= blocks) {
@@ -56,7 +57,7 @@ final class BlockMemoryTest {
     assertThat(written).isBetween(1, blocks);
     for (int node = 1; node <= NODES; node++) {
       assertThat(cluster.servers[node].diskState()).isEqualTo(DiskState.FULL);
-      assertThat(cluster.servers[node].disk().scarcity()).contains("give it more heap");
+      assertThat(cluster.servers[node].disk().describeFullness()).contains("give it more heap");
       assertThat(cluster.servers[node].disk().totalBlocks()).isEqualTo(blocks);
     }
     assertThat(cluster.read(0, BLOCK, SECOND / 10).payload()).isEqualTo(page(0, BLOCK));

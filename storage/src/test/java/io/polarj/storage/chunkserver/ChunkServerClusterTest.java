@@ -21,7 +21,7 @@ class ChunkServerClusterTest {
   private final TreeMap<Long, byte[]> model = new TreeMap<>();
 
   @Test
-  void whatWasAcknowledgedIsReadAfterTheLeaderWasKilledAndAfterAllWere() throws Exception {
+  void acknowledgedWritesSurviveKillingTheLeaderAndThenAllNodes() throws Exception {
     try (RealCluster cluster = new RealCluster(directory, 11)) {
       cluster.createChunk();
       RandomStream random = new RandomStream(4711);
@@ -36,7 +36,7 @@ class ChunkServerClusterTest {
       cluster.start(killed);
       write(cluster, random, 60);
       int other = killed % 3 + 1;
-      cluster.kill(other); // now the one that came back is needed for the majority
+      cluster.kill(other); // the restarted node is now needed for the majority
       write(cluster, random, 30);
       check(cluster);
 
@@ -55,7 +55,7 @@ class ChunkServerClusterTest {
   }
 
   @Test
-  void aDeposedEpochCanNotWriteAndTheFenceSurvivesRestartOfAll() throws Exception {
+  void fencedEpochCannotWriteEvenAfterAFullRestart() throws Exception {
     try (RealCluster cluster = new RealCluster(directory, 12)) {
       cluster.createChunk();
       byte[] old = new byte[PAGE];
@@ -87,7 +87,7 @@ class ChunkServerClusterTest {
   }
 
   @Test
-  void heartbeatsTellPolarCtrlOfDiskAndChunks() throws Exception {
+  void heartbeatsReportTheDiskAndItsChunks() throws Exception {
     try (RealCluster cluster = new RealCluster(directory, 14)) {
       cluster.createChunk();
       cluster.write(1, 0, new byte[PAGE]);
@@ -101,7 +101,7 @@ class ChunkServerClusterTest {
       assertThat(heartbeat.disk()).isEqualTo(DiskState.HEALTHY);
       assertThat(heartbeat.reports().getFirst().chunk()).isEqualTo(RealCluster.CHUNK);
       assertThat(heartbeat.freeBlocks()).isLessThan(heartbeat.totalBlocks());
-      assertThat(heartbeat.mostChunks()).isEqualTo(RealCluster.MOST_CHUNKS);
+      assertThat(heartbeat.mostChunks()).isEqualTo(RealCluster.MAX_CHUNKS);
     }
   }
 

@@ -34,7 +34,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** ChunkServers in virtual time on disks in memory: what clients and PolarCtrl are told. */
+/** The replies to clients and PolarCtrl, in virtual time on in-memory disks. */
 class ChunkServerTest {
   private static final long SECOND = 1_000_000_000L;
   private static final ChunkId CHUNK = new ChunkId(4, 2);
@@ -66,7 +66,7 @@ class ChunkServerTest {
       loop.run();
       ChunkServerConfig config =
           ChunkServerConfig.of(1, node, address(node), "host-" + node, List.of())
-              .with(draft -> draft.reserveBlocks = 4);
+              .with(builder -> builder.reserveBlocks = 4);
       servers[node] =
           new ChunkServer(
               config, loop, new InProcessNetwork(hub, loop), devices[node], new RandomStream(node));
@@ -91,15 +91,15 @@ class ChunkServerTest {
   }
 
   @Test
-  void leaderHandsOverToTheVoterThatPolarCtrlNames() {
+  void leadershipIsTransferredToTheRequestedVoter() {
     int leader = createAndElect();
     assertThat(write(leader, 1, 0, page(3)).status()).isEqualTo(Status.OK);
     int next = leader % NODES + 1;
-    assertThat(handOver(leader, NODES + 1)).isEqualTo(Status.INVALID);
-    assertThat(handOver(leader, next)).isEqualTo(Status.OK);
+    assertThat(transferLeadership(leader, NODES + 1)).isEqualTo(Status.INVALID);
+    assertThat(transferLeadership(leader, next)).isEqualTo(Status.OK);
     loop.advance(SECOND);
     assertThat(servingLeader()).isEqualTo(next);
-    assertThat(handOver(leader, next)).isEqualTo(Status.NOT_LEADER);
+    assertThat(transferLeadership(leader, next)).isEqualTo(Status.NOT_LEADER);
     assertThat(read(next, 0, 16384).payload()).isEqualTo(page(3));
   }
 
@@ -112,7 +112,7 @@ class ChunkServerTest {
   }
 
   @Test
-  void aFullDiskAnswersNoSpaceAndGoesOnServingWhatItHas() {
+  void fullDiskAnswersNoSpaceAndKeepsServingAllocatedBlocks() {
     int leader = createAndElect();
     long offset = 0;
     WriteReply reply = write(leader, 1, 0, page(0));
@@ -131,7 +131,7 @@ class ChunkServerTest {
   }
 
   @Test
-  void aNodeWhoseDiskFailsSaysSoAndAnotherTakesOver() {
+  void failedDiskIsReportedAndAnotherNodeTakesOver() {
     int leader = createAndElect();
     byte[] page = page(5);
     assertThat(write(leader, 1, 0, page).status()).isEqualTo(Status.OK);
@@ -264,7 +264,7 @@ class ChunkServerTest {
     return new WriteRequest(CHUNK, epoch, 8, sequence, sequence, offset, payload);
   }
 
-  private Status handOver(int from, int to) {
+  private Status transferLeadership(int from, int to) {
     answers.clear();
     links[from].send(new TransferLeadership(5, CHUNK, to));
     loop.advance(SECOND / 10);

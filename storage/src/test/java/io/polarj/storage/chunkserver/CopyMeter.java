@@ -7,12 +7,12 @@ import io.polarj.platform.net.MessageHandler;
 import io.polarj.platform.net.Network;
 import io.polarj.storage.raft.message.RaftMessage;
 
-/** Counts what full copies bring over the networks of all nodes. */
+/** Counts the bytes that full copies transfer between all nodes. */
 final class CopyMeter {
-  /** Sent as they are. */
+  /** Payload bytes sent. */
   long sentBytes;
 
-  /** Read at both ends: sent, or compared by their digest. */
+  /** Bytes that were either sent or compared by digest. */
   long readBytes;
 
   Network over(Network network) {

@@ -19,17 +19,17 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Full copies: how fast, how often, and how much of them again after a restart. */
+/** Full copies: their rate, their rounds, and how they resume after a restart. */
 class CopyTest {
   private static final int BLOCK = 65536;
   private static final int BLOCKS = (int) (CHUNK_BYTES / BLOCK);
 
-  /** A MiB in a second, in pieces of a block. */
+  /** Copies 1 MiB per second, in pieces of one block. */
   private final VirtualCluster cluster =
-      new VirtualCluster(draft -> {
-        draft.raft = VirtualCluster.SHORT_LOG.with(raft -> raft.copyBytes = BLOCK);
-        draft.scrub = new ScrubSettings(5_000, 1 << 20);
-        draft.copyBytesPerSecond = CHUNK_BYTES;
+      new VirtualCluster(builder -> {
+        builder.raft = VirtualCluster.SHORT_LOG.with(raft -> raft.copyBytes = BLOCK);
+        builder.scrub = new ScrubSettings(5_000, 1 << 20);
+        builder.copyBytesPerSecond = CHUNK_BYTES;
       });
 
   private void fill(int first) {
@@ -38,7 +38,7 @@ class CopyTest {
     }
   }
 
-  /** A member that lacks everything the others have written since. */
+  /** Returns a stopped member that has missed a write to every block. */
   private int behind() {
     fill(0);
     cluster.settle();
@@ -67,9 +67,9 @@ class CopyTest {
     cluster.loop.advance(SECOND / 2);
   }
 
-  /** The leader has nothing there then, neither in the snapshot nor now. */
+  /** The leader then has no data there, either in the snapshot or in the current content. */
   @Test
-  void whatWasWrittenAfterASnapshotAndDiscardedIsDiscardedByACopy() {
+  void copyDiscardsBlocksWrittenAndDiscardedAfterASnapshot() {
     change(Action.TAKE, 1);
     cluster.write(2 * BLOCK, page(1, BLOCK));
     cluster.settle();
@@ -80,16 +80,18 @@ class CopyTest {
       cluster.write(3 * BLOCK, page(100 + i, 4096));
     }
     cluster.settle();
-    restartAllBut(away); // then its leader does not know what was changed
+    restartAllBut(away); // the leader now has no record of the changes
     cluster.start(away);
     cluster.loop.advance(5 * SECOND);
     assertThat(cluster.loop.reachedSince(RaftProbe.COPY_INSTALLED)).isOne();
     assertSame(away);
   }
 
-  /** Its undecided entries may belong to any era, and have touched only what was changed since. */
+  /**
+   * Its uncommitted entries may belong to any era, but touch only blocks that have changed since.
+   */
   @Test
-  void formerLeaderGetsOnlyWhatWasChangedOfAllSnapshots() {
+  void formerLeaderGetsOnlyTheChangedBlocksOfEachSnapshot() {
     for (int snapshot = 1; snapshot <= 2; snapshot++) {
       fill(50 * snapshot);
       change(Action.TAKE, snapshot);
@@ -111,7 +113,7 @@ class CopyTest {
   }
 
   @Test
-  void copyTakesTheTimeThatItsRateGivesIt() {
+  void copyObeysItsRateLimit() {
     int away = behind();
     cluster.start(away);
     cluster.loop.advance(SECOND * 3 / 4);
@@ -122,12 +124,12 @@ class CopyTest {
   }
 
   @Test
-  void copyGoesOnWhereItWasWhenItsReceiverRestarts() {
+  void copyResumesAfterItsReceiverRestarts() {
     int away = behind();
     cluster.start(away);
     cluster.loop.advance(SECOND * 3 / 4);
     assertThat(cluster.loop.reachedSince(RaftProbe.COPY_INSTALLED)).isZero();
-    cluster.servers[away].disk().sync(error -> assertThat(error).isNull()); // as now and then
+    cluster.servers[away].disk().sync(error -> assertThat(error).isNull()); // like a periodic sync
     cluster.loop.advance(SECOND / 20);
     cluster.stop(away);
     cluster.loop.reachedSince(RaftProbe.COPY_FOUND_THE_SAME);
@@ -138,12 +140,12 @@ class CopyTest {
     int same = cluster.loop.reachedSince(RaftProbe.COPY_FOUND_THE_SAME);
     int different = cluster.loop.reachedSince(RaftProbe.COPY_DIFFERS);
     assertThat(same).as("blocks that were there already").isGreaterThan(2);
-    assertThat(different).as("blocks that were still lacking").isGreaterThan(2);
+    assertThat(different).as("blocks that were still missing").isGreaterThan(2);
     assertSame(away);
   }
 
   @Test
-  void copyGoesOnWhereItWasWhenItsSenderIsGone() {
+  void copyResumesAfterItsSenderRestarts() {
     int away = behind();
     int sender = cluster.leader();
     cluster.start(away);
@@ -158,12 +160,12 @@ class CopyTest {
     assertSame(away);
   }
 
-  /** With a log kept for the whole copy, writers would have to wait for it. */
+  /** Retaining the log for the whole copy would block writers. */
   @Test
-  void logIsTrimmedDuringACopyAndWhatWasChangedFollows() {
-    change(Action.TAKE, 1); // that nothing was written then says nothing of now
+  void logIsTrimmedDuringACopyAndAnotherRoundSendsTheChanges() {
+    change(Action.TAKE, 1); // an empty snapshot must not hide later writes
     int away = behind();
-    restartAllBut(away); // for a copy of everything: that of a few changes has the log kept
+    restartAllBut(away); // forces a complete copy; the log is retained for a short one
     cluster.start(away);
     cluster.loop.advance(SECOND / 4);
     int leader = cluster.leader();
@@ -181,7 +183,7 @@ class CopyTest {
     assertThat(cluster.servers[leader].reports().getFirst().health().divergent()).isZero();
   }
 
-  /** Every block changes during the first round, behind the copy and ahead of it. */
+  /** Every block changes during the first round, both before and after the copy's position. */
   @Test
   void writesDuringACopyAreReplayedAndNotCopiedAgain() {
     int away = behind();
@@ -200,9 +202,11 @@ class CopyTest {
     assertSame(away);
   }
 
-  // ---- what a copy brings to a member that has most of it
+  // ---- incremental copies
 
-  /** A member that lacks some writes to two blocks, which the others have no more in the log. */
+  /**
+   * Returns a stopped member that has missed writes to two blocks, which the others have trimmed.
+   */
   private int slightlyBehind() {
     fill(0);
     cluster.settle();
@@ -225,8 +229,8 @@ class CopyTest {
     cluster.copies.reset();
   }
 
-  /** Starts the member and lets the copy come so far that one of its blocks has been sent. */
-  private void startAndBreakIn(int node) {
+  /** Starts the member, and runs until the copy has sent one block. */
+  private void startUntilFirstBlockIsCopied(int node) {
     cluster.start(node);
     for (int wait = 0; wait < 1000 && cluster.copies.sentBytes == 0; wait++) {
       cluster.loop.advance(SECOND / 100);
@@ -246,34 +250,34 @@ class CopyTest {
   }
 
   @Test
-  void copyReadsAndBringsOnlyWhatWasChangedMeanwhile() {
+  void copyReadsAndSendsOnlyChangedBlocks() {
     int away = slightlyBehind();
     cluster.start(away);
     assertCopied(away, 2);
   }
 
   @Test
-  void copyOfChangesGoesOnWhenItsReceiverRestarts() {
+  void incrementalCopyResumesAfterItsReceiverRestarts() {
     int away = slightlyBehind();
-    startAndBreakIn(away);
+    startUntilFirstBlockIsCopied(away);
     cluster.stop(away);
     cluster.start(away);
     assertCopied(away, 4);
   }
 
-  /** The next leader has seen the same changes, and goes on with them. */
+  /** The next leader knows the same changes, and continues the copy. */
   @Test
-  void copyOfChangesGoesOnUnderAnotherLeader() {
+  void incrementalCopyResumesUnderAnotherLeader() {
     int away = slightlyBehind();
     int sender = cluster.leader();
-    startAndBreakIn(away);
+    startUntilFirstBlockIsCopied(away);
     cluster.stop(sender);
     assertCopied(away, 4);
     assertThat(cluster.leader()).isNotEqualTo(sender);
   }
 
   @Test
-  void leaderThatDoesNotKnowWhatWasChangedComparesEverything() {
+  void leaderWithoutAChangeRecordComparesEveryBlock() {
     int away = slightlyBehind();
     restartAllBut(away);
     cluster.start(away);
@@ -291,10 +295,10 @@ class CopyTest {
       }
     }
     cluster.leader();
-    forgetCopies(); // one of them may have needed one
+    forgetCopies(); // a restarted node may have needed a copy
   }
 
-  /** Of a block that was not changed the scrubber repairs it, as ever. */
+  /** The scrubber repairs damage in a block that the copy skips. */
   @Test
   void damageAtTheReceiverDoesNotOutliveTheCopy() {
     fill(0);
@@ -321,9 +325,9 @@ class CopyTest {
     assertSame(VirtualCluster.SPARE);
   }
 
-  /** It has applied what came after its copy, and can not tell what the copy has changed. */
+  /** It knows only the changes after its own copy, not those that the copy contained. */
   @Test
-  void leaderThatWasCopiedItselfDoesNotClaimToKnowWhatWasChangedBefore() {
+  void leaderThatReceivedACopyHasNoRecordOfEarlierChanges() {
     fill(0);
     addLearner();
     cluster.settle();
@@ -342,7 +346,7 @@ class CopyTest {
     assertSame(VirtualCluster.SPARE);
   }
 
-  /** The spare node learns, and has everything. */
+  /** Adds the spare node as a learner, and lets it catch up. */
   private void addLearner() {
     startEmptySpare();
     List<GroupMember> all =
@@ -362,7 +366,7 @@ class CopyTest {
   }
 
   @Test
-  void copyOfChangesBringsTheSnapshotsTakenMeanwhile() {
+  void incrementalCopyIncludesNewSnapshots() {
     int away = slightlyBehind();
     change(Action.TAKE, 1);
     changeTwoBlocks();
@@ -384,7 +388,7 @@ class CopyTest {
   }
 
   @Test
-  void copyOfChangesBringsWhatARestoreChanged() {
+  void incrementalCopyIncludesRestoredBlocks() {
     change(Action.TAKE, 1);
     int away = slightlyBehind();
     cluster.links[cluster.leader()].send(new ChangeSnapshots(7, CHUNK, Action.RESTORE, 1, 2));

@@ -29,15 +29,15 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A clone that gets everything itself, so that its parent can be deleted. */
+/** Detaching a clone from its parent, so that the parent can be deleted. */
 class DetachTest {
   private static final ChunkId CLONE = new ChunkId(5, 2);
   private static final int BLOCK = 65536;
   private final VirtualCluster cluster =
-      new VirtualCluster(draft -> draft.scrub = new ScrubSettings(5_000, 1 << 20));
+      new VirtualCluster(builder -> builder.scrub = new ScrubSettings(5_000, 1 << 20));
   private long sequence;
 
-  /** The parent's content as of its snapshot 1, with some of the clone's own writes. */
+  /** Creates a clone of snapshot 1, writes to it, and returns its expected content. */
   private byte[] makeClone() {
     byte[] expected = new byte[(int) CHUNK_BYTES];
     for (int block = 0; block < 12; block++) {
@@ -84,7 +84,7 @@ class DetachTest {
         return node;
       }
     }
-    throw new AssertionError("nobody leads the clone");
+    throw new AssertionError("the clone has no leader");
   }
 
   private Status ask(int node, StorageMessage message) {
@@ -105,7 +105,7 @@ class DetachTest {
     System.arraycopy(payload, 0, expected, offset, payload.length);
   }
 
-  private void assertShows(int snapshot, byte[] expected) {
+  private void assertContent(int snapshot, byte[] expected) {
     cluster.answers.clear();
     cluster.links[leader()].send(new ReadRequest(CLONE, 1, 0, (int) CHUNK_BYTES, snapshot));
     cluster.loop.advance(SECOND);
@@ -135,27 +135,27 @@ class DetachTest {
   }
 
   @Test
-  void detachedCloneShowsTheSameWithoutItsParent() {
+  void detachedCloneKeepsItsContentWithoutItsParent() {
     byte[] expected = makeClone();
     assertThat(ask(leader(), snapshot(CLONE, 1))).isEqualTo(Status.OK);
     byte[] before = expected.clone();
     write(5 * BLOCK, page(60, BLOCK), expected);
     assertThat(ask(1, new DeleteChunk(2, CHUNK, 1))).isEqualTo(Status.BUSY);
     detachAll();
-    assertShows(0, expected);
-    assertShows(1, before);
+    assertContent(0, expected);
+    assertContent(1, before);
     for (int node = 1; node <= NODES; node++) {
       assertThat(ask(node, new DeleteChunk(2, CHUNK, 1))).isEqualTo(Status.OK);
     }
     cluster.loop.advance(5 * SECOND);
-    assertShows(0, expected);
-    assertShows(1, before);
+    assertContent(0, expected);
+    assertContent(1, before);
     restartAll();
-    assertShows(0, expected);
-    assertShows(1, before);
+    assertContent(0, expected);
+    assertContent(1, before);
     write(5 * BLOCK + 8192, page(61, 4096), expected);
-    assertShows(0, expected);
-    assertShows(1, before);
+    assertContent(0, expected);
+    assertContent(1, before);
     cluster.loop.advance(20 * SECOND);
     for (int node = 1; node <= NODES; node++) {
       assertThat(cluster.servers[node].disk().replica(CHUNK)).isNull();
@@ -167,29 +167,29 @@ class DetachTest {
   }
 
   @Test
-  void whatIsDetachedStaysSoAfterACrashAtAnyTime() {
+  void detachSurvivesACrashAtAnyTime() {
     byte[] expected = makeClone();
     for (int node = 1; node <= NODES; node++) {
       assertThat(ask(node, new DetachChunk(3, CLONE))).isEqualTo(Status.BUSY);
     }
     restartAll();
-    assertShows(0, expected);
+    assertContent(0, expected);
     for (int node = 1; node <= NODES; node++) {
       ask(node, new DetachChunk(4, CLONE));
     }
     cluster.loop.advance(5 * SECOND);
-    cluster.settle(); // a checkpoint behind the record
+    cluster.settle(); // a checkpoint after the DETACH record
     for (int node = 1; node <= NODES; node++) {
       assertThat(ask(node, new DetachChunk(5, CLONE))).isEqualTo(Status.OK);
       assertThat(ask(node, new DeleteChunk(2, CHUNK, 1))).isEqualTo(Status.OK);
     }
     restartAll();
-    assertShows(0, expected);
+    assertContent(0, expected);
   }
 
-  /** It has no replica of the parent, so the clone's log alone is not enough for it. */
+  /** The node has no replica of the parent, so the clone's log alone is not enough. */
   @Test
-  void replicaMadeAnewElsewhereGetsWhatTheCloneBeganWith() {
+  void replicaRebuiltOnAnotherNodeGetsTheClonesBaseData() {
     byte[] expected = makeClone();
     cluster.startSpare();
     CreateChunk create =
@@ -209,9 +209,9 @@ class DetachTest {
     assertThat(Arrays.mismatch(found[0], expected)).isEqualTo(-1);
   }
 
-  /** Both apply their logs again then, the clone perhaps first; it must not copy an old block. */
+  /** Both replay their logs, possibly the clone first. It must not copy a stale block. */
   @Test
-  void cloneOfWhatOnlyTheLogHeldShowsTheSameAfterARestart() {
+  void cloneOfUncheckpointedDataSurvivesARestart() {
     byte[] expected = new byte[(int) CHUNK_BYTES];
     for (int i = 0; i < 12; i++) {
       cluster.write(3 * BLOCK, page(i, 8192));
@@ -221,13 +221,13 @@ class DetachTest {
     cluster.loop.advance(2 * SECOND);
     createClone();
     write(3 * BLOCK + 16384, page(50, 4096), expected);
-    assertShows(0, expected);
+    assertContent(0, expected);
     restartAll();
-    assertShows(0, expected);
+    assertContent(0, expected);
   }
 
   @Test
-  void whatOnlyADeletedCloneStillReadIsFreeAgain() {
+  void deletingACloneFreesTheBlocksThatOnlyItUsed() {
     makeClone();
     for (int block = 0; block < 12; block++) {
       cluster.write((long) block * BLOCK, page(100 + block, BLOCK));
@@ -242,7 +242,7 @@ class DetachTest {
   }
 
   @Test
-  void whatARestoreHasReplacedIsFreeAgain() {
+  void restoreFreesTheBlocksThatItReplaces() {
     for (int block = 0; block < 12; block++) {
       cluster.write((long) block * BLOCK, page(block, BLOCK));
     }
@@ -261,7 +261,7 @@ class DetachTest {
 
   private void assertUsedBlocks(int count) {
     cluster.settle();
-    cluster.settle(); // what was given back is free after the next checkpoint
+    cluster.settle(); // retired blocks are freed by the next checkpoint
     for (int node = 1; node <= NODES; node++) {
       var disk = cluster.servers[node].disk();
       assertThat(disk.totalBlocks() - disk.freeBlocks()).as("node %d", node).isEqualTo(count);

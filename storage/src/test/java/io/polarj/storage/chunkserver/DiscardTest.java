@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 /** Discarded blocks read as zeros on every member and are free after the next checkpoint. */
 class DiscardTest {
   private final VirtualCluster cluster =
-      new VirtualCluster(draft -> {
-        draft.raft = VirtualCluster.SHORT_LOG;
-        draft.scrub = new ScrubSettings(5_000, 1 << 20);
+      new VirtualCluster(builder -> {
+        builder.raft = VirtualCluster.SHORT_LOG;
+        builder.scrub = new ScrubSettings(5_000, 1 << 20);
       });
 
   @Test
@@ -40,11 +40,11 @@ class DiscardTest {
   }
 
   @Test
-  void aDiscardSurvivesARestartOfAllAndComesAgainFromTheLog() {
+  void discardIsReplayedAfterAFullRestart() {
     cluster.write(0, page(1, 65536));
     cluster.settle();
     assertThat(cluster.discard(0, 65536).status()).isEqualTo(Status.OK);
-    cluster.loop.advance(SECOND); // followers hear that it is decided
+    cluster.loop.advance(SECOND); // followers learn that it is committed
     for (int node = 1; node <= NODES; node++) {
       cluster.stop(node);
     }
@@ -95,7 +95,7 @@ class DiscardTest {
     assertThat(cluster.discard(0, 0).status()).isEqualTo(Status.INVALID);
   }
 
-  /** Without printing the bytes. */
+  /** Compares without printing the bytes. */
   private static void same(byte[] found, byte[] expected) {
     assertThat(Arrays.mismatch(found, expected)).isEqualTo(-1);
   }

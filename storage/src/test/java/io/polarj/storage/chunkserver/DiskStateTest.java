@@ -12,13 +12,13 @@ import io.polarj.storage.repair.ScrubSettings;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** A disk that misbehaves is reported, and stops only when nothing else is safe. */
+/** A faulty disk is reported, and is failed only when continuing would be unsafe. */
 class DiskStateTest {
   private final VirtualCluster cluster =
-      new VirtualCluster(draft -> draft.scrub = ScrubSettings.OFF);
+      new VirtualCluster(builder -> builder.scrub = ScrubSettings.OFF);
 
   @Test
-  void anUnreadableSectorIsRepairedAndTheDiskSaysThatItFails() {
+  void unreadableSectorIsRepairedAndTheDiskIsReportedFailing() {
     byte[] page = page(1, 16384);
     cluster.write(0, page);
     cluster.settle();
@@ -30,7 +30,7 @@ class DiskStateTest {
     assertThat(cluster.servers[leader].diskState()).isEqualTo(DiskState.FAILING);
     NodeMetrics metrics = cluster.servers[leader].metrics();
     assertThat(metrics.readErrors()).isEqualTo(1);
-    assertThat(metrics.repairedSectors()).isEqualTo(4); // all that the failed read was to bring
+    assertThat(metrics.repairedSectors()).isEqualTo(4); // every sector of the failed read
     cluster.settle();
     cluster.loop.advance(12 * SECOND);
     assertThat(cluster.servers[leader].diskState()).isEqualTo(DiskState.HEALTHY);
@@ -40,7 +40,7 @@ class DiskStateTest {
   @Test
   void taskThatThrowsFailsTheNodeVisibly() {
     cluster.host.keepSpace();
-    cluster.loop.advance(200 * SECOND); // The release is now disabled, and ends in its own task.
+    cluster.loop.advance(200 * SECOND); // Release is now disabled, so it completes in its own task.
     ChunkServer server = cluster.servers[cluster.follower(0)];
     server.releaseSpace(() -> {
       throw new IllegalStateException("a bug");
@@ -51,7 +51,7 @@ class DiskStateTest {
   }
 
   @Test
-  void aSlowDiskIsReportedAndGoesOnServing() {
+  void slowDiskIsReportedAndKeepsServing() {
     int node = cluster.follower(0);
     cluster.devices[node].delay(SECOND * 6 / 10);
     for (int i = 0; i < 80; i++) {
@@ -66,7 +66,7 @@ class DiskStateTest {
   }
 
   @Test
-  void aSlowDiskHandsItsGroupsToAnotherVoter() {
+  void slowDiskTransfersLeadership() {
     int slow = cluster.leader();
     cluster.write(0, page(1, 4096));
     cluster.settle();
@@ -80,7 +80,7 @@ class DiskStateTest {
   }
 
   @Test
-  void oneRequestThatHangsIsEnoughToCallADiskSlow() {
+  void oneHungRequestMarksADiskSlow() {
     int node = cluster.follower(0);
     cluster.devices[node].delay(60 * SECOND);
     cluster.write(0, page(1, 4096));
@@ -90,7 +90,7 @@ class DiskStateTest {
   }
 
   @Test
-  void aLostFlushStopsTheDiskAndIsNeverTriedAgain() {
+  void failedFlushStopsTheDiskAndIsNeverRetried() {
     int node = cluster.follower(0);
     cluster.devices[node].failFlushes(true);
     cluster.write(0, page(1, 4096));
@@ -104,7 +104,7 @@ class DiskStateTest {
   }
 
   @Test
-  void aDiskThatReadsHardlyAnythingIsGivenUp() {
+  void diskWithTooManyReadErrorsIsFailed() {
     for (int block = 0; block < 16; block++) {
       cluster.write(block * 65536L, page(block, 65536));
     }
@@ -117,7 +117,10 @@ class DiskStateTest {
         blocks.read(block * 65536L, 4096, (bytes, error) -> assertThat(bytes).isNull());
         cluster.loop.run();
       }
-      cluster.servers[leader].disk().sync(error -> {}); // what was repaired leaves memory
+      cluster
+          .servers[leader]
+          .disk()
+          .sync(error -> {}); // evicts the repaired sectors from the cache
       cluster.loop.run();
     }
     cluster.loop.advance(SECOND / 10);

@@ -19,13 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Disks that run full: writes are refused in time, and no replica ever stops for want of a block.
- */
+/** On disks that fill up, writes are refused in time and no replica stops for lack of a block. */
 final class FullDiskTest {
   private static final int CHUNKS = 9;
 
-  /** Writes to each chunk at once, each of a new block: together they need more than is left. */
+  /** Concurrent writes per chunk, each to a new block. Together they exceed the free space. */
   private static final int AT_ONCE = 3;
 
   private static final int LEFT = 12;
@@ -34,10 +32,10 @@ final class FullDiskTest {
   private static final int PIECE = 64 << 10;
 
   private final VirtualCluster cluster =
-      new VirtualCluster(draft -> {
-        draft.reserveBlocks = 2;
-        draft.bundleMicros = 2000;
-        draft.raft = VirtualCluster.SHORT_LOG;
+      new VirtualCluster(builder -> {
+        builder.reserveBlocks = 2;
+        builder.bundleMicros = 2000;
+        builder.raft = VirtualCluster.SHORT_LOG;
       });
   private long sequence;
 
@@ -58,7 +56,7 @@ final class FullDiskTest {
                 .isIn(Status.OK, Status.BUSY, Status.NO_SPACE));
     assertThat(cluster.answers)
         .anyMatch(answer -> ((WriteReply) answer).status() == Status.NO_SPACE);
-    everyReplicaWorks();
+    assertEveryGroupServes();
 
     for (int node = 1; node <= VirtualCluster.NODES; node++) {
       cluster.stop(node);
@@ -67,38 +65,40 @@ final class FullDiskTest {
       cluster.start(node);
     }
     cluster.loop.advance(20 * VirtualCluster.SECOND);
-    everyReplicaWorks();
+    assertEveryGroupServes();
   }
 
-  /** Each block that it replaces is given back, so a few free ones carry it from end to end. */
+  /** The restore frees each block that it replaces, so a few free blocks suffice. */
   @Test
-  void restoreGoesThroughWithLessRoomThanItRewrites() {
-    overwriteBehindASnapshotUntilFewAreLeft();
+  void restoreSucceedsWithLessFreeSpaceThanItRewrites() {
+    overwriteAfterASnapshotAndFillTheDisks();
     assertThat(restore()).isEqualTo(Status.OK);
     cluster.loop.advance(10 * VirtualCluster.SECOND);
     for (int block = 0; block < REWRITTEN; block++) {
       assertThat(cluster.read((long) block * PIECE, PIECE, VirtualCluster.SECOND / 10).payload())
           .isEqualTo(VirtualCluster.page(block, PIECE));
     }
-    everyReplicaIsWellAndUpToDate();
+    assertReplicasHealthyAndCurrent();
   }
 
   @Test
   void restoreIsRefusedWhenAnotherSnapshotKeepsWhatItReplaces() {
-    overwriteBehindASnapshotUntilFewAreLeft();
+    overwriteAfterASnapshotAndFillTheDisks();
     assertThat(change(Action.TAKE, 2, 2)).isEqualTo(Status.OK);
     assertThat(restore()).isEqualTo(Status.NO_SPACE);
     assertThat(cluster.read(0, PIECE, VirtualCluster.SECOND / 10).payload())
         .isEqualTo(VirtualCluster.page(100, PIECE));
   }
 
-  /** What was discarded meanwhile stands behind what was written: a copy must free it first. */
+  /**
+   * The discarded blocks come after the written ones in the chunk, but a copy must free them first.
+   */
   @Test
   void memberThatComesBackToANearlyFullDiskCatchesUp() {
     make(id(0), 16 << 20);
     int block = 255;
     while (cluster.servers[1].disk().freeBlocks() > LEFT) {
-      writeWell(id(0), block--);
+      writeSuccessfully(id(0), block--);
     }
     cluster.settle();
     int away = leader(id(0)) % VirtualCluster.NODES + 1;
@@ -111,25 +111,25 @@ final class FullDiskTest {
     }
     cluster.settle();
     for (int i = 0; i < 30; i++) {
-      writeWell(id(0), i);
+      writeSuccessfully(id(0), i);
     }
     cluster.settle();
     cluster.loop.reachedSince(RaftProbe.COPY_INSTALLED);
     cluster.start(away);
     cluster.loop.advance(60 * VirtualCluster.SECOND);
     assertThat(cluster.loop.reachedSince(RaftProbe.COPY_INSTALLED)).isPositive();
-    everyReplicaIsWellAndUpToDate();
-    writeWell(id(0), 31);
+    assertReplicasHealthyAndCurrent();
+    writeSuccessfully(id(0), 31);
   }
 
-  private void writeWell(ChunkId chunk, int block) {
+  private void writeSuccessfully(ChunkId chunk, int block) {
     cluster.answers.clear();
     write(chunk, (long) block * PIECE);
     cluster.loop.advance(VirtualCluster.SECOND / 5);
     assertThat(((WriteReply) cluster.answers.getFirst()).status()).isEqualTo(Status.OK);
   }
 
-  private void overwriteBehindASnapshotUntilFewAreLeft() {
+  private void overwriteAfterASnapshotAndFillTheDisks() {
     for (int block = 0; block < REWRITTEN; block++) {
       cluster.write((long) block * PIECE, VirtualCluster.page(block, PIECE));
     }
@@ -140,9 +140,9 @@ final class FullDiskTest {
     fill();
   }
 
-  /** Leaves few blocks, and chunks to write to. */
+  /** Creates chunks and fills the disks until few blocks are left. */
   private void fill() {
-    makeChunks();
+    createChunks();
     long filling = cluster.servers[1].disk().freeBlocks() - LEFT;
     for (int i = 0; i < filling; i++) {
       write(id(i % CHUNKS), (long) (i / CHUNKS) * PIECE);
@@ -164,14 +164,14 @@ final class FullDiskTest {
     return ((ControlReply) cluster.answers.getFirst()).status();
   }
 
-  private void everyReplicaWorks() {
-    everyReplicaIsWellAndUpToDate();
+  private void assertEveryGroupServes() {
+    assertReplicasHealthyAndCurrent();
     for (int chunk = 0; chunk < CHUNKS; chunk++) {
       assertThat(leader(id(chunk))).as("leader of chunk %s", chunk).isPositive();
     }
   }
 
-  private void everyReplicaIsWellAndUpToDate() {
+  private void assertReplicasHealthyAndCurrent() {
     for (int node = 1; node <= VirtualCluster.NODES; node++) {
       for (ChunkReport report : cluster.servers[node].reports()) {
         assertThat(report.role())
@@ -182,7 +182,7 @@ final class FullDiskTest {
     }
   }
 
-  private void makeChunks() {
+  private void createChunks() {
     for (int chunk = 0; chunk < CHUNKS; chunk++) {
       make(id(chunk), CHUNK_BYTES);
     }

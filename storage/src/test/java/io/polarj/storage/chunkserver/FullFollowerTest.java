@@ -18,27 +18,27 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * One disk is full, and the group went on without it. Once clients have given enough back the
- * replica there catches up, though nothing is written any more and the others' logs reach back to
- * where it is.
+ * One disk is full, and its group has continued without it. After clients discard enough, its
+ * replica catches up, although there are no more writes and the other logs still hold its missing
+ * entries.
  */
 final class FullFollowerTest {
   private static final int BLOCK = 64 << 10;
 
-  /** Blocks that the full disk has left. */
+  /** The free blocks on the full disk. */
   private static final int LEFT = 2;
 
   private static final ChunkId ELSEWHERE = new ChunkId(9, 0);
 
   private final VirtualCluster cluster =
-      new VirtualCluster(draft -> {
-        draft.reserveBlocks = LEFT;
-        draft.raft = VirtualCluster.SHORT_LOG.with(raft -> raft.retainedEntries = 1000);
+      new VirtualCluster(builder -> {
+        builder.reserveBlocks = LEFT;
+        builder.raft = VirtualCluster.SHORT_LOG.with(raft -> raft.retainedEntries = 1000);
       });
 
   private int full;
 
-  /** Something else fills the disk of a follower, which then misses what the others write. */
+  /** Another chunk fills a follower's disk. The follower is then stopped and misses writes. */
   @BeforeEach
   void fillOneDisk() {
     full = cluster.follower(0);
@@ -55,10 +55,10 @@ final class FullFollowerTest {
     }
     cluster.settle();
     cluster.stop(full);
-    cluster.loop.advance(SECOND); // so long a leader minds what is free there
+    cluster.loop.advance(SECOND); // until the leader disregards its free space
   }
 
-  /** The next leader's followers take what was decided before, whatever room there is. */
+  /** A new leader's followers accept earlier committed entries regardless of free space. */
   @Test
   void logThatHoldsMoreThanFitsIsReplacedByACopy() {
     write(0, 2 * LEFT);
@@ -69,7 +69,7 @@ final class FullFollowerTest {
     cluster.start(full);
     cluster.loop.advance(5 * SECOND);
     assertThat(status(full).committed()).isEqualTo(status(cluster.leader()).committed());
-    assertStandsStill();
+    assertStalled();
 
     discard(1, 2 * LEFT);
     assertCatchesUp();
@@ -82,22 +82,22 @@ final class FullFollowerTest {
     cluster.start(full);
     cluster.loop.advance(5 * SECOND);
     assertThat(cluster.loop.reachedSince(RaftProbe.NO_ROOM_FOR_ENTRY)).isPositive();
-    assertStandsStill();
+    assertStalled();
 
     discard(1, 2 * LEFT);
     assertCatchesUp();
   }
 
-  /** The second entry overlaps the first, which is refused, and has all that is free set aside. */
+  /** The first entry is rejected. The second overlaps it and reserves all free blocks. */
   @Test
-  void roomSetAsideForEntriesIsThereForTheCopy() {
+  void spaceReservedForEntriesIsAvailableToTheCopy() {
     cluster.write(0, page(1, (LEFT + 1) * BLOCK));
     cluster.write((long) LEFT * BLOCK + BLOCK / 2, page(2, (LEFT - 1) * BLOCK));
     write(2 * LEFT, 2 * LEFT + 1);
     cluster.start(full);
     cluster.loop.advance(5 * SECOND);
     assertThat(cluster.servers[full].disk().freeBlocks()).isZero();
-    assertStandsStill();
+    assertStalled();
 
     discard(0, 2 * LEFT);
     assertCatchesUp();
@@ -118,7 +118,7 @@ final class FullFollowerTest {
     return cluster.servers[node].replica(CHUNK).status();
   }
 
-  private void assertStandsStill() {
+  private void assertStalled() {
     long before = status(full).applied();
     cluster.loop.advance(20 * SECOND);
     assertThat(status(full).applied())

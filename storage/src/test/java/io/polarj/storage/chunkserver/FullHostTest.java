@@ -14,14 +14,14 @@ import io.polarj.storage.repair.ScrubSettings;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** The file system that holds the disks of all three servers runs full, and has room again. */
+/** The file system that holds all three disks fills up, and later has free space again. */
 class FullHostTest {
   private static final int BLOCK = 65536;
   private final VirtualCluster cluster =
-      new VirtualCluster(draft -> draft.scrub = ScrubSettings.OFF);
+      new VirtualCluster(builder -> builder.scrub = ScrubSettings.OFF);
 
   @Test
-  void whatNeedsRoomIsRefusedInTimeAndGoesOnWhenThereIsSome() {
+  void allocatingWritesAreRefusedUntilTheHostHasSpace() {
     cluster.write(0, page(1, BLOCK));
     cluster.settle();
     cluster.host.takeAway(cluster.host.freeBytes() - (32 << 20));
@@ -32,7 +32,7 @@ class FullHostTest {
         .containsEntry("no_space", 1L)
         .containsEntry("leader_serves", 1L);
     allAre(DiskState.FULL);
-    assertThat(cluster.servers[1].disk().scarcity())
+    assertThat(cluster.servers[1].disk().describeFullness())
         .contains("/small, which holds the disk, has 32 MiB left");
     cluster.write(4096, page(2, 8192));
     same(cluster.read(4096, 8192, SECOND / 10).payload(), page(2, 8192));
@@ -46,7 +46,7 @@ class FullHostTest {
   }
 
   @Test
-  void blocksGivenBackAreUsedAgainThoughTheHostIsFull() {
+  void discardedBlocksAreReusedOnAFullHost() {
     for (int block = 0; block < 12; block++) {
       cluster.write((long) block * BLOCK, page(block, BLOCK));
     }
@@ -64,7 +64,7 @@ class FullHostTest {
   }
 
   @Test
-  void aBlockThatFindsNoRoomWaitsInMemoryAndInTheLog() {
+  void blockWithoutHostSpaceWaitsInMemoryAndInTheLog() {
     cluster.write(0, page(1, BLOCK));
     cluster.settle();
     long taken = cluster.host.freeBytes();
@@ -80,7 +80,7 @@ class FullHostTest {
     allAre(DiskState.FULL);
     assertThat(cluster.host.refusals()).isPositive();
     assertThat(writeNew(5).status()).isEqualTo(Status.NO_SPACE);
-    cluster.write(BLOCK + 4096, page(5, 4096)); // newer bytes of a block that waits
+    cluster.write(BLOCK + 4096, page(5, 4096)); // overwrites part of a waiting block
     assertThat(cluster.discard(2 * BLOCK, BLOCK).status()).isEqualTo(Status.OK);
 
     int restarted = cluster.follower(0);
@@ -105,7 +105,7 @@ class FullHostTest {
   }
 
   @Test
-  void aLogThatCanNotBeWrittenEndsTheDiskWhateverTheReason() {
+  void walWriteThatRunsOutOfSpaceFailsTheDisk() {
     cluster.write(0, page(1, 4096));
     cluster.settle();
     cluster.host.takeAway(cluster.host.freeBytes());
@@ -124,7 +124,7 @@ class FullHostTest {
         return node;
       }
     }
-    throw new AssertionError("every disk goes on");
+    throw new AssertionError("no disk has failed");
   }
 
   private WriteReply writeNew(int block) {

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Writers that bring several times the log's size, without pause, in virtual time on disks of
- * random latency: the log is always relieved, nobody waits for long, every replica keeps up.
+ * Writers continuously write several times the WAL's size, in virtual time on disks of random
+ * latency. The WAL is always reclaimed, no write waits long, and every replica keeps up.
  */
 class LogPressureTest {
   private static final long MILLI = 1_000_000L;
@@ -57,7 +57,7 @@ class LogPressureTest {
   private long longestNanos;
   private int busy;
 
-  /** What became of discards. */
+  /** The results of the discards. */
   private final List<Status> discards = new ArrayList<>();
 
   @BeforeEach
@@ -93,8 +93,8 @@ class LogPressureTest {
   }
 
   @Test
-  void writersNeverWaitLongHoweverMuchTheyBring() {
-    bring(12 * WAL_BYTES);
+  void writersNeverWaitLongUnderSustainedLoad() {
+    writeBytes(12 * WAL_BYTES);
     everyReplicaHasEverything();
     assertThat(longestNanos).as("the longest write").isLessThan(1_000 * MILLI);
     assertThat(busy).as("writes refused").isZero();
@@ -115,27 +115,27 @@ class LogPressureTest {
   }
 
   @Test
-  void aDeadFollowerStopsNobodyAndCatchesUpByCopy() {
+  void stoppedFollowerBlocksNoWriterAndCatchesUpByCopy() {
     int dead = leader(0) % NODES + 1;
     long had = servers[dead].replica(chunk(0)).status().applied();
     stop(dead);
     loop.advance(5_000 * MILLI); // it may have led the other chunk
-    bring(6 * WAL_BYTES);
+    writeBytes(6 * WAL_BYTES);
     assertThat(servers[leader(0)].replica(chunk(0)).status().trimmed())
-        .as("what the dead one lacks is trimmed")
+        .as("the stopped node's missing entries are trimmed")
         .isGreaterThan(had + 1);
     start(dead);
-    bring(3 * WAL_BYTES);
+    writeBytes(3 * WAL_BYTES);
     everyReplicaHasEverything();
   }
 
-  private void bring(long bytes) {
+  private void writeBytes(long bytes) {
     bytesLeft = bytes;
     writers.forEach(Writer::next);
     for (int step = 0; step < 60_000 && !pending.isEmpty(); step++) {
       loop.advance(MILLI);
     }
-    assertThat(pending).as("writes that never ended; refused " + busy).isEmpty();
+    assertThat(pending).as("writes that never completed; refused " + busy).isEmpty();
     assertThat(bytesLeft).isNotPositive();
   }
 
@@ -169,7 +169,7 @@ class LogPressureTest {
   private void start(int node) {
     ChunkServerConfig config =
         ChunkServerConfig.of(1, node, address(node), "host-" + node, List.of())
-            .with(draft -> draft.reserveBlocks = 4);
+            .with(builder -> builder.reserveBlocks = 4);
     networks[node] = new InProcessNetwork(hub, loop);
     SlowDevice device =
         new SlowDevice(devices[node], loop, new RandomStream(node * 37L), 2 * MILLI);
@@ -214,7 +214,7 @@ class LogPressureTest {
     return new Address("virtual", node);
   }
 
-  /** Writes its own page again and again, the next when the one before was answered. */
+  /** Rewrites its own page, with one write in flight at a time. */
   private final class Writer {
     private final int number;
     private WriteRequest request;

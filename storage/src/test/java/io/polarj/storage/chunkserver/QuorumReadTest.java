@@ -11,15 +11,15 @@ final class QuorumReadTest {
   private static final int BUNDLE_MICROS = 50_000;
 
   @Test
-  void heartbeatsThatAReadWaitsForDoNotWaitForCompany() {
+  void heartbeatsForAReadAreNotDelayedForBatching() {
     VirtualCluster cluster =
-        new VirtualCluster(draft -> {
-          draft.bundleMicros = BUNDLE_MICROS;
-          draft.raft = VirtualCluster.SHORT_LOG.with(raft -> raft.leaseReads = false);
+        new VirtualCluster(builder -> {
+          builder.bundleMicros = BUNDLE_MICROS;
+          builder.raft = VirtualCluster.SHORT_LOG.with(raft -> raft.leaseReads = false);
         });
     byte[] page = VirtualCluster.page(1, 4096);
     cluster.write(0, page);
-    for (int i = 0; i < 10; i++) { // some of them just after a heartbeat that does wait
+    for (int i = 0; i < 10; i++) { // some reads come right after a delayed routine heartbeat
       assertThat(cluster.read(0, 4096, SECOND / 1000).status()).isEqualTo(Status.OK);
       cluster.loop.advance(SECOND / 25);
     }

@@ -43,19 +43,19 @@ final class RealCluster implements AutoCloseable {
   static final ChunkId CHUNK = new ChunkId(1, 0);
   static final long CHUNK_BYTES = 8 << 20;
 
-  /** What the room for their state in a checkpoint is made for. */
-  static final int MOST_CHUNKS = 16;
+  /** The number of chunks that the checkpoint area is sized for. */
+  static final int MAX_CHUNKS = 16;
 
   private static final long DEVICE_BYTES = 24 << 20;
   private static final int NODES = 3;
-  private static final long PATIENCE_SECONDS = 30;
+  private static final long TIMEOUT_SECONDS = 30;
   private static final RaftSettings RAFT =
-      RaftSettings.DEFAULT.with(draft -> {
-        draft.heartbeatMillis = 20;
-        draft.electionMinMillis = 150;
-        draft.electionMaxMillis = 300;
-        draft.retainedEntries = 64;
-        draft.trimBatch = 32;
+      RaftSettings.DEFAULT.with(builder -> {
+        builder.heartbeatMillis = 20;
+        builder.electionMinMillis = 150;
+        builder.electionMaxMillis = 300;
+        builder.retainedEntries = 64;
+        builder.trimBatch = 32;
       });
 
   private final Path directory;
@@ -113,10 +113,10 @@ final class RealCluster implements AutoCloseable {
                 node * 7919L,
                 CLUSTER,
                 node,
-                DiskGeometry.of(DEVICE_BYTES, 4 << 20, MOST_CHUNKS * 4096),
+                DiskGeometry.of(DEVICE_BYTES, 4 << 20, MAX_CHUNKS * 4096),
                 false,
                 (superblock, error) -> complete(done, superblock, error)));
-    done.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    done.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     device.close();
     loop.close();
   }
@@ -127,19 +127,19 @@ final class RealCluster implements AutoCloseable {
     BlockDevice device = BlockDevices.open(file(node), 0, loop, DeviceMode.FILE);
     ChunkServerConfig config =
         ChunkServerConfig.of(CLUSTER, node, address(node), "host-" + node, List.of(controller()))
-            .with(draft -> {
-              draft.raft = RAFT;
-              draft.reserveBlocks = 4;
+            .with(builder -> {
+              builder.raft = RAFT;
+              builder.reserveBlocks = 4;
             });
     ChunkServer server =
         new ChunkServer(config, loop, network, device, new RandomStream(node * 31L));
     CompletableFuture<ChunkServer> started = new CompletableFuture<>();
     loop.execute(() -> server.start((made, error) -> complete(started, made, error)));
-    started.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    started.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     running[node] = new Running(loop, network, device, server);
   }
 
-  /** Drops the node where it stands: nothing is written or said any more. */
+  /** Stops the node abruptly, without further writes or messages. */
   void kill(int node) throws Exception {
     Running gone = running[node];
     running[node] = null;
@@ -149,7 +149,7 @@ final class RealCluster implements AutoCloseable {
       gone.server.close();
       closed.complete(null);
     });
-    closed.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    closed.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     gone.device.close();
     gone.loop.close();
   }
@@ -157,7 +157,7 @@ final class RealCluster implements AutoCloseable {
   <T> T onNode(int node, Function<ChunkServer, T> question) throws Exception {
     CompletableFuture<T> answer = new CompletableFuture<>();
     running[node].loop.execute(() -> answer.complete(question.apply(running[node].server)));
-    return answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   List<GroupMember> members() {
@@ -171,9 +171,9 @@ final class RealCluster implements AutoCloseable {
   void createChunk() throws Exception {
     for (int node = 1; node <= NODES; node++) {
       long id = 1_000_000 + node;
-      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
       ControlReply reply = null;
-      while (reply == null && System.nanoTime() < end) { // it may be asked twice
+      while (reply == null && System.nanoTime() < end) { // the request is idempotent
         reply = (ControlReply) ask(node, id, new CreateChunk(id, CHUNK, CHUNK_BYTES, 1, members()));
       }
       if (reply == null || reply.status() != Status.OK) {
@@ -207,7 +207,7 @@ final class RealCluster implements AutoCloseable {
   }
 
   private Message untilFinal(long id, Message request) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     while (System.nanoTime() < end) {
       Message reply = ask(likelyLeader, id, request);
       int hint = 0;

@@ -14,10 +14,10 @@ import io.polarj.storage.repair.ScrubSettings;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** What fails its checksum comes back from another member, and nothing wrong is ever returned. */
+/** Data that fails its checksum is repaired from another member, and is never returned. */
 class RepairTest {
   private final VirtualCluster cluster =
-      new VirtualCluster(draft -> draft.scrub = ScrubSettings.OFF);
+      new VirtualCluster(builder -> builder.scrub = ScrubSettings.OFF);
 
   @Test
   void aDamagedSectorOfTheLeaderIsRepairedAndTheReadSucceeds() {
@@ -48,7 +48,7 @@ class RepairTest {
   }
 
   @Test
-  void whatTwoMembersHaveLostInPartIsPutTogetherFromBoth() {
+  void blockIsRepairedFromTwoPartlyDamagedMembers() {
     byte[] page = page(3, 16384);
     cluster.write(0, page);
     cluster.settle();
@@ -63,7 +63,7 @@ class RepairTest {
   }
 
   @Test
-  void aSectorThatNoDiskHasAnyMoreComesBackFromALog() {
+  void sectorDamagedOnEveryDiskIsRepairedFromALog() {
     byte[] page = page(4, 16384);
     cluster.write(0, page);
     cluster.write(0, page(5, 4096));
@@ -77,7 +77,7 @@ class RepairTest {
   }
 
   @Test
-  void whenNoMemberHasTheSectorTheReadFailsAndTheOthersGoOn() {
+  void irreparableSectorFailsOnlyItsOwnReads() {
     byte[] page = page(4, 16384);
     cluster.write(0, page);
     cluster.settle();
@@ -92,17 +92,17 @@ class RepairTest {
     ReadReply reply = cluster.read(0, 16384, 3 * SECOND);
     assertThat(reply.status()).isEqualTo(Status.CORRUPT);
     assertThat(reply.payload()).isEmpty();
-    assertThat(reply.message()).contains("no member");
+    assertThat(reply.message()).contains("not repaired in time");
     assertThat(health(leader).open()).isEqualTo(1);
     assertThat(cluster.read(0, 4096, SECOND).status()).isEqualTo(Status.OK);
-    cluster.write(0, page(5, 16384)); // a new write needs nothing of what is lost
+    cluster.write(0, page(5, 16384)); // overwrites the lost sector
     assertSame(cluster.read(0, 16384, SECOND).payload(), page(5, 16384));
     cluster.loop.advance(30 * SECOND);
     assertThat(health(leader).open()).isZero();
   }
 
   @Test
-  void aLogEntryWhosePayloadIsDamagedComesBackFromAMember() {
+  void damagedLogEntryIsRepairedFromAMember() {
     for (int i = 0; i < 5; i++) {
       cluster.write(i * 16384L, page(i, 8192));
     }
@@ -119,7 +119,7 @@ class RepairTest {
     for (int i = 0; i < 5; i++) {
       assertSame(cluster.raw(node, i * 16384L, 8192), page(i, 8192));
     }
-    cluster.stop(node); // what came back was stored again
+    cluster.stop(node); // the repaired entries were stored
     cluster.start(node);
     assertThat(cluster.servers[node].disk().replica(CHUNK).damagedEntries()).isZero();
   }
@@ -136,7 +136,7 @@ class RepairTest {
     cluster.stop(other);
     cluster.stop(leader);
     cluster.rotLog(node, page(1, 8192), 100);
-    cluster.rotLog(other, page(1, 8192), 100); // nobody has it any more who could give it
+    cluster.rotLog(other, page(1, 8192), 100); // no running member can supply it
     cluster.start(node);
     cluster.start(other);
     cluster.loop.advance(20 * SECOND);
@@ -150,20 +150,20 @@ class RepairTest {
   }
 
   @Test
-  void aReplicaWithADamagedBlockStandsForElectionOnlyAfterTheOthers() {
+  void damagedReplicaCampaignsOnlyAfterTheOthers() {
     cluster.write(0, page(1, 4096));
     cluster.settle();
     int node = cluster.follower(0);
     int other = cluster.follower(1);
     cluster.stop(cluster.leader());
-    cluster.stop(other); // nobody can help
+    cluster.stop(other); // no member can supply the sector
     cluster.rot(node, 0);
     cluster.servers[node].disk().replica(CHUNK).blocks().sectors().verify(0, error -> {});
     cluster.loop.advance(RaftSettings.DEFAULT.electionMaxMillis() * SECOND / 1000);
     assertThat(health(node).open()).isEqualTo(1);
     assertThat(role(node)).isEqualTo(ReplicaStatus.Role.FOLLOWER);
     cluster.loop.advance(2 * SECOND);
-    assertThat(role(node)).as("nobody else did").isEqualTo(ReplicaStatus.Role.CANDIDATE);
+    assertThat(role(node)).as("no other member campaigned").isEqualTo(ReplicaStatus.Role.CANDIDATE);
     cluster.start(other);
     cluster.loop.advance(20 * SECOND);
     assertSame(cluster.read(0, 4096, SECOND).payload(), page(1, 4096));
@@ -171,13 +171,13 @@ class RepairTest {
   }
 
   @Test
-  void replicaWithADamagedBlockTakesLeadershipOverFromNobody() {
+  void damagedReplicaRefusesALeadershipTransfer() {
     cluster.write(0, page(1, 4096));
     cluster.settle();
     int leader = cluster.leader();
     int node = cluster.follower(0);
     cluster.stop(cluster.follower(1));
-    cluster.rot(leader, 0); // it can not help
+    cluster.rot(leader, 0); // the leader cannot supply the sector
     cluster.rot(node, 0);
     cluster.servers[node].disk().replica(CHUNK).blocks().sectors().verify(0, error -> {});
     cluster.loop.advance(SECOND / 10);
@@ -192,7 +192,7 @@ class RepairTest {
     return cluster.servers[node].replica(CHUNK).status().role();
   }
 
-  /** Without printing the bytes. */
+  /** Compares without printing the bytes. */
   private static void assertSame(byte[] found, byte[] expected) {
     assertThat(Arrays.mismatch(found, expected)).isEqualTo(-1);
   }

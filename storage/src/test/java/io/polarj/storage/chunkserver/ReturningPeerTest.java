@@ -7,9 +7,11 @@ import io.polarj.storage.raft.RaftSettings;
 import org.junit.jupiter.api.Test;
 
 final class ReturningPeerTest {
-  /** Its leaders call it in vain while it is away, and less and less often. */
+  /**
+   * Leaders reconnect to a stopped node with back-off, which must stay below the election timeout.
+   */
   @Test
-  void hearsItsLeadersBeforeItMissesThem() {
+  void leadersReconnectBeforeItsElectionTimeout() {
     assertThat(TcpSettings.forCluster(1).longestBackoffMillis())
         .isLessThan(RaftSettings.DEFAULT.electionMinMillis());
   }

@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What nobody reads is verified and compared all the same. */
+/** Data is verified and compared even if no client reads it. */
 class ScrubTest {
   private final VirtualCluster cluster =
-      new VirtualCluster(draft -> draft.scrub = new ScrubSettings(5_000, 1 << 20));
+      new VirtualCluster(builder -> builder.scrub = new ScrubSettings(5_000, 1 << 20));
 
   @Test
   void damageOnEveryNodeIsFoundAndRepairedWithoutAnyRead() {
@@ -63,7 +63,7 @@ class ScrubTest {
   }
 
   @Test
-  void intactBlocksThatDifferAreToldAndNotOverwritten() {
+  void divergentBlocksAreReportedAndNotOverwritten() {
     cluster.write(0, page(1, 8192));
     cluster.write(65536, page(2, 8192));
     cluster.settle();
@@ -80,21 +80,21 @@ class ScrubTest {
     assertThat(health(cluster.leader()).divergent()).isZero();
   }
 
-  private void plant(int node, int block) {
+  private void diverge(int node, int block) {
     byte[] old = page(77, 4096);
     cluster.servers[node].disk().replica(CHUNK).blocks().write(block * 65536L, old, error -> {});
   }
 
   @Test
-  void memberThatAloneDiffersInEveryBlockIsNamedWhoeverLeads() {
+  void singleDivergentMemberIsIdentifiedEvenIfItLeads() {
     for (int block = 0; block < 4; block++) {
       cluster.write(block * 65536L, page(block, 8192));
     }
     cluster.settle();
     int leader = cluster.leader();
     for (int odd : List.of(cluster.follower(0), leader)) {
-      plant(odd, 0);
-      plant(odd, 2);
+      diverge(odd, 0);
+      diverge(odd, 2);
       cluster.loop.advance(12 * SECOND);
       assertThat(cluster.leader()).isEqualTo(leader);
       assertThat(health(leader).divergent()).isEqualTo(2);
@@ -109,7 +109,7 @@ class ScrubTest {
   }
 
   @Test
-  void nobodyIsOddWhereTwoAreOrWhereOneCouldNotBeAsked() {
+  void noMemberIsIdentifiedIfTwoDivergeOrOneIsUnreachable() {
     for (int block = 0; block < 4; block++) {
       cluster.write(block * 65536L, page(block, 8192));
     }
@@ -117,7 +117,7 @@ class ScrubTest {
     int leader = cluster.leader();
     int away = cluster.follower(1);
     cluster.stop(away);
-    plant(cluster.follower(0), 0);
+    diverge(cluster.follower(0), 0);
     cluster.loop.advance(12 * SECOND);
     assertThat(health(leader).divergent()).isEqualTo(1);
     assertThat(health(leader).odd()).isZero();
@@ -125,14 +125,14 @@ class ScrubTest {
     cluster.loop.advance(30 * SECOND);
     assertThat(cluster.leader()).isEqualTo(leader);
     assertThat(health(leader).odd()).isEqualTo(cluster.follower(0));
-    plant(away, 2);
+    diverge(away, 2);
     cluster.loop.advance(12 * SECOND);
     assertThat(health(leader).divergent()).isEqualTo(2);
     assertThat(health(leader).odd()).isZero();
   }
 
   @Test
-  void differencesOfAReplicaThatWasTakenOutAreForgotten() {
+  void differencesOfARemovedReplicaAreForgotten() {
     cluster.write(0, page(1, 8192));
     cluster.settle();
     int other = cluster.follower(0);
@@ -152,7 +152,7 @@ class ScrubTest {
   }
 
   @Test
-  void aMemberThatIsOnlyBehindIsNotTakenForDivergent() {
+  void laggingMemberIsNotReportedAsDivergent() {
     cluster.write(0, page(1, 8192));
     cluster.settle();
     int away = cluster.follower(0);
@@ -173,7 +173,7 @@ class ScrubTest {
   }
 
   @Test
-  void aPassTakesItsPeriodWhileClientsAreServedAndTheLimitHoldsWhenTheyRest() {
+  void passFollowsItsPeriodUnderLoadAndItsRateLimitWhenIdle() {
     for (int block = 0; block < 16; block++) {
       cluster.write(block * 65536L, page(block, 65536));
     }
@@ -194,7 +194,7 @@ class ScrubTest {
   void operatorNeedNotWaitForThePeriod() {
     ScrubSettings[] choices = {new ScrubSettings(86_400_000, 1 << 20), ScrubSettings.OFF};
     for (ScrubSettings settings : choices) {
-      VirtualCluster idle = new VirtualCluster(draft -> draft.scrub = settings);
+      VirtualCluster idle = new VirtualCluster(builder -> builder.scrub = settings);
       for (int block = 0; block < 16; block++) {
         idle.write(block * 65536L, page(block, 65536));
       }
@@ -208,9 +208,9 @@ class ScrubTest {
       idle.links[node].send(new ScrubDisk(node));
       idle.loop.advance(SECOND / 50);
       assertThat(scrubber.progressPermille()).isLessThan(1000);
-      idle.links[node].send(new ScrubDisk(node)); // does not begin anew
+      idle.links[node].send(new ScrubDisk(node)); // does not restart the pass
       for (int i = 0; i < 20; i++) {
-        idle.write(i * 4096L, page(i, 4096)); // nor do clients make it wait
+        idle.write(i * 4096L, page(i, 4096)); // client load does not slow it down
       }
       idle.loop.advance(SECOND);
       assertThat(scrubber.passes()).isEqualTo(passes + 1);

@@ -21,14 +21,14 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What ChunkServers remember of a volume's snapshots for PolarCtrl. */
+/** The snapshot names that ChunkServers store for PolarCtrl. */
 class SnapshotNameTest {
   private static final ChunkId FIRST = new ChunkId(5, 0);
 
-  private final VirtualCluster cluster = new VirtualCluster(draft -> {});
+  private final VirtualCluster cluster = new VirtualCluster(builder -> {});
 
   @BeforeEach
-  void makeTheVolumesFirstChunk() {
+  void createTheVolumesFirstChunk() {
     List<GroupMember> members = new ArrayList<>();
     for (int node = 1; node <= NODES; node++) {
       members.add(new GroupMember(node, VirtualCluster.address(node)));
@@ -52,11 +52,11 @@ class SnapshotNameTest {
     for (int node = 1; node <= NODES; node++) {
       if (cluster.servers[node].replica(FIRST).status().serving()) {
         assertThat(ask(node, new ChangeSnapshots(2, FIRST, action, snapshot))).isEqualTo(Status.OK);
-        cluster.loop.advance(SECOND); // followers hear that it is decided
+        cluster.loop.advance(SECOND); // followers learn that it is committed
         return;
       }
     }
-    throw new AssertionError("nobody leads");
+    throw new AssertionError("no leader");
   }
 
   private Status name(int node, SnapshotName... names) {
@@ -95,7 +95,7 @@ class SnapshotNameTest {
     restart(1);
     assertThat(report(1).names()).containsExactly(named(1), named(2));
     assertThat(report(1).unnamed()).isEmpty();
-    assertThat(report(2).unnamed()).as("the others are told by themselves").hasSize(2);
+    assertThat(report(2).unnamed()).as("names are not replicated").hasSize(2);
   }
 
   @Test
@@ -110,22 +110,22 @@ class SnapshotNameTest {
   }
 
   @Test
-  void namesAreToldAFewAtATimeUntilAllAreTold() {
+  void reportsRotateThroughAllNames() {
     SnapshotName[] names = new SnapshotName[SnapshotReport.MOST_NAMES + 2];
     for (int number = 1; number <= names.length; number++) {
       change(Action.TAKE, number);
       names[number - 1] = named(number);
     }
     assertThat(name(2, names)).isEqualTo(Status.OK);
-    List<SnapshotName> told = new ArrayList<>(report(2).names());
-    assertThat(told).hasSize(SnapshotReport.MOST_NAMES);
-    told.addAll(report(2).names());
-    assertThat(told).containsExactly(names);
-    assertThat(report(2).names()).as("from the first again").contains(named(1));
+    List<SnapshotName> reported = new ArrayList<>(report(2).names());
+    assertThat(reported).hasSize(SnapshotReport.MOST_NAMES);
+    reported.addAll(report(2).names());
+    assertThat(reported).containsExactly(names);
+    assertThat(report(2).names()).as("the rotation starts again").contains(named(1));
   }
 
   @Test
-  void namesForWhichCheckpointsHaveNoRoomAreRefused() {
+  void namesThatDoNotFitInACheckpointAreRefused() {
     int taken = 0;
     Status status = Status.OK;
     while (status == Status.OK && taken < 200) {

@@ -20,21 +20,21 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Snapshots of one chunk: what they show, for how long, and what they cost. */
+/** Snapshots of one chunk: their content, lifetime and space. */
 class SnapshotTest {
   private VirtualCluster cluster =
-      new VirtualCluster(draft -> {
-        draft.raft = VirtualCluster.SHORT_LOG;
-        draft.scrub = new ScrubSettings(5_000, 1 << 20);
+      new VirtualCluster(builder -> {
+        builder.raft = VirtualCluster.SHORT_LOG;
+        builder.scrub = new ScrubSettings(5_000, 1 << 20);
       });
   private long sequence = 10_000;
 
   @Test
-  void aSnapshotShowsWhatWasThereWhenItWasTakenAndNothingLater() {
+  void snapshotContainsEarlierWritesAndNoLaterOnes() {
     cluster.write(0, page(1, 65536));
     cluster.write(65536, page(2, 8192));
     assertThat(change(Action.TAKE, 1)).isEqualTo(Status.OK);
-    cluster.write(4096, page(3, 4096)); // one sector of a block that the snapshot shows
+    cluster.write(4096, page(3, 4096)); // one sector of a block in the snapshot
     cluster.write(65536 + 8192, page(4, 4096));
     cluster.write(3 * 65536, page(5, 65536));
     assertThat(cluster.discard(0, 65536).status()).isEqualTo(Status.OK);
@@ -53,11 +53,12 @@ class SnapshotTest {
     WriteReply reply = write(0, page(2, 4096), 1);
     assertThat(reply.status()).isEqualTo(Status.OK);
     assertThat(reply.snapshot()).isEqualTo(1);
-    WriteReply late = write(8192, page(3, 4096), 0); // knows of none: still after the snapshot
+    WriteReply late =
+        write(8192, page(3, 4096), 0); // knows no snapshot, but is still ordered after it
     assertThat(late.snapshot()).isEqualTo(1);
     same(snapshot(1, 0, 4096), page(1, 4096));
     assertThat(snapshot(1, 8192, 4096)).containsOnly(0);
-    assertThat(change(Action.TAKE, 1)).isEqualTo(Status.OK); // it is taken already
+    assertThat(change(Action.TAKE, 1)).isEqualTo(Status.OK); // already taken
     same(snapshot(1, 0, 4096), page(1, 4096));
   }
 
@@ -87,7 +88,7 @@ class SnapshotTest {
   }
 
   @Test
-  void whatOnlyADeletedSnapshotShowedIsFreeAfterTheNextCheckpoint() {
+  void blocksOfADeletedSnapshotAreFreeAfterTheNextCheckpoint() {
     cluster.write(0, page(1, 65536));
     cluster.settle();
     long free = cluster.servers[1].disk().freeBlocks();
@@ -108,14 +109,14 @@ class SnapshotTest {
     same(snapshot(2, 0, 4096), page(2, 4096));
     assertThat(change(Action.DELETE, 2)).isEqualTo(Status.OK);
     assertThat(change(Action.DELETE, 2)).isEqualTo(Status.OK);
-    assertThat(change(Action.TAKE, 2)).isEqualTo(Status.NO_SNAPSHOT); // its number is used up
+    assertThat(change(Action.TAKE, 2)).isEqualTo(Status.NO_SNAPSHOT); // numbers are not reused
     cluster.settle();
     assertThat(cluster.servers[1].disk().freeBlocks()).isEqualTo(free);
     same(cluster.read(0, 4096, SECOND / 10).payload(), page(3, 4096));
   }
 
   @Test
-  void aRestoreMakesWhatASnapshotShowsTheContentAgain() {
+  void restoreReplacesTheContentWithTheSnapshots() {
     cluster.write(0, page(1, 65536));
     cluster.write(2 * 65536, page(2, 8192));
     assertThat(change(Action.TAKE, 1)).isEqualTo(Status.OK);
@@ -129,7 +130,7 @@ class SnapshotTest {
     same(cluster.read(2 * 65536, 8192, SECOND / 10).payload(), page(2, 8192));
     assertThat(cluster.read(3 * 65536, 65536, SECOND / 10).payload()).containsOnly(0);
     cluster.write(4096, page(6, 4096));
-    assertThat(change(Action.RESTORE, 1, 3)).isEqualTo(Status.OK); // done already, not again
+    assertThat(change(Action.RESTORE, 1, 3)).isEqualTo(Status.OK); // a retry has no effect
     same(cluster.read(4096, 4096, SECOND / 10).payload(), page(6, 4096));
     same(snapshot(2, 0, 4096), page(3, 4096));
     same(snapshot(2, 3 * 65536, 65536), page(4, 65536));
@@ -141,7 +142,7 @@ class SnapshotTest {
   }
 
   @Test
-  void aReadTellsOfARestoreOnlyWhenItShowsWhatThatMade() {
+  void readReportsARestoreOnlyIfItReturnsRestoredData() {
     cluster.write(0, page(1, 4096));
     assertThat(change(Action.TAKE, 1)).isEqualTo(Status.OK);
     cluster.write(0, page(2, 4096));
@@ -152,7 +153,7 @@ class SnapshotTest {
     int restore = RestoreCount.next(1);
     cluster.links[leader].send(new ChangeSnapshots(77, CHUNK, Action.RESTORE, 1, restore));
     cluster.links[leader].send(new ReadRequest(CHUNK, 1, 0, 4096));
-    cluster.loop.advance(SECOND / 50); // nobody takes the restore
+    cluster.loop.advance(SECOND / 50); // the restore cannot commit
     assertThat(cluster.answers).hasSize(1);
     ReadReply before = (ReadReply) cluster.answers.getFirst();
     same(before.payload(), page(2, 4096));
@@ -165,10 +166,10 @@ class SnapshotTest {
     assertThat(after.snapshot()).isEqualTo(restore);
   }
 
-  /** The log is applied again from the restore on, to blocks that know the snapshot is gone. */
+  /** The log is replayed from the restore on, over blocks from which the snapshot is gone. */
   @Test
-  void restoreOutlivesARestartThoughItsSnapshotWasDeletedBehindIt() {
-    cluster = new VirtualCluster(draft -> {}); // with a log that is not trimmed at once
+  void restoreSurvivesARestartAfterItsSnapshotIsDeleted() {
+    cluster = new VirtualCluster(builder -> {}); // with a log that is not trimmed at once
     for (int block = 0; block < 6; block++) {
       cluster.write(block * 65536L, page(block, 65536));
     }
@@ -192,7 +193,7 @@ class SnapshotTest {
   }
 
   @Test
-  void damageInWhatASnapshotShowsIsRepairedFromAMemberThatHasIt() {
+  void damagedSnapshotDataIsRepairedFromAMember() {
     cluster.write(0, page(1, 65536));
     cluster.settle();
     int leader = cluster.leader();
@@ -222,7 +223,7 @@ class SnapshotTest {
   }
 
   @Test
-  void aFullCopyBringsWhatTheSnapshotsShow() {
+  void fullCopyIncludesTheSnapshots() {
     cluster.write(0, page(1, 65536));
     cluster.write(4 * 65536, page(2, 65536));
     assertThat(change(Action.TAKE, 1)).isEqualTo(Status.OK);
@@ -241,16 +242,16 @@ class SnapshotTest {
     cluster.start(away);
     cluster.loop.advance(60 * SECOND);
     assertThat(cluster.servers[away].replica(CHUNK).status().trimmed()).isGreaterThan(40);
-    showsAsItsLeader(away, 3);
+    assertSnapshotsMatchTheLeaders(away, 3);
     cluster.loop.advance(20 * SECOND);
     var health = cluster.servers[cluster.leader()].reports().getFirst().health();
     assertThat(health.divergent()).isZero();
     assertThat(health.passes()).isPositive();
   }
 
-  /** The member does not know of the snapshot yet when the copy discards what came before it. */
+  /** The member does not know of the snapshot yet when the copy discards the snapshot's blocks. */
   @Test
-  void aFullCopyOfChangesKeepsWhatASnapshotShowsAndWasDiscardedSince() {
+  void incrementalCopyKeepsSnapshotDataThatWasDiscardedLater() {
     assertThat(change(Action.TAKE, 1)).isEqualTo(Status.OK);
     cluster.settle();
     int away = cluster.follower(0);
@@ -265,10 +266,10 @@ class SnapshotTest {
     cluster.start(away);
     cluster.loop.advance(60 * SECOND);
     assertThat(cluster.servers[away].replica(CHUNK).status().trimmed()).isGreaterThan(40);
-    showsAsItsLeader(away, 2);
+    assertSnapshotsMatchTheLeaders(away, 2);
   }
 
-  private void showsAsItsLeader(int node, int newest) {
+  private void assertSnapshotsMatchTheLeaders(int node, int newest) {
     var blocks = cluster.servers[node].disk().replica(CHUNK).blocks();
     for (int snapshot = 1; snapshot <= newest; snapshot++) {
       for (long offset = 0; offset < VirtualCluster.CHUNK_BYTES; offset += 65536) {
@@ -315,7 +316,7 @@ class SnapshotTest {
     return reply.payload();
   }
 
-  /** Without printing the bytes. */
+  /** Compares without printing the bytes. */
   private static void same(byte[] found, byte[] expected) {
     assertThat(Arrays.mismatch(found, expected)).isEqualTo(-1);
   }

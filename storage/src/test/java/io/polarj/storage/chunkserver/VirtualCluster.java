@@ -37,21 +37,21 @@ final class VirtualCluster {
   static final long CHUNK_BYTES = 1 << 20;
   static final int NODES = 3;
 
-  /** A node that is there after {@link #startSpare}, and is no member. */
+  /** A node that {@link #startSpare} starts, which is not a member. */
   static final int SPARE = NODES + 1;
 
   private static final long DEVICE_BYTES = 8 << 20;
 
-  /** So few entries are kept that a member that was away gets a full copy. */
+  /** Retains so few entries that a member that was down gets a full copy. */
   static final RaftSettings SHORT_LOG =
-      RaftSettings.DEFAULT.with(draft -> {
-        draft.heartbeatMillis = 150;
-        draft.electionMinMillis = 1000;
-        draft.electionMaxMillis = 2000;
-        draft.window = 16;
-        draft.acceptWindow = 32;
-        draft.retainedEntries = 2;
-        draft.trimBatch = 1;
+      RaftSettings.DEFAULT.with(builder -> {
+        builder.heartbeatMillis = 150;
+        builder.electionMinMillis = 1000;
+        builder.electionMaxMillis = 2000;
+        builder.window = 16;
+        builder.acceptWindow = 32;
+        builder.retainedEntries = 2;
+        builder.trimBatch = 1;
       });
 
   final StepLoop loop = new StepLoop();
@@ -69,16 +69,16 @@ final class VirtualCluster {
   final List<Message> answers = new ArrayList<>();
   final CopyMeter copies = new CopyMeter();
 
-  private final Consumer<ChunkServerConfig.Draft> settings;
+  private final Consumer<ChunkServerConfig.Builder> settings;
   private final long deviceBytes;
   private long sequence;
-  private int lives;
+  private int starts;
 
-  VirtualCluster(Consumer<ChunkServerConfig.Draft> settings) {
+  VirtualCluster(Consumer<ChunkServerConfig.Builder> settings) {
     this(DEVICE_BYTES, settings);
   }
 
-  VirtualCluster(long deviceBytes, Consumer<ChunkServerConfig.Draft> settings) {
+  VirtualCluster(long deviceBytes, Consumer<ChunkServerConfig.Builder> settings) {
     this.deviceBytes = deviceBytes;
     this.settings = settings;
     for (int node = 1; node <= NODES; node++) {
@@ -112,12 +112,12 @@ final class VirtualCluster {
   void start(int node) {
     ChunkServerConfig config =
         ChunkServerConfig.of(1, node, address(node), "host-" + node, List.of())
-            .with(draft -> draft.reserveBlocks = 4)
+            .with(builder -> builder.reserveBlocks = 4)
             .with(settings);
     networks[node] = copies.over(new InProcessNetwork(hub, loop));
     servers[node] =
         new ChunkServer(
-            config, loop, networks[node], files[node], new RandomStream(node + 100L * lives++));
+            config, loop, networks[node], files[node], new RandomStream(node + 100L * starts++));
     servers[node].start((server, error) -> assertThat(error).isNull());
     loop.run();
   }
@@ -137,7 +137,7 @@ final class VirtualCluster {
         return node;
       }
     }
-    throw new AssertionError("nobody leads");
+    throw new AssertionError("no leader");
   }
 
   private boolean led() {
@@ -149,7 +149,7 @@ final class VirtualCluster {
     return false;
   }
 
-  /** A node that follows: the first or the second. */
+  /** Returns the first (0) or second (1) running follower. */
   int follower(int number) {
     int seen = 0;
     for (int node = 1; node <= NODES; node++) {
@@ -178,7 +178,7 @@ final class VirtualCluster {
     assertThat(reply.status()).as(reply.message()).isEqualTo(Status.OK);
   }
 
-  /** Asks the leader, whatever comes of it, and lets time pass. */
+  /** Sends a write to the leader and advances time, without checking the result. */
   void writeSlowly(long offset, byte[] payload, long nanos) {
     sequence++;
     links[leader()].send(new WriteRequest(CHUNK, 1, 8, sequence, 1, offset, payload));
@@ -194,7 +194,7 @@ final class VirtualCluster {
     return (WriteReply) answers.getFirst();
   }
 
-  /** Asks the leader and gives it that time. */
+  /** Sends a read to the leader and advances time. */
   ReadReply read(long offset, int length, long nanos) {
     answers.clear();
     links[leader()].send(new ReadRequest(CHUNK, 1, offset, length));
@@ -203,7 +203,7 @@ final class VirtualCluster {
     return (ReadReply) answers.getFirst();
   }
 
-  /** Everything applied reaches the blocks of all nodes, and followers hear what is decided. */
+  /** Lets followers learn the commit index, and checkpoints every node. */
   void settle() {
     loop.advance(2 * SECOND);
     for (int node = 1; node <= NODES; node++) {
@@ -214,20 +214,20 @@ final class VirtualCluster {
     loop.advance(SECOND);
   }
 
-  /** Damages the byte of the chunk that stands on that node's disk. */
+  /** Corrupts a byte of the chunk on the node's disk. */
   void rot(int node, long offset) {
     long place = servers[node].disk().replica(CHUNK).blocks().placeOf((int) (offset / 65536));
     assertThat(place).isPositive();
     devices[node].flip(place + offset % 65536);
   }
 
-  /** What stands on the disk, past every check. */
+  /** Reads the node's disk directly, without verification. */
   byte[] raw(int node, long offset, int length) {
     long place = servers[node].disk().replica(CHUNK).blocks().placeOf((int) (offset / 65536));
     return devices[node].bytes(place + offset % 65536, length);
   }
 
-  /** Damages the newest copy of the bytes in that node's log, at an offset in them. */
+  /** Corrupts the newest copy of the payload in the node's WAL, at the given offset. */
   void rotLog(int node, byte[] payload, int at) {
     DiskGeometry geometry = geometry();
     byte[] log = devices[node].bytes(geometry.walOffset(), (int) geometry.walBytes());

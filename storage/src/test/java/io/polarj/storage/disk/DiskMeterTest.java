@@ -6,7 +6,7 @@ import io.polarj.platform.clock.Clock;
 import io.polarj.storage.protocol.NodeMetrics;
 import org.junit.jupiter.api.Test;
 
-/** What is told of a disk's latency. */
+/** The latency statistics of a disk. */
 final class DiskMeterTest {
   private static final long MILLI = 1_000_000L;
   private static final long SECOND = 1_000 * MILLI;
@@ -27,7 +27,7 @@ final class DiskMeterTest {
           },
           500 * MILLI);
 
-  /** One flush after the other, a tenth of a second from each to the next. */
+  /** Records consecutive flushes, a tenth of a second apart. */
   private void flush(int times, long millis) {
     for (int i = 0; i < times; i++) {
       DiskMeter.Request request = meter.flush();
@@ -38,7 +38,7 @@ final class DiskMeterTest {
   }
 
   @Test
-  void diskThatBecomesSlowShowsHoweverLongItWasFast() {
+  void newSlownessIsVisibleAfterALongFastPeriod() {
     flush(100_000, 1);
     assertThat(meter.flushLatency().p50Micros()).isBetween(990L, 1_010L);
     flush(200, 600);

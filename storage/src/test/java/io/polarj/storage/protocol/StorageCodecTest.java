@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Bytes of the protocol: round trips, and refusal of everything else. */
+/** The protocol's encoding: round trips, and rejection of invalid input. */
 class StorageCodecTest {
   private static final ChunkId CHUNK = new ChunkId(7, 3);
   private static final GroupMember MEMBER = new GroupMember(2, new Address("host-b", 4001));

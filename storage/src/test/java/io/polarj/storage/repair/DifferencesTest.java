@@ -12,7 +12,9 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Who is odd: one voter against a majority that agrees, in every block that differs. */
+/**
+ * The divergent replica is one voter that differs from an agreeing majority in every such block.
+ */
 final class DifferencesTest {
   private static final Membership THREE = members(3, 0);
 
@@ -35,14 +37,14 @@ final class DifferencesTest {
   }
 
   @Test
-  void oneAgainstAMajorityThatAgreesIsOdd() {
+  void voterThatDiffersFromAnAgreeingMajorityIsDivergent() {
     assertThat(odd(THREE, 7, 7, 8)).isEqualTo(3);
     assertThat(odd(THREE, 8, 7, 7)).isEqualTo(1);
     assertThat(odd(members(5, 0), 7, 8, 7, 7, 7)).isEqualTo(2);
   }
 
   @Test
-  void withoutSuchAMajorityNobodyIs() {
+  void noVoterIsDivergentWithoutAnAgreeingMajority() {
     assertThat(odd(THREE, 7, 7, 7)).isZero();
     assertThat(odd(THREE, 7, 8, 9)).isZero();
     assertThat(odd(THREE, 7, null, 8)).isZero();
@@ -52,14 +54,14 @@ final class DifferencesTest {
   }
 
   @Test
-  void learnersHaveToAgreeAndAreNotOddThemselves() {
+  void learnersMustAgreeAndAreNeverIdentified() {
     assertThat(odd(members(3, 1), 7, 8, 7, 7)).isEqualTo(2);
     assertThat(odd(members(3, 1), 7, 8, 7, 8)).isZero();
     assertThat(odd(members(3, 1), 7, 7, 7, 8)).isZero();
   }
 
   @Test
-  void itHasToBeTheSameInAllBlocksTheTermAndTheMembership() {
+  void divergentVoterMustBeTheSameInAllBlocksOfOneTermAndMembership() {
     Differences differences = new Differences();
     differences.renew(5, THREE);
     assertThat(differences.odd(5, THREE)).isZero();

@@ -19,11 +19,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A short life of one replica (16 KiB writes that overlap, checkpoints, trimmed log, hard states),
- * cut off after every single I/O, also during what follows recovery. After each cut: everything
- * confirmed is there, in order, without holes, and the blocks after applying the log again are
- * exactly the model's (INV-WAL-1, INV-CKPT-1, INV-CKPT-2, INV-CKPT-4, S1, S3). What the last
- * checkpoint says the blocks hold is not applied again; some entries are applied out of order.
+ * Runs a short workload on one replica (overlapping 16 KiB writes, checkpoints, trims, hard states)
+ * and crashes after every single I/O, including those after recovery. Each time, all confirmed
+ * entries must be present, in order and without holes, and the blocks must match the model after
+ * replay (INV-WAL-1, INV-CKPT-1, INV-CKPT-2, INV-CKPT-4, S1, S3). Some entries are applied out of
+ * order, and those that the last checkpoint lists are not reapplied.
  */
 class CrashPointTest {
   private static final long DEVICE_BYTES = 3 << 20;
@@ -31,7 +31,7 @@ class CrashPointTest {
   private static final int WRITE_BYTES = 16384;
   private static final int PLACES = 40;
 
-  /** What the world outside the disk knows. */
+  /** What has been written and confirmed. */
   private static final class Model {
     final List<LogEntry> written = new ArrayList<>();
     long confirmed;
@@ -40,15 +40,15 @@ class CrashPointTest {
     boolean created;
   }
 
-  /** The size of a separate log device; 0 for a disk that keeps its log in itself. */
+  /** The size of a separate WAL device, or 0 for an internal WAL. */
   @ParameterizedTest
   @ValueSource(longs = {0, (1 << 20) + (64 << 10)})
-  void nothingConfirmedIsLostWhereverThePowerGoes(long wal) {
+  void noConfirmedWriteIsLostAtAnyCrashPoint(long wal) {
     long operations = operationsOfAFullRun(wal);
     assertThat(operations).isGreaterThan(100);
     for (long k = 0; k <= operations; k++) {
-      for (int luck = 0; luck < 2; luck++) {
-        runWithCrash(wal, k, 1000 * k + luck, -1);
+      for (int attempt = 0; attempt < 2; attempt++) {
+        runWithCrash(wal, k, 1000 * k + attempt, -1);
       }
     }
   }
@@ -69,7 +69,7 @@ class CrashPointTest {
     long before = bench.device.operations();
     Model model = new Model();
     bench.openOrFail();
-    live(bench, model, 1);
+    runWorkload(bench, model, 1);
     assertThat(model.confirmed).isEqualTo(WRITES);
     assertThat(bench.disk.checkpoints()).isGreaterThan(3);
     return bench.device.operations() - before;
@@ -86,7 +86,7 @@ class CrashPointTest {
     IOException refused = bench.open(new DiskOptions(64 << 10, 64 << 10));
     assertThat(refused).as(where).isNull();
     if (bench.disk != null) {
-      live(bench, model, 1);
+      runWorkload(bench, model, 1);
     }
     bench.crash(random);
     if (secondCrashAfter >= 0) {
@@ -102,7 +102,7 @@ class CrashPointTest {
               .written
               .subList((int) Math.min(last, model.written.size()), model.written.size())
               .clear();
-          live(bench, model, last + 1);
+          runWorkload(bench, model, last + 1);
         }
       }
       bench.crash(random);
@@ -111,7 +111,7 @@ class CrashPointTest {
     check(bench, model, where);
   }
 
-  /** Applies some entries one later than their turn, and knows which ones the blocks hold. */
+  /** Applies some entries one position late, and tracks the applied set. */
   private static final class Applier {
     private final DiskReplica replica;
     private final TreeSet<Long> applied = new TreeSet<>();
@@ -123,7 +123,7 @@ class CrashPointTest {
       AppliedEntries before = replica.recovered().applied();
       through = Math.max(before.through(), replica.recovered().snapshot().index());
       for (EntryHeader header : replica.recovered().entries()) {
-        through = Math.max(through, header.index()); // applied again by now
+        through = Math.max(through, header.index()); // already reapplied
       }
       replica.onCheckpoint(this::entries);
     }
@@ -168,8 +168,8 @@ class CrashPointTest {
     }
   }
 
-  /** Writes entries from that index on, applies each when it is durable, trims now and then. */
-  private static void live(DiskBench bench, Model model, long from) {
+  /** Appends entries from the index on, applies each once it is durable, and trims periodically. */
+  private static void runWorkload(DiskBench bench, Model model, long from) {
     Disk disk = bench.disk;
     DiskReplica[] replica = {disk.replica(DiskBench.CHUNK)};
     if (replica[0] == null) {
@@ -242,7 +242,7 @@ class CrashPointTest {
     });
   }
 
-  /** What a replica does at start: applies what is not in the blocks. Answers the last index. */
+  /** Reapplies the unapplied entries, as a replica does at startup. Returns the last index. */
   private static long reapply(DiskBench bench, DiskReplica replica) {
     long last = replica.recovered().snapshot().index();
     AppliedEntries inBlocks = replica.recovered().applied();
@@ -255,7 +255,7 @@ class CrashPointTest {
       replica.log().read(header.index(), (entry, error) -> found[0] = entry);
       bench.loop.run();
       if (found[0] == null) {
-        return last; // the device died
+        return last; // the device has stopped
       }
       DiskBench.apply(replica, found[0]);
       last = header.index();

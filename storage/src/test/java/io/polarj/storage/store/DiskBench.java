@@ -14,7 +14,7 @@ import io.polarj.storage.raft.log.LogEntry;
 import java.io.IOException;
 import java.util.List;
 
-/** A small disk in memory for tests, and what they need to work with it. */
+/** A small in-memory disk, with helpers for tests. */
 final class DiskBench {
   static final long CLUSTER = 77;
   static final int NODE = 3;
@@ -25,7 +25,7 @@ final class DiskBench {
   StepLoop loop = new StepLoop();
   MemoryDevice device;
 
-  /** The log's own device, or null. */
+  /** The separate WAL device, or null. */
   MemoryDevice wal;
 
   Disk disk;
@@ -35,7 +35,7 @@ final class DiskBench {
     return formatted(deviceBytes, 0);
   }
 
-  /** The same with the log on a device of that size, unless 0. */
+  /** A formatted disk with a separate WAL device of the given size, unless that is 0. */
   static DiskBench formatted(long deviceBytes, long walDeviceBytes) {
     DiskBench bench = new DiskBench();
     MemoryDevice.Power power = new MemoryDevice.Power();
@@ -59,7 +59,7 @@ final class DiskBench {
     return bench;
   }
 
-  /** Opens the disk; answers why not. The disk stays null when the device died on the way. */
+  /** Opens the disk and returns any error. The disk stays null if the device stops meanwhile. */
   IOException open(DiskOptions options) {
     IOException[] error = new IOException[1];
     disk = null;
@@ -122,7 +122,7 @@ final class DiskBench {
         new byte[0]);
   }
 
-  /** Does to the blocks what the entry says. */
+  /** Applies the entry to the blocks. */
   static void apply(DiskReplica replica, LogEntry entry) {
     if (entry.header().kind() == EntryKind.DISCARD) {
       replica.blocks().discard(entry.header().offset(), entry.header().length(), error -> {});
@@ -131,7 +131,7 @@ final class DiskBench {
     }
   }
 
-  /** Bytes that tell which entry wrote them, in every sector. */
+  /** A pattern that identifies the entry in every sector. */
   static byte[] pattern(long index, int length) {
     byte[] bytes = new byte[length];
     for (int i = 0; i < length; i++) {

@@ -22,7 +22,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a disk promises, one thing at a time. */
+/** The guarantees of a disk, one per test. */
 class DiskTest {
   private static final long DEVICE_BYTES = 6 << 20;
   private DiskBench bench;
@@ -47,7 +47,7 @@ class DiskTest {
   }
 
   @Test
-  void whatArrivesWhileABatchIsWrittenSharesTheNextFlush() {
+  void recordsThatArriveDuringAWriteShareTheNextFlush() {
     long flushes = bench.device.flushes();
     int[] confirmed = new int[1];
     for (int i = 1; i <= 20; i++) {
@@ -113,7 +113,7 @@ class DiskTest {
   }
 
   @Test
-  void bytesOfAnotherStateAreNotTakenForARepair() {
+  void repairRejectsBytesOfAnotherVersion() {
     byte[] page = DiskBench.pattern(3, 4096);
     replica.blocks().write(0, page, error -> {});
     assertThat(replica.blocks().sectors().repair(0, 0, 0, page))
@@ -185,9 +185,9 @@ class DiskTest {
   }
 
   @Test
-  void aFailedFlushEndsTheDiskAndNothingIsConfirmedAnyMore() {
-    List<IOException> told = new ArrayList<>();
-    bench.disk.onFailure(told::add);
+  void failedFlushStopsTheDiskAndNothingMoreIsConfirmed() {
+    List<IOException> reported = new ArrayList<>();
+    bench.disk.onFailure(reported::add);
     bench.device.failFlushes(true);
     IOException[] first = new IOException[1];
     append(1, 0, error -> first[0] = error);
@@ -198,12 +198,12 @@ class DiskTest {
     bench.loop.run();
     assertThat(first[0]).hasMessageContaining("flush failed");
     assertThat(second[0]).isSameAs(first[0]);
-    assertThat(told).containsExactly(first[0]);
+    assertThat(reported).containsExactly(first[0]);
     assertThat(bench.disk.failure()).isSameAs(first[0]);
   }
 
   @Test
-  void theLogIsReusedForEverWhenItIsTrimmed() {
+  void trimmedLogIsReusedIndefinitely() {
     long walBytes = bench.disk.walBytes();
     long written = 0;
     for (long i = 1; written < 4 * walBytes; i++) {
@@ -224,10 +224,10 @@ class DiskTest {
   }
 
   @Test
-  void aStateSavedBehindACheckpointsMomentIsNotTakenForOlder() {
+  void hardStateSavedAfterACheckpointsCaptureIsReplayed() {
     append(1, 0, error -> {});
-    bench.loop.execute(() -> append(2, 0, error -> {})); // gathers while the first is written
-    bench.disk.sync(error -> {}); // its moment comes before the second's batch is closed
+    bench.loop.execute(() -> append(2, 0, error -> {})); // batched while the first is written
+    bench.disk.sync(error -> {}); // captured before the second batch is closed
     HardState later = new HardState(7, 3, 0, 1, 0, 0, 0, Membership.NONE);
     bench.loop.execute(() -> replica.log().saveHardState(later, error -> {}));
     bench.loop.run();
@@ -238,12 +238,12 @@ class DiskTest {
   }
 
   @Test
-  void entriesOfAnIdleReplicaDoNotKeepTheLogFromBeingCut() {
+  void idleReplicaDoesNotPreventWalTruncation() {
     DiskReplica idle = create(new ChunkId(2, 0), 1 << 20);
     LogEntry kept = DiskBench.write(1, 0, DiskBench.pattern(99, 8192));
     idle.log().append(kept, error -> {});
     idle.log().saveHardState(new HardState(7, 3, 0, 1, 0, 0, 0, Membership.NONE), error -> {});
-    theLogIsReusedForEverWhenItIsTrimmed();
+    trimmedLogIsReusedIndefinitely();
     DiskReplica back = bench.disk.replica(new ChunkId(2, 0));
     assertThat(back.recovered().entries()).containsExactly(kept.header());
     assertThat(back.recovered().hardState().term()).isEqualTo(7);
@@ -259,7 +259,7 @@ class DiskTest {
       append(i, 0, error -> {});
       bench.loop.run();
     }
-    damageFirstEntry(64 + 50); // behind the batch's header: the entry's header
+    damageFirstEntry(64 + 50); // the entry's header, after the batch's
     assertThat(bench.open(DiskOptions.DEFAULT))
         .isInstanceOf(DiskFormatException.class)
         .hasMessageContaining("lost durable entries");
@@ -296,10 +296,10 @@ class DiskTest {
     assertThat(bench.disk.replica(DiskBench.CHUNK).damagedEntries()).isZero();
   }
 
-  /** How far one has to look for what follows does not depend on how large that is. */
+  /** The search for the next batch must not depend on that batch's size. */
   @Test
-  void damageToALargeBatchBeforeAnotherLargeOneIsNotTakenForTheLogsEnd() {
-    int batch = 12; // entries, of which the largest batch takes fewer than twice as many
+  void damagedLargeBatchBeforeAnotherIsNotMistakenForTheEnd() {
+    int batch = 12; // entries; the largest batch holds fewer than twice as many
     for (int i = 1; i <= 2 * batch; i++) {
       append(i, 0, error -> {});
       if (i % batch == 0) {
@@ -313,9 +313,9 @@ class DiskTest {
     assertThat(back.damagedEntries()).isEqualTo(1);
   }
 
-  /** The checkpoint tells where the log begins, and may be of a later session than that. */
+  /** The checkpoint that names the log's start may be from a later session than that batch. */
   @Test
-  void damageToTheOldestBatchOfAnOlderSessionHidesNoneBehindIt() {
+  void damagedOldestBatchOfAnEarlierSessionHidesNoLaterOnes() {
     for (int i = 1; i <= 4; i++) {
       append(i, 0, error -> {});
       bench.loop.run();
@@ -332,7 +332,7 @@ class DiskTest {
   }
 
   @Test
-  void damageBesideTheRecordsOfABatchLosesNothing() {
+  void damageOutsideTheRecordsOfABatchLosesNothing() {
     for (int i = 1; i <= 3; i++) {
       append(i, 0, error -> {});
       bench.loop.run();
@@ -343,13 +343,13 @@ class DiskTest {
     assertThat(bench.disk.replica(DiskBench.CHUNK).damagedEntries()).isZero();
   }
 
-  /** In the batch behind the one that made the replica. */
+  /** Corrupts the batch after the one that created the replica. */
   private void damageFirstEntry(int at) {
     bench.device.flip(bench.disk.superblock().geometry().walOffset() + 4096 + at);
     bench.crash(new RandomStream(3));
   }
 
-  /** The older one would bring back blocks as they were before what is trimmed by now. */
+  /** The older checkpoint would restore blocks that predate the trimmed entries. */
   @Test
   void diskThatHasLostItsNewestCheckpointIsRefused() {
     LogEntry entry = append(1, 0, error -> {});
@@ -386,7 +386,7 @@ class DiskTest {
             false,
             (superblock, error) -> refused[1] = error);
     bench.loop.run();
-    assertThat(refused[1]).hasMessageContaining("is the disk of node 3");
+    assertThat(refused[1]).hasMessageContaining("is already the disk of node 3");
     bench.device.flip(65536 + 8);
     assertThat(bench.open(DiskOptions.DEFAULT)).isInstanceOf(DiskFormatException.class);
   }

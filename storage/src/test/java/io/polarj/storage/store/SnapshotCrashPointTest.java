@@ -22,10 +22,10 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * The life of one replica whose snapshots come, go and are restored between writes and discards,
- * cut off after every single I/O, also during what follows recovery. After each cut the log is
- * applied again over the block table that the last checkpoint left: the present content and that of
- * every live snapshot are exactly the model's, and nothing is leaked (INV-VER-1 to 3).
+ * Runs writes and discards on one replica while snapshots are taken, deleted and restored, and
+ * crashes after I/Os throughout, including those after recovery. Each time, the log is replayed
+ * over the last checkpoint's block table. The current content and every live snapshot must match
+ * the model, and no block may leak (INV-VER-1 to 3).
  */
 class SnapshotCrashPointTest {
   private static final long DEVICE_BYTES = 6 << 20;
@@ -33,11 +33,11 @@ class SnapshotCrashPointTest {
   private static final int BLOCKS = 6;
   private static final int BLOCK_BYTES = 65536;
 
-  /** The log as the world outside the disk knows it; the same for all lives of a run. */
+  /** The reference log, shared by all incarnations of a run. */
   private static final List<LogEntry> LOG = log(7);
 
   @Test
-  void nothingIsLostAndNoSnapshotChangesWhereverThePowerGoes() {
+  void noCrashPointLosesDataOrChangesASnapshot() {
     long operations = operationsOfAFullRun();
     assertThat(operations).isGreaterThan(100);
     for (long k = 0; k <= operations; k += 3 + k % 2) {
@@ -56,28 +56,29 @@ class SnapshotCrashPointTest {
   }
 
   @Test
-  void writingOverWhatASnapshotShowsIsCaught() {
+  void overwritingASnapshotIsDetected() {
     DiskBench bench = DiskBench.formatted(DEVICE_BYTES);
-    DiskOptions careless =
-        new DiskOptions(64 << 10, 64 << 10).planting(Set.of(InjectedBug.SKIP_COPY_ON_WRITE));
-    assertThat(bench.open(careless)).isNull();
-    Life life = new Life(bench, bench.create(), 0, SnapshotSet.NONE);
-    life.live(1);
-    org.assertj.core.api.Assertions.assertThatThrownBy(() -> check(life, ENTRIES, "planted"))
+    DiskOptions injected =
+        new DiskOptions(64 << 10, 64 << 10)
+            .withInjectedBugs(Set.of(InjectedBug.SKIP_COPY_ON_WRITE));
+    assertThat(bench.open(injected)).isNull();
+    Incarnation incarnation = new Incarnation(bench, bench.create(), 0, SnapshotSet.NONE);
+    incarnation.runWorkload(1);
+    org.assertj.core.api.Assertions.assertThatThrownBy(() -> check(incarnation, ENTRIES, "planted"))
         .isInstanceOf(AssertionError.class);
   }
 
-  /** As a replica does that got most of a full copy, and then the log from where it was before. */
+  /** This happens when a replica gets most of a full copy and then continues from its old log. */
   @Test
-  void logThatIsAppliedAgainOverLaterErasEndsAsItDidBefore() {
+  void replayOverLaterErasGivesTheSameResult() {
     for (int from = 0; from < ENTRIES; from++) {
       DiskBench bench = DiskBench.formatted(4 * DEVICE_BYTES);
       bench.openOrFail();
       DiskReplica replica = bench.create();
-      Life first = new Life(bench, replica, 0, SnapshotSet.NONE);
+      Incarnation first = new Incarnation(bench, replica, 0, SnapshotSet.NONE);
       LOG.forEach(first::apply);
       bench.loop.run();
-      Life again = new Life(bench, replica, ENTRIES, setAfter(from));
+      Incarnation again = new Incarnation(bench, replica, ENTRIES, setAfter(from));
       LOG.subList(from, ENTRIES).forEach(again::apply);
       check(again, ENTRIES, "applied again from entry " + (from + 1));
     }
@@ -87,10 +88,10 @@ class SnapshotCrashPointTest {
     DiskBench bench = DiskBench.formatted(DEVICE_BYTES);
     long before = bench.device.operations();
     bench.openOrFail();
-    Life life = new Life(bench, bench.create(), 0, SnapshotSet.NONE);
-    life.live(1);
-    assertThat(life.confirmed).isEqualTo(ENTRIES);
-    check(life, ENTRIES, "without a crash");
+    Incarnation incarnation = new Incarnation(bench, bench.create(), 0, SnapshotSet.NONE);
+    incarnation.runWorkload(1);
+    assertThat(incarnation.confirmed).isEqualTo(ENTRIES);
+    check(incarnation, ENTRIES, "without a crash");
     return bench.device.operations() - before;
   }
 
@@ -102,40 +103,40 @@ class SnapshotCrashPointTest {
     DiskReplica made = bench.create();
     long confirmed = 0;
     bench.device.dieAfter(k);
-    Life first = new Life(bench, made, 0, SnapshotSet.NONE);
-    first.live(1);
+    Incarnation first = new Incarnation(bench, made, 0, SnapshotSet.NONE);
+    first.runWorkload(1);
     confirmed = first.confirmed;
     bench.crash(random);
     if (secondCrashAfter >= 0) {
       bench.device.dieAfter(secondCrashAfter);
       assertThat(bench.open(new DiskOptions(0, 64 << 10))).as(where).isNull();
       if (bench.disk != null) {
-        Life again = recovered(bench, random);
-        again.live(again.last + 1);
+        Incarnation again = recovered(bench, random);
+        again.runWorkload(again.last + 1);
         confirmed = Math.max(confirmed, again.confirmed);
       }
       bench.crash(random);
     }
     assertThat(bench.open(new DiskOptions(0, 64 << 10))).as(where).isNull();
-    Life last = recovered(bench, random);
+    Incarnation last = recovered(bench, random);
     assertThat(last.last).as(where).isGreaterThanOrEqualTo(confirmed);
     check(last, last.last, where);
   }
 
-  /** Applies what the log holds; like a replica, it may know of later snapshots from the start. */
-  private static Life recovered(DiskBench bench, RandomStream random) {
+  /** Replays the log. Like a real replica, it may already know of later snapshots. */
+  private static Incarnation recovered(DiskBench bench, RandomStream random) {
     DiskReplica replica = bench.disk.replica(DiskBench.CHUNK);
     long trimmed = replica.recovered().snapshot().index();
     List<EntryHeader> headers = replica.recovered().entries();
     long last = headers.isEmpty() ? trimmed : headers.getLast().index();
     long known = trimmed + random.nextLong(last - trimmed + 1);
-    Life life = new Life(bench, replica, last, setAfter(known));
+    Incarnation incarnation = new Incarnation(bench, replica, last, setAfter(known));
     for (EntryHeader header : headers) {
       assertThat(header).isEqualTo(LOG.get((int) header.index() - 1).header());
-      life.apply(LOG.get((int) header.index() - 1));
+      incarnation.apply(LOG.get((int) header.index() - 1));
     }
     bench.loop.run();
-    return life;
+    return incarnation;
   }
 
   private static SnapshotSet setAfter(long index) {
@@ -146,8 +147,8 @@ class SnapshotCrashPointTest {
     return set;
   }
 
-  /** One time between two crashes; entries are applied one after the other. */
-  private static final class Life {
+  /** One incarnation of the replica, which applies entries sequentially. */
+  private static final class Incarnation {
     final DiskBench bench;
     final DiskReplica replica;
     final long last;
@@ -157,7 +158,7 @@ class SnapshotCrashPointTest {
     long applied;
     long confirmed;
 
-    Life(DiskBench bench, DiskReplica replica, long last, SnapshotSet known) {
+    Incarnation(DiskBench bench, DiskReplica replica, long last, SnapshotSet known) {
       this.bench = bench;
       this.replica = replica;
       this.last = last;
@@ -165,7 +166,7 @@ class SnapshotCrashPointTest {
       replica.blocks().snapshots(known);
     }
 
-    void live(long from) {
+    void runWorkload(long from) {
       for (long i = from; i <= ENTRIES; i++) {
         LogEntry entry = LOG.get((int) i - 1);
         replica
@@ -282,7 +283,7 @@ class SnapshotCrashPointTest {
     return entries;
   }
 
-  private static void check(Life life, long upTo, String where) {
+  private static void check(Incarnation incarnation, long upTo, String where) {
     byte[] present = new byte[BLOCKS * BLOCK_BYTES];
     TreeMap<Integer, byte[]> shown = new TreeMap<>();
     SnapshotSet set = SnapshotSet.NONE;
@@ -303,23 +304,24 @@ class SnapshotCrashPointTest {
         default -> {}
       }
     }
-    life.bench.loop.run();
-    assertThat(life.known).as(where).isEqualTo(set);
-    same(life, 0, present, where);
-    shown.forEach((number, bytes) -> same(life, number, bytes, where + ", snapshot " + number));
+    incarnation.bench.loop.run();
+    assertThat(incarnation.known).as(where).isEqualTo(set);
+    same(incarnation, 0, present, where);
+    shown.forEach(
+        (number, bytes) -> same(incarnation, number, bytes, where + ", snapshot " + number));
     for (int round = 0; round < 2; round++) {
-      life.bench.disk.sync(error -> {});
-      life.bench.loop.run();
+      incarnation.bench.disk.sync(error -> {});
+      incarnation.bench.loop.run();
     }
-    long used = life.bench.disk.totalBlocks() - life.bench.disk.freeBlocks();
-    assertThat(used).as(where).isEqualTo(life.replica.blocks().allocatedBlocks());
+    long used = incarnation.bench.disk.totalBlocks() - incarnation.bench.disk.freeBlocks();
+    assertThat(used).as(where).isEqualTo(incarnation.replica.blocks().allocatedBlocks());
     assertThat(used).as(where).isLessThanOrEqualTo((long) BLOCKS * (1 + set.live().size()));
   }
 
-  private static void same(Life life, int snapshot, byte[] expected, String where) {
+  private static void same(Incarnation incarnation, int snapshot, byte[] expected, String where) {
     byte[][] found = new byte[1][];
     IOException[] failed = new IOException[1];
-    var blocks = life.replica.blocks();
+    var blocks = incarnation.replica.blocks();
     if (snapshot == 0) {
       blocks.read(
           0,
@@ -338,7 +340,7 @@ class SnapshotCrashPointTest {
             failed[0] = error;
           });
     }
-    life.bench.loop.run();
+    incarnation.bench.loop.run();
     assertThat(failed[0]).as(where).isNull();
     int at = Arrays.mismatch(found[0], expected);
     if (at >= 0) {

@@ -13,7 +13,7 @@ import io.polarj.storage.protocol.VolumeLabel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Records of replicas, as this release and earlier ones have written them. */
+/** Replica records in the current and earlier formats. */
 class StoreCodecTest {
   private static final List<SnapshotName> NAMES =
       List.of(new SnapshotName(2, "monday", 1_700_000_000_000L), new SnapshotName(7, "", 5));
@@ -32,7 +32,7 @@ class StoreCodecTest {
         names);
   }
 
-  /** The record of {@link #info} as that version has it. */
+  /** Encodes the record of {@link #info} in the given version. */
   private static MessageReader record(int version) {
     MessageWriter out = new MessageWriter();
     out.putLong(9).putLong(4).putInt(0).putLong(1 << 20).putLong(3).putInt(version << 16 | 1);

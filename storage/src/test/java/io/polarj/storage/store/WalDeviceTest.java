@@ -11,7 +11,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A disk whose log stands on a device of its own. */
+/** A disk with a separate WAL device. */
 class WalDeviceTest {
   private static final long DEVICE_BYTES = 6 << 20;
   private static final long WAL_BYTES = (1 << 20) + (64 << 10);
@@ -23,7 +23,7 @@ class WalDeviceTest {
   }
 
   @Test
-  void entriesStandOnTheLogDeviceOnlyAndComeBackAfterACrash() {
+  void entriesAreStoredOnlyOnTheLogDeviceAndSurviveACrash() {
     bench.openOrFail();
     DiskReplica replica = bench.create();
     long data = bench.device.flushes();
@@ -71,14 +71,14 @@ class WalDeviceTest {
     plain.wal = new MemoryDevice(plain.loop, WAL_BYTES);
     assertThat(plain.open(DiskOptions.DEFAULT))
         .isInstanceOf(DiskFormatException.class)
-        .hasMessageContaining("keeps its log in itself");
+        .hasMessageContaining("has an internal log");
   }
 
   @Test
   void aLogThatIsInUseIsNotFormattedAgain() {
     MemoryDevice other = new MemoryDevice(bench.loop, DEVICE_BYTES);
     assertThat(format(other, bench.wal, 0xBAD))
-        .hasMessageContaining("is the log of node 3 of cluster 77 already");
+        .hasMessageContaining("already belongs to node 3 of cluster 77");
   }
 
   @Test

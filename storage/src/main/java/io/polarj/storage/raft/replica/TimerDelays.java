@@ -8,7 +8,7 @@ import io.polarj.storage.raft.RaftSettings;
  * Measures how late a replica's timers run. On a host that is short of CPU, silence from a peer
  * proves little: its messages may be waiting here, or it may be starved too. An election would then
  * only replace one slow leader with another. A single delay, such as one pause of the process, does
- * not count. One loop only.
+ * not count. Confined to one event loop.
  */
 final class TimerDelays {
   private static final long MEMORY_NANOS = 10_000_000_000L;

@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What the disks need no more goes back to the file system that holds them, and nothing else. */
-class SpaceReturnTest {
+/** Unused blocks, and only those, are released to the host file system. */
+class SpaceReleaseTest {
   private static final int BLOCK = 65536;
   private static final int BLOCKS = (int) (CHUNK_BYTES / BLOCK);
 
   @Test
-  void discardedBlocksGiveTheirSpaceBackWhenTheyStayFree() {
-    VirtualCluster cluster = new VirtualCluster(draft -> draft.scrub = ScrubSettings.OFF);
+  void discardedBlocksAreReleasedToTheHostOnceIdle() {
+    VirtualCluster cluster = new VirtualCluster(builder -> builder.scrub = ScrubSettings.OFF);
     cluster.loop.advance(200 * SECOND);
     for (int block = 0; block < BLOCKS; block++) {
       cluster.write((long) block * BLOCK, page(block, BLOCK));
@@ -69,7 +69,8 @@ class SpaceReturnTest {
   /** Another program has taken the last byte of the host. */
   @Test
   void fullHostAllowsTheSmallWriteAndTheDiscardOfADeletion() {
-    VirtualCluster cluster = new VirtualCluster(68 << 20, draft -> draft.scrub = ScrubSettings.OFF);
+    VirtualCluster cluster =
+        new VirtualCluster(68 << 20, builder -> builder.scrub = ScrubSettings.OFF);
     cluster.write(0, page(1, 2 * BLOCK));
     cluster.write(2 * BLOCK, page(2, 2 * BLOCK));
     cluster.settle();
@@ -98,7 +99,7 @@ class SpaceReturnTest {
   }
 
   private static VirtualCluster filledCluster() {
-    VirtualCluster cluster = new VirtualCluster(draft -> draft.scrub = ScrubSettings.OFF);
+    VirtualCluster cluster = new VirtualCluster(builder -> builder.scrub = ScrubSettings.OFF);
     for (int block = 0; block < BLOCKS; block++) {
       cluster.write((long) block * BLOCK, page(block, BLOCK));
     }
@@ -107,8 +108,8 @@ class SpaceReturnTest {
   }
 
   @Test
-  void whereFilesCanHaveNoHolesAllBlocksStayFree() {
-    VirtualCluster cluster = new VirtualCluster(draft -> draft.scrub = ScrubSettings.OFF);
+  void blocksStayFreeOnAHostWithoutHolePunching() {
+    VirtualCluster cluster = new VirtualCluster(builder -> builder.scrub = ScrubSettings.OFF);
     cluster.host.keepSpace();
     long free = cluster.servers[1].disk().freeBlocks();
     cluster.loop.advance(200 * SECOND);
@@ -118,13 +119,13 @@ class SpaceReturnTest {
   }
 
   @Test
-  void blocksThatComeAndGoAreNeverTakenFromWhoHasThem() {
+  void reusedBlocksAreNeverReleasedWhileInUse() {
     VirtualCluster cluster =
-        new VirtualCluster(draft -> {
-          draft.scrub = ScrubSettings.OFF;
-          draft.disk = draft.disk.withIdleMillis(100);
+        new VirtualCluster(builder -> {
+          builder.scrub = ScrubSettings.OFF;
+          builder.disk = builder.disk.withIdleMillis(100);
         });
-    // on a host that is nearly full, blocks that were just freed are used first
+    // On a nearly full host, recently freed blocks are reused first.
     cluster.host.takeAway(cluster.host.freeBytes() - (69 << 20));
     RandomStream random = new RandomStream(7);
     int[] content = new int[BLOCKS];
@@ -142,7 +143,7 @@ class SpaceReturnTest {
       }
       cluster.loop.advance(random.nextLong(SECOND / 4));
     }
-    cluster.settle(); // what is in memory is written, and comes from the disks
+    cluster.settle(); // so that the reads come from the disks
     for (int block = 0; block < BLOCKS; block++) {
       byte[] expected = content[block] == 0 ? new byte[BLOCK] : page(content[block], BLOCK);
       assertThat(cluster.read((long) block * BLOCK, BLOCK, SECOND / 10).payload())

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Settings made and changed by the names of their components. */
-class RecordDraftTest {
+/** Building and modifying settings by component name. */
+class RecordBuilderTest {
   public record Oven(int degrees, long minutes, List<String> trays) {
     public Oven {
       if (degrees > 300) {
@@ -16,7 +16,7 @@ class RecordDraftTest {
     }
   }
 
-  public static final class OvenDraft {
+  public static final class OvenBuilder {
     public int degrees = 180;
     public long minutes = 45;
     public List<String> trays = List.of();
@@ -37,31 +37,31 @@ class RecordDraftTest {
   private final Oven bread = new Oven(230, 30, List.of("stone"));
 
   @Test
-  void aDraftBeginsWithTheUsualValues() {
-    assertThat(RecordDraft.finish(Oven.class, new OvenDraft()))
+  void builderStartsWithTheDefaults() {
+    assertThat(RecordBuilder.finish(Oven.class, new OvenBuilder()))
         .isEqualTo(new Oven(180, 45, List.of()));
   }
 
   @Test
-  void whatIsNotChangedStaysAsItWas() {
-    assertThat(RecordDraft.change(bread, new OvenDraft(), draft -> draft.minutes += 5))
+  void unchangedComponentsKeepTheirValues() {
+    assertThat(RecordBuilder.change(bread, new OvenBuilder(), builder -> builder.minutes += 5))
         .isEqualTo(new Oven(230, 35, List.of("stone")));
   }
 
   @Test
-  void theRecordStillRefusesWhatItDoesNotAllow() {
+  void recordStillValidatesItsValues() {
     assertThatThrownBy(
-            () -> RecordDraft.change(bread, new OvenDraft(), draft -> draft.degrees = 301))
+            () -> RecordBuilder.change(bread, new OvenBuilder(), builder -> builder.degrees = 301))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("too hot: 301");
   }
 
   @Test
-  void aDraftOfSomethingElseIsRefusedByName() {
-    assertThatThrownBy(() -> RecordDraft.finish(Oven.class, new Misspelt()))
+  void mismatchedBuilderIsRejectedByName() {
+    assertThatThrownBy(() -> RecordBuilder.finish(Oven.class, new Misspelt()))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("Misspelt");
-    assertThatThrownBy(() -> RecordDraft.change(bread, new WrongType(), draft -> {}))
+    assertThatThrownBy(() -> RecordBuilder.change(bread, new WrongType(), builder -> {}))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("WrongType");
   }

@@ -6,16 +6,17 @@ import io.polarj.storage.raft.apply.Era;
 import java.io.IOException;
 
 /**
- * Makes what a snapshot shows a chunk's content, block by block, those that differ only. Nothing
- * else changes the chunk meanwhile.
+ * Restores a chunk from a snapshot, one differing block at a time. Nothing else changes the chunk
+ * meanwhile.
  *
- * <p>The era begins with it, and each block gets a version of that era. So when it is applied again
- * after a crash, entries before it do not touch what it has made, and a block that has its version
- * is done: what the snapshot showed may be gone by then. One loop only.
+ * <p>A restore begins a new era, and gives each restored block a version in it. When the log is
+ * replayed after a crash, earlier entries therefore leave those versions alone. A block that has
+ * its new version is skipped, because the snapshot's data may be gone by then. Confined to one
+ * event loop.
  */
-final class Restoring {
-  /** While so much waits to be written to its blocks, it waits too. */
-  private static final long MOST_DIRTY_BYTES = 8L << 20;
+final class SnapshotRestorer {
+  /** Copying pauses while the dirty sectors exceed this size. */
+  private static final long MAX_DIRTY_BYTES = 8L << 20;
 
   private static final long PAUSE_NANOS = 2_000_000L;
 
@@ -26,7 +27,7 @@ final class Restoring {
   private final Era era;
   private final IoCallback done;
 
-  Restoring(
+  SnapshotRestorer(
       ChunkBlocks.Shared disk,
       ChunkMap map,
       EraWriter writer,
@@ -37,13 +38,14 @@ final class Restoring {
     this.map = map;
     this.writer = writer;
     this.snapshot = snapshot;
-    this.era = new Era(era.number(), era.number() - 1); // what was there goes, whoever sees it
+    this.era =
+        new Era(era.number(), era.number() - 1); // never overwrite an earlier version in place
     this.done = done;
   }
 
-  /** Goes on at that block. */
+  /** Continues from the given block. */
   void step(int from) {
-    if (map.isGone()) {
+    if (map.isDeleted()) {
       return;
     }
     int count = map.versions().blockCount();
@@ -54,25 +56,25 @@ final class Restoring {
       logical++;
     }
     if (logical == count) {
-      map.sweep(); // what the restore has replaced
+      map.sweep(); // frees the versions that the restore has replaced
       disk.loop().execute(() -> done.completed(null));
-    } else if (disk.dirty().bytes() > MOST_DIRTY_BYTES) {
+    } else if (disk.dirty().bytes() > MAX_DIRTY_BYTES) {
       int again = logical;
       disk.dirty().hurry();
       disk.loop().schedule(PAUSE_NANOS, () -> step(again));
     } else {
-      bring(logical);
+      restoreBlock(logical);
     }
   }
 
-  private void bring(int logical) {
+  private void restoreBlock(int logical) {
     int shown = map.source(logical, snapshot);
     int sectors = shown < 0 ? 0 : disk.table().writtenMask(shown);
     long offset = (long) logical * DiskGeometry.BLOCK_BYTES;
-    SectorReading reading = new SectorReading(disk, DiskGeometry.BLOCK_BYTES);
+    SectorRead reading = new SectorRead(disk, DiskGeometry.BLOCK_BYTES);
     reading.addAll(shown, sectors);
     reading.start(() -> {
-      if (map.isGone()) {
+      if (map.isDeleted()) {
         return;
       }
       IoCallback next = error -> ended(logical, error);

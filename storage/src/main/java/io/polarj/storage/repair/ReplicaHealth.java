@@ -12,8 +12,11 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** One replica of this node with what is damaged of it and who waits for that. One loop only. */
-final class Patient {
+/**
+ * The repair state of a local replica: its known damage and the reads waiting on it. Confined to
+ * one event loop.
+ */
+final class ReplicaHealth {
   final DiskReplica stored;
   final RaftReplica raft;
   final TreeMap<Long, SectorRepair> repairs = new TreeMap<>();
@@ -29,15 +32,15 @@ final class Patient {
   long scrubbed;
   long passes;
 
-  /** Whether its blocks are being compared with the members' now. */
+  /** Whether a comparison with the other members is in progress. */
   boolean comparing;
 
-  /** Whether it will be, because something differs. */
+  /** Whether another comparison is scheduled, because blocks differ. */
   boolean comparesAgain;
 
   final Differences differences = new Differences();
 
-  /** Waits until nothing of some blocks is known to be damaged. */
+  /** Waits until a range of blocks has no known damage. */
   static final class Waiter {
     final int firstBlock;
     final int lastBlock;
@@ -50,7 +53,7 @@ final class Patient {
     }
   }
 
-  Patient(DiskReplica stored, RaftReplica raft) {
+  ReplicaHealth(DiskReplica stored, RaftReplica raft) {
     this.stored = stored;
     this.raft = raft;
   }
@@ -67,18 +70,18 @@ final class Patient {
     return stored.blocks().sectors();
   }
 
-  /** Sectors and log entries known to be damaged now. */
+  /** The number of sectors and log entries that are currently known to be damaged. */
   int open() {
     return unsynced
         + entryRepairs.size()
         + repairs.values().stream().mapToInt(SectorRepair::open).sum();
   }
 
-  boolean sound(int firstBlock, int lastBlock) {
+  boolean intact(int firstBlock, int lastBlock) {
     return of(firstBlock, lastBlock).isEmpty();
   }
 
-  /** The repairs of those blocks, in whatever snapshot's view. */
+  /** The repairs of the blocks, in all snapshots. */
   NavigableMap<Long, SectorRepair> of(int firstBlock, int lastBlock) {
     return repairs.subMap(key(firstBlock, 0), true, key(lastBlock, Integer.MAX_VALUE), true);
   }
@@ -87,23 +90,23 @@ final class Patient {
     return (long) block << 32 | snapshot;
   }
 
-  /** At or above every index applied to the block. */
+  /** An upper bound on the indexes applied to the block. */
   long appliedThrough(int block) {
     return raft.appliedThrough((long) block * DiskGeometry.BLOCK_BYTES, DiskGeometry.BLOCK_BYTES);
   }
 
-  /** Ends all repairs. */
+  /** Stops all repairs. */
   void close() {
     List.copyOf(repairs.values()).forEach(SectorRepair::close);
     entryRepairs.forEach(EntryRepair::close);
   }
 
-  /** Lets those go on whose blocks are sound. */
+  /** Runs the waiters whose blocks are intact. */
   void release() {
     List<Waiter> ready = new ArrayList<>();
     for (Iterator<Waiter> it = waiters.iterator(); it.hasNext(); ) {
       Waiter waiter = it.next();
-      if (sound(waiter.firstBlock, waiter.lastBlock)) {
+      if (intact(waiter.firstBlock, waiter.lastBlock)) {
         it.remove();
         ready.add(waiter);
       }

@@ -5,19 +5,15 @@ import io.polarj.platform.disk.HostSpace;
 import io.polarj.storage.disk.DiskGeometry;
 
 /**
- * How many data blocks of a disk that is a sparse file can have content: those that have their
- * space on the file system already, whoever wrote them, and as many more as fit there. One loop
- * only.
+ * Computes how many data blocks of a sparse-file disk can hold data: those that already have space
+ * on the host file system, and as many more as fit there. Confined to one event loop.
  */
-final class HostRoom {
-  /**
-   * Left alone, for what everybody there takes between two looks, and for the rest of blocks that
-   * were written in part.
-   */
+final class HostCapacity {
+  /** Left free for other users of the file system between polls, and for partly written blocks. */
   static final long MARGIN_BYTES = 64L << 20;
 
   /**
-   * The other members of this disk's groups may share the file system, and write as much behind.
+   * The other members of this disk's groups may share the file system and have as much dirty data.
    */
   private static final int OTHER_MEMBERS = 2;
 
@@ -26,30 +22,30 @@ final class HostRoom {
   private HostSpace space = HostSpace.UNLIMITED;
   private long blocks;
 
-  HostRoom(BlockDevice device, DiskGeometry geometry) {
+  HostCapacity(BlockDevice device, DiskGeometry geometry) {
     this.device = device;
     this.geometry = geometry;
     this.blocks = geometry.blockCount();
   }
 
   /**
-   * Asks the file system.
+   * Polls the file system.
    *
-   * @param dirtyBytes applied here and not yet written to blocks
+   * @param dirtyBytes the bytes applied here but not yet written to blocks
    */
-  void look(long dirtyBytes) {
+  void poll(long dirtyBytes) {
     space = device.hostSpace();
     long room = space.roomBytes(MARGIN_BYTES + OTHER_MEMBERS * dirtyBytes);
     long data = Math.max(0, room - geometry.dataOffset());
     blocks = Math.min(geometry.blockCount(), data / DiskGeometry.BLOCK_BYTES);
   }
 
-  /** Used and free ones together. */
+  /** The number of usable blocks, including those in use. */
   long blocks() {
     return blocks;
   }
 
-  /** Whether there is space that the disk does not have for good. */
+  /** Whether the disk's space is allocated on demand. */
   boolean sparse() {
     return !space.equals(HostSpace.UNLIMITED);
   }

@@ -3,13 +3,13 @@ package io.polarj.storage.block;
 import io.polarj.platform.disk.IoCallback;
 
 /**
- * Gives a clone every block itself that it reads from its parent, one after the other, while it is
- * read and written. The bytes are the same before and after, so whatever is done in between, and
- * begun again after a crash, changes nothing that anybody sees. One loop only.
+ * Copies the blocks that a clone shares with its parent, one at a time, while the clone stays
+ * online. A copy does not change the content, so concurrent I/O and a restart after a crash are
+ * safe. Confined to one event loop.
  */
-final class Detaching {
-  /** While so much waits to be written to its blocks, it waits too. */
-  private static final long MOST_DIRTY_BYTES = 8L << 20;
+final class CloneDetacher {
+  /** Copying pauses while the dirty sectors exceed this size. */
+  private static final long MAX_DIRTY_BYTES = 8L << 20;
 
   private static final long PAUSE_NANOS = 2_000_000L;
 
@@ -18,16 +18,16 @@ final class Detaching {
   private final BlockCopies copies;
   private final IoCallback done;
 
-  Detaching(ChunkBlocks.Shared disk, ChunkMap map, IoCallback done) {
+  CloneDetacher(ChunkBlocks.Shared disk, ChunkMap map, IoCallback done) {
     this.disk = disk;
     this.map = map;
     this.copies = map.copies();
     this.done = done;
   }
 
-  /** Goes on at that block. */
+  /** Continues from the given block. */
   void step(int from) {
-    if (map.isGone()) {
+    if (map.isDeleted()) {
       return;
     }
     int count = map.versions().blockCount();
@@ -38,10 +38,10 @@ final class Detaching {
     int at = logical;
     if (at == count) {
       disk.loop().execute(() -> done.completed(null));
-    } else if (disk.dirty().bytes() > MOST_DIRTY_BYTES) {
+    } else if (disk.dirty().bytes() > MAX_DIRTY_BYTES) {
       disk.dirty().hurry();
       disk.loop().schedule(PAUSE_NANOS, () -> step(at));
-    } else if (copies.busy(at)) { // a write is copying it: then look again
+    } else if (copies.busy(at)) { // a write is copying it; check again afterwards
       copies.then(at, () -> disk.loop().execute(() -> step(at)));
     } else {
       int hidden = map.borrowed(at);

@@ -2,6 +2,6 @@ package io.polarj.storage.repair;
 
 /** Carries messages to other nodes; may lose, repeat and reorder them. */
 @FunctionalInterface
-public interface Outlet {
+public interface RepairTransport {
   void send(int node, RepairMessage message);
 }

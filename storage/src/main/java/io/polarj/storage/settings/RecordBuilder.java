@@ -13,22 +13,22 @@ import java.util.function.Consumer;
  * initialized to the default. Fields are copied by reflection, so this is not for hot paths. The
  * record's constructor validates the values as usual.
  */
-public final class RecordDraft {
-  private RecordDraft() {}
+public final class RecordBuilder {
+  private RecordBuilder() {}
 
   /**
    * Builds a record from the builder's fields.
    *
    * @throws IllegalStateException if the fields do not match the record's components
    */
-  public static <R extends Record> R finish(Class<R> type, Object draft) {
+  public static <R extends Record> R finish(Class<R> type, Object builder) {
     RecordComponent[] components = type.getRecordComponents();
     Class<?>[] types = new Class<?>[components.length];
     Object[] values = new Object[components.length];
     try {
       for (int i = 0; i < components.length; i++) {
         types[i] = components[i].getType();
-        values[i] = field(draft, components[i]).get(draft);
+        values[i] = field(builder, components[i]).get(builder);
       }
       return type.getDeclaredConstructor(types).newInstance(values);
     } catch (InvocationTargetException refused) {
@@ -37,32 +37,33 @@ public final class RecordDraft {
       }
       throw new IllegalStateException("cannot construct " + type.getName(), refused);
     } catch (ReflectiveOperationException different) {
-      throw misfit(type, draft, different);
+      throw misfit(type, builder, different);
     }
   }
 
   /**
    * Returns a copy of the record with the change applied.
    *
-   * @param draft a new builder
+   * @param builder a new builder
    * @throws IllegalStateException if its fields do not match the record's components
    */
-  public static <R extends Record, D> R change(R record, D draft, Consumer<? super D> change) {
+  public static <R extends Record, D> R change(R record, D builder, Consumer<? super D> change) {
     @SuppressWarnings("unchecked") // the class of an R
     Class<R> type = (Class<R>) record.getClass();
     try {
       for (RecordComponent component : type.getRecordComponents()) {
-        field(draft, component).set(draft, component.getAccessor().invoke(record));
+        field(builder, component).set(builder, component.getAccessor().invoke(record));
       }
     } catch (ReflectiveOperationException different) {
-      throw misfit(type, draft, different);
+      throw misfit(type, builder, different);
     }
-    change.accept(draft);
-    return finish(type, draft);
+    change.accept(builder);
+    return finish(type, builder);
   }
 
-  private static Field field(Object draft, RecordComponent component) throws NoSuchFieldException {
-    Field field = draft.getClass().getField(component.getName());
+  private static Field field(Object builder, RecordComponent component)
+      throws NoSuchFieldException {
+    Field field = builder.getClass().getField(component.getName());
     if (field.getType() != component.getType()) {
       throw new NoSuchFieldException(component.getName() + " of type " + component.getType());
     }
@@ -70,8 +71,8 @@ public final class RecordDraft {
   }
 
   private static IllegalStateException misfit(
-      Class<?> type, Object draft, ReflectiveOperationException different) {
+      Class<?> type, Object builder, ReflectiveOperationException different) {
     return new IllegalStateException(
-        draft.getClass().getName() + " is not a builder for " + type.getName(), different);
+        builder.getClass().getName() + " is not a builder for " + type.getName(), different);
   }
 }

@@ -16,10 +16,11 @@ import org.slf4j.LoggerFactory;
  * <p>The table's emergency blocks are the exception. They are preallocated, and released when a
  * write finds the host full. The checkpoint that frees discarded blocks can then still complete.
  *
- * <p>A block is not free while its space changes. One run is in flight at a time. One loop only.
+ * <p>A block is not free while its space changes. One run is in flight at a time. Confined to one
+ * event loop.
  */
-final class SpaceReturn {
-  private static final Logger LOG = LoggerFactory.getLogger(SpaceReturn.class);
+final class SpaceReleaser {
+  private static final Logger LOG = LoggerFactory.getLogger(SpaceReleaser.class);
 
   /** The cost depends on the number of extents, not on their size. */
   private static final int MAX_BLOCKS = 4096;
@@ -49,7 +50,7 @@ final class SpaceReturn {
   /**
    * @param idleNanos blocks are free for one to two such periods before their release; 0: never
    */
-  SpaceReturn(
+  SpaceReleaser(
       BlockDevice device, EventLoop loop, DiskGeometry geometry, BlockTable table, long idleNanos) {
     this.device = device;
     this.loop = loop;
@@ -66,7 +67,7 @@ final class SpaceReturn {
    * @param hostFull a write is waiting for space on the host
    * @param plenty the disk has space to spare for the preallocation
    */
-  void goOn(boolean hostFull, boolean plenty) {
+  void advance(boolean hostFull, boolean plenty) {
     if (unsupported || inFlight) {
       return;
     }
@@ -82,7 +83,7 @@ final class SpaceReturn {
     } else if (idleNanos > 0 || emergency) {
       if (idleNanos > 0 && now - lookedNanos >= idleNanos) {
         lookedNanos = now;
-        table.lookForIdle();
+        table.sampleIdle();
       }
       releaseNext();
     }
@@ -102,14 +103,14 @@ final class SpaceReturn {
   }
 
   private void markAllIdle() {
-    table.lookForIdle();
-    table.lookForIdle();
+    table.sampleIdle();
+    table.sampleIdle();
   }
 
   private void releaseNext() {
     boolean hurried = emergency || released != null;
-    long most = Math.min(hurried ? MAX_BLOCKS_WHEN_HURRIED : MAX_BLOCKS, table.free() / PART);
-    BlockRun run = unsupported ? null : table.takeIdle((int) most, emergency);
+    long max = Math.min(hurried ? MAX_BLOCKS_WHEN_HURRIED : MAX_BLOCKS, table.free() / PART);
+    BlockRun run = unsupported ? null : table.takeIdle((int) max, emergency);
     if (run == null) {
       Runnable done = released;
       released = null;
@@ -123,12 +124,14 @@ final class SpaceReturn {
         geometry.block(run.first()),
         bytes(run),
         error -> {
-          table.giveIdle(run, error == null);
+          table.returnIdle(run, error == null);
           if (error == null) {
             loop.reached(StoreProbe.SPACE_GIVEN_BACK);
           } else if (!(error instanceof NoSpaceException)) { // a hole can need metadata
             unsupported = true;
-            LOG.warn("free blocks keep their space from now on: {}", error.getMessage());
+            LOG.warn(
+                "cannot release free blocks to the host file system, and will not try again: {}",
+                error.getMessage());
           }
           ended(error == null);
         });
@@ -142,10 +145,11 @@ final class SpaceReturn {
           geometry.block(run.first()),
           bytes(run),
           error -> {
-            table.giveIdle(run, false);
+            table.returnIdle(run, false);
             preallocated = error == null;
             if (error != null) {
-              LOG.warn("the disk has no reserve on its host yet: {}", error.getMessage());
+              LOG.warn(
+                  "cannot preallocate the disk's emergency blocks yet: {}", error.getMessage());
             }
             ended(true);
           });

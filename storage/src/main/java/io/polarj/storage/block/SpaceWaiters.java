@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Where changes wait that need a block while the disk has none free. They are decided and in the
- * log, so nothing is lost by it: they go on when something else was discarded, deleted or moved
- * away. One loop only.
+ * Holds changes that need a block while the disk has none free. They are committed and in the log,
+ * so nothing is lost. They continue once a discard, deletion or move frees a block. Confined to one
+ * event loop.
  */
-public final class BlockRoom {
-  private static final long LOOK_NANOS = 20_000_000L;
+public final class SpaceWaiters {
+  private static final long POLL_NANOS = 20_000_000L;
 
   /**
    * Blocks that followers still accept once the disk reports no free space, because leaders learn
@@ -25,27 +25,29 @@ public final class BlockRoom {
   private final EventLoop loop;
   private final BlockTable table;
   private final Runnable reclaim;
-  private final BooleanSupplier over;
+  private final BooleanSupplier stopped;
   private List<Runnable> waiting = new ArrayList<>();
 
-  /** So many of the table's free blocks have no space on the host or no memory. */
+  /** The number of the table's free blocks that lack host space or memory. */
   private long unusable;
 
   private boolean exhausted;
   private long noneRetiredNanos;
 
   /**
-   * @param reclaim begins to make discarded blocks free; cheap when there are none
-   * @param over whether the disk has ended, and with it the waiting
+   * Creates an empty queue.
+   *
+   * @param reclaim starts to free discarded blocks; cheap if there are none
+   * @param stopped whether the disk has failed, which drops the waiting changes
    */
-  public BlockRoom(EventLoop loop, BlockTable table, Runnable reclaim, BooleanSupplier over) {
+  public SpaceWaiters(EventLoop loop, BlockTable table, Runnable reclaim, BooleanSupplier stopped) {
     this.loop = loop;
     this.table = table;
     this.reclaim = reclaim;
-    this.over = over;
+    this.stopped = stopped;
   }
 
-  /** Tells whether the disk has no free space, whatever the table says. */
+  /** Sets whether the disk is out of space, regardless of the table's free count. */
   public void exhausted(boolean now) {
     if (now != exhausted) {
       exhausted = now;
@@ -68,22 +70,22 @@ public final class BlockRoom {
     return Math.max(0, table.free() - unusable);
   }
 
-  /** Runs the change, later, when a block may be free; it waits again when there is none. */
+  /** Runs the change when a block may be free. The change must wait again if there is none. */
   void await(Runnable change) {
     if (waiting.isEmpty()) {
-      loop.schedule(LOOK_NANOS, this::look);
+      loop.schedule(POLL_NANOS, this::poll);
     }
     waiting.add(change);
   }
 
-  private void look() {
-    if (over.getAsBoolean()) {
+  private void poll() {
+    if (stopped.getAsBoolean()) {
       waiting.clear();
       return;
     }
-    reclaim.run(); // one block may be free, and too few for whoever waits
+    reclaim.run(); // the free blocks may be too few for the waiting changes
     if (table.free() == 0) {
-      loop.schedule(LOOK_NANOS, this::look);
+      loop.schedule(POLL_NANOS, this::poll);
     } else {
       List<Runnable> now = waiting;
       waiting = new ArrayList<>();

@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One attempt at a read: sectors of some blocks, from memory or from the disk, where each must have
- * the checksum that it had in the block table when the attempt began. One loop only.
+ * One attempt to read sectors from the dirty cache or the disk. A sector from disk must match the
+ * checksum that the block table held when the attempt began. Confined to one event loop.
  */
-final class SectorReading {
+final class SectorRead {
   private static final int SECTOR_BYTES = DiskGeometry.SECTOR_BYTES;
 
-  /** Sectors that lie one behind the other, on the disk and in the read. */
+  /** Sectors that are contiguous both on disk and in the result. */
   static final class Run {
     final int block;
     final int firstSector;
@@ -41,12 +41,12 @@ final class SectorReading {
   private IOException error;
   private int wrong;
 
-  SectorReading(ChunkBlocks.Shared disk, int length) {
+  SectorRead(ChunkBlocks.Shared disk, int length) {
     this.disk = disk;
     this.target = new byte[length];
   }
 
-  /** What was read; zeros where nothing was asked for, anything where it is damaged. */
+  /** The result. Sectors that were not requested are zeros, and damaged ones are undefined. */
   byte[] target() {
     return target;
   }
@@ -55,12 +55,12 @@ final class SectorReading {
     return runs;
   }
 
-  /** Sectors that could not be read or fail their checksum. */
+  /** The number of sectors that are unreadable or fail their checksum. */
   int wrong() {
     return wrong;
   }
 
-  /** Of a reading of one block: bit s says that sector s is damaged. */
+  /** The mask of damaged sectors, for a read of a single block. */
   int wrongSectors() {
     int mask = 0;
     for (Run run : runs) {
@@ -74,7 +74,7 @@ final class SectorReading {
     return error;
   }
 
-  /** Wants the sector, if it was ever written, at that place of the target. */
+  /** Requests the sector, if it holds data, at the given offset of the result. */
   void add(int block, int sector, int at) {
     if (!disk.table().written(block, sector) || disk.dirty().copy(block, sector, target, at)) {
       return;
@@ -90,7 +90,7 @@ final class SectorReading {
     last.crcs[last.count++] = disk.table().crc(block, sector);
   }
 
-  /** Wants those sectors of the block, each at its place within it. */
+  /** Requests the block's sectors, each at its own offset. */
   void addAll(int block, int sectors) {
     for (int sector = 0; sector < DiskGeometry.SECTORS_PER_BLOCK; sector++) {
       if ((sectors >>> sector & 1) != 0) {
@@ -99,7 +99,7 @@ final class SectorReading {
     }
   }
 
-  /** Reads; the end comes later, never inside the call. */
+  /** Starts the I/O. The callback runs later, never inside the call. */
   void start(Runnable whenEnded) {
     ended = whenEnded;
     if (runs.isEmpty()) {
@@ -118,7 +118,7 @@ final class SectorReading {
   }
 
   private void arrived(Run run, ByteBuffer buffer, IOException failed) {
-    boolean trusting = disk.planted().contains(InjectedBug.TRUST_CORRUPT_BLOCK);
+    boolean trusting = disk.injectedBugs().contains(InjectedBug.TRUST_CORRUPT_BLOCK);
     for (int i = 0; i < run.count; i++) {
       boolean good =
           failed == null
@@ -133,7 +133,7 @@ final class SectorReading {
     } else {
       buffer.get(0, target, run.at, run.count * SECTOR_BYTES);
     }
-    disk.buffers().give(buffer);
+    disk.buffers().release(buffer);
     if (--open == 0) {
       ended.run();
     }
