@@ -13,11 +13,11 @@ import java.util.List;
  *
  * @param exact false if a part of the input denotes no member
  */
-record MemberMatch(String value, boolean exact) {
+public record MemberMatch(String value, boolean exact) {
   private static final MemberMatch NONE = new MemberMatch("", false);
 
   /** A string of digits is a number unless it is the name of a member. */
-  static MemberMatch of(Object given, ColumnType type) {
+  public static MemberMatch of(Object given, ColumnType type) {
     return type.kind() == TypeKind.ENUM ? ofEnum(given, type) : ofSet(given, type);
   }
 

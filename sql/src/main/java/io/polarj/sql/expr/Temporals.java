@@ -1,8 +1,6 @@
 package io.polarj.sql.expr;
 
-import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.temporal.DateFields;
-import io.polarj.sql.temporal.TemporalParser;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -20,7 +18,7 @@ import java.time.zone.ZoneOffsetTransition;
 public final class Temporals {
   public static final LocalDateTime ZERO = LocalDateTime.of(-1, 12, 31, 0, 0);
 
-  private static final Duration MAX_TIME = Duration.ofHours(839).minusSeconds(1);
+  static final Duration MAX_TIME = Duration.ofHours(839).minusSeconds(1);
 
   private Temporals() {}
 
@@ -145,28 +143,5 @@ public final class Temporals {
 
   static Duration timeOfDay(LocalTime time) {
     return Duration.ofNanos(time.toNanoOfDay());
-  }
-
-  /**
-   * The Duration or LocalDateTime whose numeric form in a column of that kind is the number, or
-   * null.
-   */
-  public static Object ofNumericForm(BigDecimal number, TypeKind kind) {
-    if (kind == TypeKind.TIME) {
-      TemporalParser.ParsedTime time = TemporalParser.time(number);
-      return time != null && Values.toDecimal(time.value()).compareTo(number) == 0
-          ? time.value()
-          : null;
-    }
-    TemporalParser.ParsedDate date = TemporalParser.date(number);
-    if (date == null) {
-      return null;
-    }
-    LocalDateTime time = date.fields().toDateTime();
-    return date.fields().isCalendarDate()
-            && Values.toDecimal(kind == TypeKind.DATE ? time.toLocalDate() : time).compareTo(number)
-                == 0
-        ? time
-        : null;
   }
 }

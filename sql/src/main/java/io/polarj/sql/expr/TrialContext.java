@@ -2,7 +2,7 @@ package io.polarj.sql.expr;
 
 import io.polarj.sql.error.SqlError;
 
-/** Evaluates with a statement's parameters, but throws instead of adding to its warnings. */
+/** Evaluates with a statement's parameters, but adds nothing to its warnings. */
 public final class TrialContext extends EvalContext {
   private final EvalContext statement;
 
@@ -18,6 +18,6 @@ public final class TrialContext extends EvalContext {
 
   @Override
   public void lost(SqlError error, Object... arguments) {
-    throw error.with(arguments);
+    // The statement raises the warning when it evaluates the same expression.
   }
 }

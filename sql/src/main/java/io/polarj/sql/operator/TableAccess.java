@@ -108,16 +108,21 @@ public record TableAccess(
     }
   }
 
+  /** A locking probe also locks the gap before its entry, so that no group can appear there. */
   KeyPlan.IndexProbe probe(Execution execution) {
     return (range, backward) -> {
       execution.tick();
       execution.count(StatusCounter.HANDLER_READ_KEY);
       Table source = execution.table(table);
+      int locks = locks(execution);
       try (RowCursor entries =
           source.scan(execution.transaction(), index, range, backward, indexOnly, mode)) {
         Row row = entries.next();
         if (row != null) {
           execution.count(StatusCounter.POLARJ_ROWS_EXAMINED);
+        }
+        if (locks != locks(execution)) {
+          execution.transaction().releaseUnmatchedRowLocks(locks, locks(execution));
         }
         return row;
       }

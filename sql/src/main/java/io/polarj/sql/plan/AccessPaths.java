@@ -38,6 +38,7 @@ final class AccessPaths {
   private static final double INDEX_ENTRY_COST = 0.6;
   private static final double SORT_COST = 0.3;
   private static final double UNWANTED_COST = 1e15;
+  private static final double SHORT_SCAN_ROWS = 16;
 
   /**
    * A locking scan without a key blocks the whole table, however small it is, and its cached plan
@@ -187,34 +188,45 @@ final class AccessPaths {
           && (locks() || statistics.analyzed())
           && ranges.canLookUp(in)) {
         List<Term> terms = Stream.concat(goal.plainTerms().stream(), Stream.of(term)).toList();
-        AccessPath lookups = path(new IndexRanges(ranges.layout(), terms, 0), goal);
-        // A locking read prefers lookups however many there are, because they lock fewer rows.
-        if (locks()) {
-          return List.of(lookups);
+        IndexRanges lookups = new IndexRanges(ranges.layout(), terms, 0);
+        double ownValues = ranges.restriction().values(in.column(), false);
+        if (Double.isInfinite(ownValues) && locks()) {
+          // A locking read prefers lookups however many there are, because they lock fewer rows.
+          return List.of(path(lookups, goal));
+        } else if (Double.isInfinite(ownValues)) {
+          paths.add(path(lookups, goal));
+        } else if (!locks() && sizes.isCheaper(in, ownValues, plain.cost())) {
+          paths.add(path(lookups, plain.size().halved(), goal));
         }
-        paths.add(lookups);
       }
     }
     skipScan(ranges, plain.size(), goal).ifPresent(paths::add);
     return paths;
   }
 
-  /** A locking read cannot skip, because it must also lock the gaps between the groups. */
+  /** An UPDATE does not skip, because it can add groups, and must not wait for other rows. */
   private Optional<AccessPath> skipScan(IndexRanges plain, RangeSize plainSize, Goal goal) {
     KeyLayout layout = plain.layout();
     int first = plain.listedColumns() + 1;
-    int columns = locks() || first >= layout.index().columns().size() ? 0 : canSkip(layout);
+    int columns = updates || first >= plain.searchableColumns() ? 0 : canSkip(layout);
     for (int skipped = first; skipped <= columns; skipped++) {
-      if (skipped < layout.index().columns().size()
+      if (skipped < plain.searchableColumns()
+          && !(skipped == layout.index().columns().size() && leadsPrimaryKey(layout, skipped))
           && Term.conjunction(goal.plainTerms()).restricts(layout.column(skipped).ordinal())) {
         IndexRanges ranges = new IndexRanges(layout, goal.plainTerms(), skipped);
         return choice.requiresSkipScan(layout.index())
                 || statistics.rowsPerKey(layout.index(), skipped) > 2 * PROBE_COST
-            ? Optional.of(path(ranges, sizes.ofSkipScan(ranges, plainSize), goal))
+            ? Optional.of(
+                path(ranges, sizes.ofSkipScan(ranges, plainSize, this::selectivity), goal))
             : Optional.empty();
       }
     }
     return Optional.empty();
+  }
+
+  /** The primary key gives the ranges of its first column without skipping. */
+  private boolean leadsPrimaryKey(KeyLayout layout, int position) {
+    return layout.column(position).ordinal() == def.primary().columns().getFirst().column();
   }
 
   /** The number of the index's leading columns whose distinct values can be read from it. */
@@ -377,14 +389,24 @@ final class AccessPaths {
     return direction == 0 ? 1 : direction;
   }
 
+  /** The check is repeated for each scan, so short ones and the lookups of a join omit it. */
+  private boolean checksContradictions(AccessPath path) {
+    return switch (path.type()) {
+      case SCAN -> true;
+      case LOOKUP, RANGE, SKIP_SCAN ->
+          path.scanned() > SHORT_SCAN_ROWS && path.ranges().peekable(compilation) != null;
+      case POINT, LOOSE_SCAN, UNION, FULLTEXT -> false;
+    };
+  }
+
   /** The physical form of a path. {@code wholeRows}: the stored rows are needed, to change them. */
   TableAccess access(AccessPath path, RowReader reader, Expr residual, boolean wholeRows) {
     KeyPlan keys = path.ranges() == null ? null : path.ranges().compile(context, compilation);
     boolean impossible = path.size().ranges() == 0;
-    if (path.type() == AccessType.SCAN) {
-      keys =
-          RestrictionCompiler.unlessImpossible(keys, path.ranges().conditions(), def, compilation);
-      impossible =
+    if (checksContradictions(path)) {
+      List<Term> terms = path.keyed() ? path.ranges().inexact() : path.ranges().conditions();
+      keys = RestrictionCompiler.unlessImpossible(keys, terms, def, compilation);
+      impossible |=
           context.parametersKnown()
               && keys instanceof UnlessImpossible check
               && check.isImpossible(context.peek());

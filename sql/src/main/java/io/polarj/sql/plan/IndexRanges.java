@@ -61,14 +61,17 @@ final class IndexRanges {
   }
 
   /** As in InnoDB, a unique index is searched without the primary key, and so locks no gaps. */
+  int searchableColumns() {
+    return index().unique() ? index().columns().size() : layout.size();
+  }
+
   private int usedColumns(Restriction conditions) {
     if (skipped == 0 && (layout.size() == 0 || !conditions.restricts(ordinal(0)))) {
       return 0;
     }
     ImmutableBitSet mentioned = conditions.columns();
-    int limit = index().unique() ? index().columns().size() : layout.size();
     int count = skipped;
-    while (count < limit && mentioned.get(ordinal(count))) {
+    while (count < searchableColumns() && mentioned.get(ordinal(count))) {
       count++;
     }
     return count;
@@ -164,6 +167,21 @@ final class IndexRanges {
     return conditions;
   }
 
+  /** The conditions on the table that its ranges do not ensure, on any columns. */
+  List<Term> inexact() {
+    Set<RexNode> ensured = origins(terms(true));
+    return conditions.stream().filter(term -> !ensured.contains(term.origin())).toList();
+  }
+
+  /** The conditions that consist of predicates on this key column alone. */
+  List<RexNode> onlyOn(int position) {
+    return terms.stream()
+        .filter(
+            term -> term.restriction().leaves().allMatch(leaf -> leaf.restricts(ordinal(position))))
+        .map(Term::origin)
+        .toList();
+  }
+
   Restriction restriction() {
     return all;
   }
@@ -197,14 +215,13 @@ final class IndexRanges {
     return null;
   }
 
-  /** Whether a subquery's values for the column, taken in order, give ranges in index order. */
+  /** Whether a subquery's values for the column can extend lists of values for all earlier ones. */
   boolean canLookUp(Restriction.InSubQuery in) {
     KeyColumn column = layout.find(in.column());
     return column != null
         && column.whole()
-        && column.position() < (index().unique() ? index().columns().size() : layout.size())
-        && !Double.isFinite(all.values(in.column(), false))
-        && IntStream.range(0, column.position()).allMatch(position -> equality(position) != null);
+        && column.position() < searchableColumns()
+        && column.position() <= listedColumns(Term.conjunction(terms(true)), 0, true);
   }
 
   /** The value that a term equates a whole key column with, exactly, or null. */
@@ -258,9 +275,14 @@ final class IndexRanges {
   }
 
   private static List<RexNode> without(List<RexNode> conditions, List<Term> removed) {
-    Set<RexNode> origins = Collections.newSetFromMap(new IdentityHashMap<>());
-    removed.forEach(term -> origins.add(term.origin()));
+    Set<RexNode> origins = origins(removed);
     return conditions.stream().filter(condition -> !origins.contains(condition)).toList();
+  }
+
+  private static Set<RexNode> origins(List<Term> terms) {
+    Set<RexNode> origins = Collections.newSetFromMap(new IdentityHashMap<>());
+    terms.forEach(term -> origins.add(term.origin()));
+    return origins;
   }
 
   /**

@@ -15,8 +15,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.DoubleSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
@@ -44,7 +44,7 @@ public final class PlanContext {
   private final Map<ColumnOf, RexNode> generations = new HashMap<>();
   private int slots;
   private final Map<RelNode, SubQueryPlan> subQueryPlans = new LinkedHashMap<>();
-  private final Map<RelNode, Double> subQueryRows = new HashMap<>();
+  private final Map<RelNode, Planned> subQueryEstimates = new HashMap<>();
   private final Map<RelNode, Integer> sharedSlots = new HashMap<>();
 
   /** {@code peek}: an execution without tables, to evaluate constants with. */
@@ -136,13 +136,13 @@ public final class PlanContext {
   }
 
   /** Estimates each subquery once, however many access paths and join orders ask for it. */
-  double subQueryRows(RelNode subQuery, DoubleSupplier estimate) {
-    Double rows = subQueryRows.get(subQuery);
-    if (rows == null) {
-      rows = estimate.getAsDouble();
-      subQueryRows.put(subQuery, rows);
+  Planned subQueryEstimate(RelNode subQuery, Supplier<Planned> plan) {
+    Planned estimate = subQueryEstimates.get(subQuery);
+    if (estimate == null) {
+      estimate = plan.get();
+      subQueryEstimates.put(subQuery, estimate);
     }
-    return rows;
+    return estimate;
   }
 
   /** Records the latest plan of a subquery. It is null if the subquery has become a join. */

@@ -2,8 +2,11 @@ package io.polarj.sql.plan;
 
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.operator.AccessType;
+import java.util.List;
 import java.util.OptionalDouble;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.util.ImmutableBitSet;
 
@@ -78,12 +81,18 @@ final class RangeEstimates {
 
   /** A locking read prefers lookups however many there are. */
   private double subQueryRows(Restriction.InSubQuery in) {
-    return in == null || locks
-        ? 1
-        : Math.max(
-            1,
-            new SubQueries(context, compilation.outer())
-                .estimatedRows((RexSubQuery) in.subQuery().node()));
+    return in == null || locks ? 1 : Math.max(1, estimate(in).rows());
+  }
+
+  private Planned estimate(Restriction.InSubQuery in) {
+    return new SubQueries(context, compilation.outer())
+        .estimate((RexSubQuery) in.subQuery().node());
+  }
+
+  /** Whether matching a subquery's rows with a list of values costs less than half a scan. */
+  boolean isCheaper(Restriction.InSubQuery in, double values, double scanCost) {
+    Planned subQuery = estimate(in);
+    return subQuery.cost() + subQuery.rows() * values < scanCost / 2;
   }
 
   /** The share of the values of a key column that the conditions allow. */
@@ -114,11 +123,15 @@ final class RangeEstimates {
   }
 
   /** {@code plain} is the size of the same index's ranges without skipping. */
-  RangeSize ofSkipScan(IndexRanges skipping, RangeSize plain) {
+  RangeSize ofSkipScan(
+      IndexRanges skipping, RangeSize plain, ToDoubleFunction<List<RexNode>> selectivity) {
     double rows = plain.rows();
-    for (int position = skipping.skipped(); position <= skipping.listedColumns(); position++) {
-      rows *= share(skipping, position);
+    int end = Math.min(skipping.listedColumns() + 1, skipping.layout().size());
+    for (int position = skipping.skipped(); position < end; position++) {
+      double sampled =
+          statistics.analyzed() ? selectivity.applyAsDouble(skipping.onlyOn(position)) : 1;
+      rows *= Math.min(sampled, share(skipping, position));
     }
-    return new RangeSize(rows, groups(skipping, plain) * (1 + skipping.dives()), false);
+    return new RangeSize(rows, groups(skipping, plain) * skipping.dives(), false);
   }
 }

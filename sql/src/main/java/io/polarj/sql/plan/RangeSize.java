@@ -21,7 +21,12 @@ record RangeSize(double rows, double ranges, boolean wholeIndex) {
 
   static final RangeSize ONE_ROW = new RangeSize(1, 1, false);
 
-  /** Dives into the index. Returns null if the values raise a warning or an error. */
+  /** A guess for the part that satisfies another condition. */
+  RangeSize halved() {
+    return new RangeSize(rows / 2, ranges, false);
+  }
+
+  /** Dives into the index. Returns null if the values raise an error. */
   static RangeSize measure(Table table, IndexDef index, KeyPlan keys, Execution execution) {
     List<KeyRange> ranges;
     try {

@@ -190,6 +190,14 @@ sealed interface Restriction {
       return operator == SqlKind.EQUALS || operator == SqlKind.IS_NOT_DISTINCT_FROM;
     }
 
+    /** A comparison with a tolerance gives an interval, within which no later column narrows. */
+    @Override
+    public double values(int column, boolean exact) {
+      return value.conversion.comparison().hashable()
+          ? OnColumn.super.values(column, exact)
+          : Double.POSITIVE_INFINITY;
+    }
+
     private boolean isInequality() {
       return operator == SqlKind.NOT_EQUALS || operator == SqlKind.IS_DISTINCT_FROM;
     }

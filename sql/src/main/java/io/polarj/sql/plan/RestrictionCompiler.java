@@ -22,8 +22,8 @@ final class RestrictionCompiler {
   }
 
   /**
-   * Makes a scan of a whole index read nothing if the conditions contradict each other, whichever
-   * columns they are on. {@code keys} and the result can be null, for a scan without conditions.
+   * Makes a scan read nothing if the conditions contradict each other, whichever columns they are
+   * on. {@code keys} and the result can be null, for a scan without conditions.
    */
   static KeyPlan unlessImpossible(
       KeyPlan keys, List<Term> terms, TableDef table, Compilation compilation) {

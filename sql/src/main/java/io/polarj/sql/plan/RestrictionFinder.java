@@ -166,7 +166,8 @@ final class RestrictionFinder {
     }
     KeyConversion conversion = new KeyConversion(type(column), type);
     Restriction.Operand operand = new Restriction.Operand(value, conversion);
-    if (conversion.usable()) {
+    boolean equality = operator == SqlKind.EQUALS || operator == SqlKind.IS_NOT_DISTINCT_FROM;
+    if (conversion.usable() && (equality || !conversion.onlyEqualities())) {
       return new Restriction.Comparison(column, operator, operand);
     }
     return operator == SqlKind.EQUALS && conversion.stricter()

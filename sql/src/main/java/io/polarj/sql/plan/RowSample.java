@@ -24,8 +24,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 /**
  * Evaluates conditions on the stored sample of a table's rows, with the first execution's
  * parameters. Only small conditions made of cheap operators are evaluated. A condition that raises
- * a warning or an error counts as untestable, and the execution reports it. One thread, one
- * statement.
+ * an error counts as untestable, and the execution reports it. One thread, one statement.
  */
 final class RowSample {
   private static final int MAX_NODES = 256;

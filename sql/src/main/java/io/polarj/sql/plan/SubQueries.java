@@ -77,9 +77,10 @@ final class SubQueries implements SubQueryCompiler {
     return visible;
   }
 
-  double estimatedRows(RexSubQuery subQuery) {
-    return context.subQueryRows(
-        subQuery.rel, () -> plan(subQuery.rel, Double.POSITIVE_INFINITY).rows());
+  /** A plan that is only good for its rows and its cost. */
+  Planned estimate(RexSubQuery subQuery) {
+    return context.subQueryEstimate(
+        subQuery.rel, () -> plan(subQuery.rel, Double.POSITIVE_INFINITY));
   }
 
   Planned plan(RelNode rel, double rowsRead) {

@@ -8,6 +8,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.LikePattern;
 import io.polarj.sql.operator.ValueOrder;
@@ -22,6 +23,9 @@ import org.apache.calcite.sql.SqlKind;
  * can satisfy a predicate on it. Immutable.
  */
 public final class KeyColumn {
+  /** A character without weight in every collation that has such characters. */
+  private static final String IGNORABLE = "\u0001";
+
   private final int position;
   private final IndexColumn part;
   private final ColumnDef def;
@@ -183,7 +187,9 @@ public final class KeyColumn {
     }
     if (!whole()) {
       Object prefix = storedPrefix(value);
-      return above ? between(Cut.below(prefix), null) : between(null, Cut.above(prefix));
+      return KeyTree.or(
+          above ? between(Cut.below(prefix), null) : between(null, Cut.above(prefix)),
+          shorterPrefixes(value, prefix));
     }
     KeyConversion.Limit limit = conversion.limit(value, inclusive, above, context);
     if (limit.value() == null) {
@@ -191,6 +197,40 @@ public final class KeyColumn {
     }
     Cut cut = new Cut(limit.value(), above != limit.inclusive());
     return above ? between(cut, null) : between(null, cut);
+  }
+
+  /**
+   * A stored prefix has fewer letters than the value's if the collation ignores some of its
+   * characters. It then sorts like a beginning of the value, whatever follows in the row. As in
+   * MySQL, such rows are found only for a value that is longer than the index's prefix.
+   */
+  private KeyTree shorterPrefixes(Object value, Object prefix) {
+    if (!(prefix instanceof PartialValue.StartingWith(String start))
+        || characters((String) value) <= part.prefixLength()
+        || !CollationOrder.equal(collation(), IGNORABLE, "")) {
+      return KeyTree.NONE;
+    }
+    KeyTree keys = KeyTree.NONE;
+    for (int end = 0; end < start.length(); end = start.offsetByCodePoints(end, 1)) {
+      String shorter = start.substring(0, end);
+      if (CollationOrder.letterCount(collation(), start.codePointAt(end)) > 1) {
+        return KeyTree.or(keys, startingWith(shorter));
+      }
+      keys = KeyTree.or(keys, sameLetters(shorter));
+    }
+    return keys;
+  }
+
+  /** Includes the texts that differ only in accents and case. No letter sorts before a tab. */
+  private KeyTree sameLetters(String text) {
+    return collation().padSpace()
+        ? point(text)
+        : KeyTree.and(startingWith(text), between(null, Cut.below(text + '\t')));
+  }
+
+  private KeyTree startingWith(String text) {
+    PartialValue start = new PartialValue.StartingWith(text);
+    return text.isEmpty() ? isNotNull() : between(Cut.below(start), Cut.above(start));
   }
 
   private KeyTree members(List<String> names, String value, boolean above, boolean inclusive) {
@@ -276,9 +316,9 @@ public final class KeyColumn {
     boolean binary = collation() == Collation.BINARY;
     String text = units;
     if (unitsAreBytes && !binary) {
-      byte[] bytes = units.getBytes(StandardCharsets.ISO_8859_1);
-      text = new String(bytes, StandardCharsets.UTF_8);
-      if (!Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8))) {
+      TextCodec codec = TextCodec.of(collation());
+      text = codec.decode(units.getBytes(StandardCharsets.ISO_8859_1));
+      if (codec.firstInvalid(text) >= 0) {
         return KeyTree.ALL;
       }
     }
@@ -297,7 +337,6 @@ public final class KeyColumn {
       byte[] after = KeyBounds.after(bytes);
       return between(Cut.below(bytes), after == null ? null : Cut.below(after));
     }
-    PartialValue start = new PartialValue.StartingWith(text);
-    return between(Cut.below(start), Cut.above(start));
+    return startingWith(text);
   }
 }

@@ -8,6 +8,8 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.expr.ComparisonType;
 import io.polarj.sql.expr.EvalContext;
+import io.polarj.sql.expr.MemberMatch;
+import io.polarj.sql.expr.NumericForms;
 import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.operator.ValueOrder;
 import io.polarj.sql.type.MySqlTypes;
@@ -34,6 +36,9 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
 
   /** Decimals of this many digits stay distinct as doubles. */
   private static final int DOUBLE_DIGITS = 15;
+
+  /** Numbers within this share of the tolerance are equal, however their difference is rounded. */
+  private static final double SURELY_EQUAL = 0.99;
 
   /** Whether the comparison orders the column's values as its index does. */
   public boolean usable() {
@@ -63,13 +68,18 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
     }
     CharacterSet own = column.collation().characterSet();
     return comparison.collation() == Collation.BINARY
-        ? own == CharacterSet.UTF8MB4 || own == CharacterSet.UTF8MB3
+        ? own == CharacterSet.UTF8MB4 || own == CharacterSet.UTF8MB3 || own.maxBytes() == 1
         : comparison.collation().isBin() && comparison.collation().characterSet() == own;
   }
 
-  /** An ENUM is ordered by position, so its members are compared with a value one by one. */
+  /** Whether the index serves only equalities. A SET is ordered by its bits, not as text. */
+  public boolean onlyEqualities() {
+    return column.kind() == TypeKind.SET;
+  }
+
+  /** ENUM and SET are ordered by position, so their members are compared with a value by name. */
   private boolean hasDistinctNames() {
-    return column.kind() == TypeKind.ENUM
+    return !(column.kind() == TypeKind.SET && column.members().contains(""))
         && column.collation() != Collation.BINARY
         && names().stream()
                 .map(name -> new EncodedKey(CollationOrder.sortKey(column.collation(), name)))
@@ -88,7 +98,6 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
   /** Whether the bounds include only matching rows. */
   public boolean exact() {
     return switch (comparison.domain()) {
-      case EXACT -> MySqlTypes.isNumeric(column);
       case DOUBLE ->
           NumericTypes.isApproximate(column)
               ? comparison.hashable()
@@ -108,6 +117,10 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
           .findFirst()
           .orElse(null);
     }
+    if (column.kind() == TypeKind.SET) {
+      String members = MemberMatch.of(value, column).value();
+      return CollationOrder.equal(column.collation(), members, (String) value) ? members : null;
+    }
     if (comparison.domain() == ComparisonType.Domain.STRING) {
       return value;
     }
@@ -125,7 +138,7 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
         BigDecimal decimal =
             number instanceof BigDecimal given ? given : BigDecimal.valueOf(number.longValue());
         yield MySqlTypes.isTemporal(column)
-            ? ofTemporalNumber(decimal, low, context)
+            ? ofTemporalNumber(decimal, inclusive, low, context)
             : ofDecimal(decimal, inclusive, low);
       }
       case LocalDateTime time -> ofDateTime(time, inclusive, low, context);
@@ -178,7 +191,8 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
       return low == (value < 0) ? UNBOUNDED : NONE_MATCHES;
     }
     if (NumericTypes.isApproximate(column)) {
-      double bound = value + (low ? -comparison.tolerance() : comparison.tolerance());
+      double outward = comparison.tolerance() * (inclusive ? 1 : -SURELY_EQUAL);
+      double bound = low ? value - outward : value + outward;
       if (column.kind() == TypeKind.DOUBLE) {
         return new Limit(bound, inclusive || !exact());
       }
@@ -199,9 +213,14 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
   }
 
   /** The number is compared with the column's numeric form, such as YYYYMMDD for a DATE. */
-  private Limit ofTemporalNumber(BigDecimal number, boolean low, EvalContext context) {
-    Object value = Temporals.ofNumericForm(number, column.kind());
-    return value == null ? UNBOUNDED : limit(value, true, low, context);
+  private Limit ofTemporalNumber(
+      BigDecimal number, boolean inclusive, boolean low, EvalContext context) {
+    Object value = NumericForms.equal(number, column.kind());
+    if (value != null) {
+      return limit(value, inclusive, low, context);
+    }
+    Object nearest = NumericForms.nearest(number, column.kind(), low);
+    return nearest == null ? NONE_MATCHES : limit(nearest, true, low, context);
   }
 
   private Limit ofDateTime(

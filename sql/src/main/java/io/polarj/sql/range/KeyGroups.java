@@ -16,8 +16,7 @@ import java.util.function.Supplier;
  */
 final class KeyGroups implements Supplier<GroupedKeyPlan.Group> {
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
-  private record Prefix(KeyLayout layout, Object[] values, KeyTree rest)
-      implements GroupedKeyPlan.Group {
+  record Prefix(KeyLayout layout, Object[] values, KeyTree rest) implements GroupedKeyPlan.Group {
     @Override
     public List<KeyRange> ranges(boolean withoutNulls) {
       KeyTree keys =
@@ -32,29 +31,35 @@ final class KeyGroups implements Supplier<GroupedKeyPlan.Group> {
   private final KeyPlan.IndexProbe probe;
   private final Deque<Level> levels = new ArrayDeque<>();
 
-  /** There is at least one column, and the index holds their whole values. */
+  /** Null after the first call. */
+  private Prefix root;
+
+  /** The index holds the whole values of these columns. Without columns, there is one group. */
   KeyGroups(
       KeyLayout layout, KeyTree keys, int columns, boolean reverse, KeyPlan.IndexProbe probe) {
     this.layout = layout;
     this.columns = columns;
     this.reverse = reverse;
     this.probe = probe;
-    levels.push(new Level(new Prefix(layout, Execution.NO_ROW, keys)));
+    this.root = new Prefix(layout, Execution.NO_ROW, keys);
   }
 
   @Override
-  public GroupedKeyPlan.Group get() {
-    while (!levels.isEmpty()) {
-      Prefix next = levels.peek().next();
+  public Prefix get() {
+    Prefix next = root;
+    root = null;
+    while (next == null || next.values.length < columns) {
+      if (next != null) {
+        levels.push(new Level(next));
+      } else if (levels.isEmpty()) {
+        return null;
+      }
+      next = levels.peek().next();
       if (next == null) {
         levels.pop();
-      } else if (next.values.length == columns) {
-        return next;
-      } else {
-        levels.push(new Level(next));
       }
     }
-    return null;
+    return next;
   }
 
   /** The values of the column that follows a prefix. */

@@ -9,13 +9,14 @@ import io.polarj.sql.operator.RowBuffer;
 import io.polarj.sql.operator.RowOrder;
 import io.polarj.sql.operator.ValueOrder;
 import io.polarj.sql.spill.RowSorter;
+import io.polarj.sql.spill.SpillList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Supplier;
 
 /**
  * The ranges of {@code others} for each distinct value that a subquery returns for one column. The
- * columns before that one have a single value. The subquery's rows need not fit in memory.
+ * columns before that one have lists of values. The subquery's rows need not fit in memory.
  *
  * @param rows evaluates to a {@link RowBuffer} of converted operands
  */
@@ -32,45 +33,66 @@ public record SubQueryKeys(RangePlan others, KeyColumn column, KeyValue rows) im
     if (keys == KeyTree.NONE) {
       return KeyRanges.of(List.of(), reverse);
     }
+    SpillList<Object[]> values = distinctValues(outer, execution, reverse);
+    KeyGroups prefixes = new KeyGroups(others.layout(), keys, column.position(), reverse, probe);
+    return KeyRanges.concat(new Lookups(prefixes, values, execution), reverse, values::close);
+  }
+
+  /** In the order of the scan. */
+  private SpillList<Object[]> distinctValues(Object[] outer, Execution execution, boolean reverse) {
     RowOrder order =
         new RowOrder(
             new int[1],
             new ValueOrder[] {column.order()},
             new boolean[] {column.descending() != reverse});
-    RowSorter sorter = new RowSorter(execution.memory(), order);
     RowBuffer operands = (RowBuffer) rows.expr().eval(outer, execution);
-    for (int i = 0; i < operands.size(); i++) {
-      Object value = rows.conversion().equal(operands.get(i)[0], execution);
-      if (value != null) {
-        sorter.add(new Object[] {value});
+    try (RowSorter sorter = new RowSorter(execution.memory(), order)) {
+      for (int i = 0; i < operands.size(); i++) {
+        Object value = rows.conversion().equal(operands.get(i)[0], execution);
+        if (value != null) {
+          sorter.add(new Object[] {value});
+        }
       }
+      SpillList<Object[]> values = SpillList.ofRows(execution.memory());
+      Object previous = null;
+      for (Iterator<Object[]> sorted = sorter.sorted(); sorted.hasNext(); ) {
+        execution.tick();
+        Object[] value = sorted.next();
+        if (column.order().compare(previous, value[0]) != 0) {
+          values.add(value);
+          previous = value[0];
+        }
+      }
+      return values;
     }
-    return KeyRanges.concat(new Values(sorter.sorted(), keys, execution), reverse, sorter::close);
   }
 
-  private final class Values implements Supplier<List<KeyRange>> {
-    private final Iterator<Object[]> sorted;
-    private final KeyTree keys;
+  /** The ranges of each value after each prefix. */
+  private final class Lookups implements Supplier<List<KeyRange>> {
+    private final KeyGroups prefixes;
+    private final SpillList<Object[]> values;
     private final Execution execution;
-    private Object previous;
+    private KeyGroups.Prefix prefix;
+    private int position;
 
-    Values(Iterator<Object[]> sorted, KeyTree keys, Execution execution) {
-      this.sorted = sorted;
-      this.keys = keys;
+    Lookups(KeyGroups prefixes, SpillList<Object[]> values, Execution execution) {
+      this.prefixes = prefixes;
+      this.values = values;
       this.execution = execution;
     }
 
     @Override
     public List<KeyRange> get() {
-      while (sorted.hasNext()) {
-        execution.tick();
-        Object value = sorted.next()[0];
-        if (column.order().compare(previous, value) != 0) {
-          previous = value;
-          return KeyTree.and(keys, column.point(value)).ranges(others.layout(), Execution.NO_ROW);
-        }
+      if (position == 0) {
+        prefix = values.size() == 0 ? null : prefixes.get();
       }
-      return null;
+      if (prefix == null) {
+        return null;
+      }
+      execution.tick();
+      KeyTree keys = KeyTree.and(prefix.rest(), column.point(values.get(position)[0]));
+      position = (position + 1) % values.size();
+      return keys.ranges(others.layout(), prefix.values());
     }
   }
 }

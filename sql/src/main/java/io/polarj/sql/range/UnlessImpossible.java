@@ -6,11 +6,12 @@ import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.TrialContext;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.KeyPlan;
+import io.polarj.sql.operator.KeyRanges;
 import java.util.List;
 
 /**
- * Reads nothing if no row can satisfy a condition, such as {@code a > 5 AND a < 3} on a column
- * without an index. The scan's filter also evaluates the condition, and raises its warnings.
+ * Reads nothing if no row can satisfy a condition, such as {@code a > 5 AND a < 3} on a column that
+ * the index does not have. The scan's filter also evaluates the condition.
  *
  * @param keys the ranges to read otherwise, or null for the whole index
  */
@@ -23,15 +24,27 @@ public record UnlessImpossible(KeyPlan keys, KeyCondition condition) implements 
     return keys == null ? List.of(KeyRange.ALL) : keys.ranges(outer, context);
   }
 
+  @Override
+  public KeyRanges open(Object[] outer, Execution execution, boolean reverse, IndexProbe probe) {
+    if (isImpossible(execution)) {
+      // No filter will run, so this evaluation raises the warnings.
+      evaluate(execution);
+      return KeyRanges.of(List.of(), reverse);
+    }
+    return keys == null
+        ? KeyRanges.of(List.of(KeyRange.ALL), reverse)
+        : keys.open(outer, execution, reverse, probe);
+  }
+
+  private KeyTree evaluate(EvalContext context) {
+    WorkLimit limit = new WorkLimit(RangePlan.MAX_RANGES);
+    return condition.keys(
+        new KeyCondition.Analysis(Execution.NO_ROW, context, Integer.MAX_VALUE, limit));
+  }
+
   public boolean isImpossible(EvalContext context) {
-    KeyCondition.Analysis analysis =
-        new KeyCondition.Analysis(
-            Execution.NO_ROW,
-            new TrialContext(context),
-            Integer.MAX_VALUE,
-            new WorkLimit(RangePlan.MAX_RANGES));
     try {
-      return condition.keys(analysis) == KeyTree.NONE;
+      return evaluate(new TrialContext(context)) == KeyTree.NONE;
     } catch (SqlException _) {
       return false;
     }

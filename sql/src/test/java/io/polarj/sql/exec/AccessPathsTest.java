@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rows that each access path examines and locks, and its name in EXPLAIN. */
 class AccessPathsTest {
@@ -37,13 +38,15 @@ class AccessPathsTest {
     client = new SqlClient(server);
     String columns =
         "id INT, team INT, state INT NOT NULL, opened DATETIME, score INT, title VARCHAR(20),"
-            + " path VARCHAR(20), kind ENUM('task', 'bug', 'epic'), archived BOOL, note INT";
+            + " path VARCHAR(20), kind ENUM('task', 'bug', 'epic'), archived BOOL, note INT,"
+            + " tags SET('a', 'b', 'c'), weight DOUBLE(7, 2), at TIME, name VARCHAR(9) CHARSET latin1";
     client.run("CREATE TABLE plain (" + columns + ")");
     client.run(
         """
         CREATE TABLE ticket (%s, PRIMARY KEY (id), KEY team (team), KEY opened (opened),
           KEY state_score (state, score DESC), KEY title (title), KEY path (path(7), state),
-          KEY kind (kind), KEY archived (archived))
+          KEY kind (kind), KEY archived (archived), KEY tags (tags), KEY weight (weight, at),
+          KEY at (at), KEY name (name))
         """
             .formatted(columns));
     client.run("SET cte_max_recursion_depth = " + ROWS);
@@ -52,7 +55,8 @@ class AccessPathsTest {
         INSERT INTO plain WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < %d)
         SELECT i, IF(i <= 3, NULL, i %% 50), i %% 5, '2020-01-01' + INTERVAL i DIV 2 HOUR,
           IF(i %% 1000 = 0, NULL, i DIV 5), CONCAT('Title ', i), CONCAT('/', i DIV 10, '/index'),
-          IF(i %% 1000 = 1, 'bug', 'task'), i %% 1000 = 2, i FROM n
+          IF(i %% 1000 = 1, 'bug', 'task'), i %% 1000 = 2, i,
+          IF(i %% 1000 = 3, 'a,c', 'b'), i %% 3 / 10, SEC_TO_TIME(i DIV 2), CONCAT('é', i) FROM n
         """
             .formatted(ROWS));
     client.run("INSERT INTO ticket SELECT * FROM plain");
@@ -119,6 +123,18 @@ class AccessPathsTest {
           path > '/990';                                           0; |range|path|
           kind = 'BUG';                                            5; |ref|kind|
           kind <> 'task';                                          5; |range|kind|
+          tags = 'A,c';                                            5; |ref|tags|
+          tags IN ('c,a', 'a', '5');                               0; |range|tags|
+          name LIKE BINARY CONVERT('é499%' USING latin1);         11; |range|name|
+          name = BINARY CONVERT('é7' USING latin1);                1; |name|
+          weight = 0.1 AND at < '00:00:05';                        4; Using index for skip scan
+          weight <> 0 AND weight = 0;                              0; |weight|
+          at > 4137.5;                                             3; |range|at|
+          at = 18446744073709551615;                               0; Impossible WHERE
+          opened < 20200101009900;                                 1; |range|opened|
+          team = '7 dwarfs' AND id > 4900;                         2; |range|team|
+          note = '1st' AND note = 2;                               0; Impossible WHERE
+          team = 7 AND note < 5 AND note > 9;                      0; Impossible WHERE
           archived;                                                5; |range|archived|
           id = 77 OR opened = '2020-02-01';                        3; Using union(PRIMARY,opened)
           id = 7 OR team = 7 OR title = 'title 7';               102; |index_merge|
@@ -174,6 +190,70 @@ class AccessPathsTest {
                 "SELECT note FROM ticket WHERE %s ORDER BY %s LIMIT 20"
                     .formatted(condition, order)))
         .isEqualTo(20);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          state IN (1, 3) AND score;  7
+          state = 2 AND state;        3
+          """)
+  void subQueryNarrowsListsOfValues(String condition, long rows) throws SQLException {
+    String query =
+        "SELECT note FROM ticket WHERE %s IN (SELECT q.id FROM ticket q WHERE q.id IN (3, 4, 9999, 5000))";
+    assertThat(examinedBy(query.formatted(condition))).isEqualTo(rows);
+  }
+
+  @Test
+  void equalTimeKeepsTheOrderOfTheNextColumn() throws SQLException {
+    assertThat(plan("SELECT note FROM ticket WHERE at = '00:00:07' ORDER BY id DESC"))
+        .doesNotContain("filesort");
+  }
+
+  @Test
+  void impossibleConditionRaisesItsWarning() throws SQLException {
+    client.rows("SELECT id FROM ticket WHERE note = '1st' AND note = 2");
+    assertThat(client.rows("SHOW WARNINGS")).singleElement().asString().contains("1st");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"utf8mb4_0900_ai_ci", "utf8mb4_0900_as_cs", "utf8mb4_unicode_ci"})
+  void longBoundFindsPrefixesWithIgnoredCharacters(String collation) throws SQLException {
+    List<String> texts =
+        List.of(
+            "abc", "abz", "\1\1abd", "A\1bd", "a\u0301bd", "s\1sb", "ßab", "a\1\tb", "a\tz", "zzz");
+    client.run("CREATE TABLE word (s VARCHAR(9) COLLATE " + collation + ", KEY s (s(2)))");
+    try {
+      client.run("INSERT INTO word VALUES ('" + String.join("'), ('", texts) + "'), (''), ('a')");
+      for (String text : texts) {
+        for (String operator : List.of(">", ">=", "<", "<=")) {
+          String query = "SELECT s FROM word %s INDEX (s) WHERE s " + operator + " '" + text + "'";
+          assertThat(client.rows(query.formatted("FORCE")))
+              .as(query)
+              .containsExactlyInAnyOrderElementsOf(client.rows(query.formatted("IGNORE")));
+        }
+      }
+    } finally {
+      client.run("DROP TABLE word");
+    }
+  }
+
+  @Test
+  void lockingSkipScanKeepsNewGroupsOut() throws SQLException {
+    String query = "SELECT id FROM ticket WHERE score = 500 FOR UPDATE";
+    try (SqlClient other = new SqlClient(server)) {
+      other.run("SET innodb_lock_wait_timeout = 1");
+      client.run("BEGIN");
+      assertThat(examinedBy(query)).isEqualTo(10);
+      for (int state : new int[] {-1, 9}) {
+        String insert = "INSERT INTO ticket (id, state, score) VALUES (0, " + state + ", 500)";
+        assertThatThrownBy(() -> other.run(insert)).hasMessageContaining("Lock wait timeout");
+      }
+    } finally {
+      client.run("ROLLBACK");
+    }
   }
 
   @Test
