@@ -180,7 +180,8 @@ final class AccessPaths {
     return canBeKeyed || (path.ordered() && !goal.order().isEmpty());
   }
 
-  private List<AccessPath> pathsOf(IndexRanges ranges, Goal goal) {
+  /** The plain ranges of an index, and those with lookups for a subquery or with skipping. */
+  List<AccessPath> pathsOf(IndexRanges ranges, Goal goal) {
     AccessPath plain = path(ranges, goal);
     List<AccessPath> paths = new ArrayList<>(List.of(plain));
     for (Term term : goal.terms()) {
@@ -393,9 +394,9 @@ final class AccessPaths {
   private boolean checksContradictions(AccessPath path) {
     return switch (path.type()) {
       case SCAN -> true;
-      case LOOKUP, RANGE, SKIP_SCAN ->
+      case LOOKUP, RANGE, SKIP_SCAN, LOOSE_SCAN ->
           path.scanned() > SHORT_SCAN_ROWS && path.ranges().peekable(compilation) != null;
-      case POINT, LOOSE_SCAN, UNION, FULLTEXT -> false;
+      case POINT, UNION, FULLTEXT -> false;
     };
   }
 

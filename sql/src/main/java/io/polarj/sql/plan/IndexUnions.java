@@ -1,6 +1,7 @@
 package io.polarj.sql.plan;
 
 import io.polarj.sql.operator.AccessType;
+import io.polarj.sql.range.KeyLayout;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -89,9 +90,9 @@ final class IndexUnions {
     AccessPaths.Goal rows = new AccessPaths.Goal(List.of(), terms, columns, List.of());
     Optional<AccessPath> cheapest =
         paths.indexes().stream()
-            .map(layout -> new IndexRanges(layout, terms, 0))
-            .filter(ranges -> ranges.keyed() && narrows(branch, ranges))
-            .map(ranges -> paths.path(ranges, rows))
+            .filter(layout -> hasAny(layout, branch.columns()))
+            .flatMap(layout -> paths.pathsOf(new IndexRanges(layout, terms, 0), rows).stream())
+            .filter(path -> path.ranges().keyed() && narrows(branch, path.ranges()))
             .min(Comparator.comparingDouble(AccessPath::cost));
     if (cheapest.isPresent()) {
       AccessPath path = cheapest.get();
@@ -103,6 +104,10 @@ final class IndexUnions {
         .filter(Objects::nonNull)
         .min(Comparator.comparingDouble(IndexUnions::cost))
         .orElse(null);
+  }
+
+  private static boolean hasAny(KeyLayout layout, ImmutableBitSet columns) {
+    return columns.asList().stream().anyMatch(column -> layout.find(column) != null);
   }
 
   private static boolean narrows(Restriction branch, IndexRanges ranges) {

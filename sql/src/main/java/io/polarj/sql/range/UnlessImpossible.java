@@ -5,9 +5,11 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.TrialContext;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.operator.GroupedKeyPlan;
 import io.polarj.sql.operator.KeyPlan;
 import io.polarj.sql.operator.KeyRanges;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Reads nothing if no row can satisfy a condition, such as {@code a > 5 AND a < 3} on a column that
@@ -15,7 +17,7 @@ import java.util.List;
  *
  * @param keys the ranges to read otherwise, or null for the whole index
  */
-public record UnlessImpossible(KeyPlan keys, KeyCondition condition) implements KeyPlan {
+public record UnlessImpossible(KeyPlan keys, KeyCondition condition) implements GroupedKeyPlan {
   @Override
   public List<KeyRange> ranges(Object[] outer, EvalContext context) {
     if (isImpossible(context)) {
@@ -26,14 +28,26 @@ public record UnlessImpossible(KeyPlan keys, KeyCondition condition) implements 
 
   @Override
   public KeyRanges open(Object[] outer, Execution execution, boolean reverse, IndexProbe probe) {
-    if (isImpossible(execution)) {
-      // No filter will run, so this evaluation raises the warnings.
-      evaluate(execution);
+    if (skipsScan(execution)) {
       return KeyRanges.of(List.of(), reverse);
     }
     return keys == null
         ? KeyRanges.of(List.of(KeyRange.ALL), reverse)
         : keys.open(outer, execution, reverse, probe);
+  }
+
+  /** Only if {@code keys} is grouped. */
+  @Override
+  public Supplier<Group> groups(
+      Object[] outer, EvalContext context, boolean reverse, IndexProbe probe) {
+    return skipsScan(context)
+        ? () -> null
+        : ((GroupedKeyPlan) keys).groups(outer, context, reverse, probe);
+  }
+
+  /** No filter runs after a skipped scan, so a second evaluation raises the warnings. */
+  private boolean skipsScan(EvalContext context) {
+    return isImpossible(context) && evaluate(context) == KeyTree.NONE;
   }
 
   private KeyTree evaluate(EvalContext context) {

@@ -139,6 +139,7 @@ class AccessPathsTest {
           id = 77 OR opened = '2020-02-01';                        3; Using union(PRIMARY,opened)
           id = 7 OR team = 7 OR title = 'title 7';               102; |index_merge|
           1 = 0 OR id = 7 OR (note > 0 AND (team IS NULL OR archived)); 9; |index_merge|
+          id = 1 OR score = 500;                                  11; |index_merge|
           score = 500;                                            10; Using index for skip scan
           state > 2 AND score BETWEEN 7 AND 8;                     6; Using index for skip scan
           """)
@@ -163,6 +164,7 @@ class AccessPathsTest {
           state, MAX(score) m FROM ticket GROUP BY state HAVING m > 998;    10; for group-by
           team, MAX(id) FROM ticket GROUP BY team ORDER BY team DESC LIMIT 2; 6; for group-by
           MAX(score) FROM ticket WHERE state IN (1, 3);                      2; for group-by
+          DISTINCT state FROM ticket WHERE note = 1 AND note = 2;            0; Impossible WHERE
           DISTINCT state FROM ticket;                                       10; for group-by
           COUNT(DISTINCT kind) FROM ticket;                                  4; for group-by
           """)
