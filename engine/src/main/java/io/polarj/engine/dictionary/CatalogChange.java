@@ -10,7 +10,7 @@ import java.util.SortedMap;
  *
  * @param tables the changed tables by id, with null for a dropped one
  * @param schemas all schemas with their collations, or null if none has changed
- * @param objects all catalog objects, or null if none has changed
+ * @param objects all catalog objects, in the same snapshot as before if none has changed
  */
 public record CatalogChange(
     Map<Long, StoredTable> tables, SortedMap<String, Collation> schemas, CatalogObjects objects) {}

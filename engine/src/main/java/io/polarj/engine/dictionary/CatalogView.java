@@ -89,10 +89,7 @@ public final class CatalogView {
     if (change.schemas() != null) {
       schemas = change.schemas();
     }
-    // Cached plans recognize unchanged objects by identity.
-    if (change.objects() != null && !change.objects().definitions().equals(objects.definitions())) {
-      objects = change.objects();
-    }
+    objects = change.objects();
     return names;
   }
 

@@ -16,7 +16,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -60,8 +59,7 @@ public final class Dictionary {
   private final ObjectRows objects;
   private long version;
 
-  /** The table ids of the DICTIONARY records since the last {@link #publishChanges}. */
-  private final Set<Long> changed = new HashSet<>();
+  private UnpublishedChanges unpublished = new UnpublishedChanges();
 
   public Dictionary(BTree tree, long version) {
     this.tree = tree;
@@ -148,64 +146,83 @@ public final class Dictionary {
   /** Reads all schemas, tables and objects into a new view. */
   public CatalogView load() {
     CatalogView view = new CatalogView();
-    view.apply(read(allIds(), view));
+    view.apply(read(everything(view), view));
     return view;
   }
 
   /** Notes a DICTIONARY record. A replica calls this for each record that it applies. */
-  public void noteChange(long tableId) {
-    changed.add(tableId);
+  public void noteChange(byte[] payload) {
+    long tableId = LogicalPayload.field(payload, 0);
+    if (tableId == NO_TABLE) {
+      unpublished.add(ChangeScope.of(payload));
+    } else {
+      unpublished.tables.add(tableId);
+    }
   }
 
   /** Brings the catalog up to date without relying on noted changes. Returns the dropped ids. */
   public List<Long> publishAll(CatalogCache catalog, long newVersion) {
-    changed.addAll(allIds());
-    changed.addAll(catalog.view().byId().keySet());
+    unpublished = everything(catalog.view());
     return publishChanges(catalog, newVersion);
   }
 
   /** Reads only the changed rows into the catalog. Returns the ids of the dropped tables. */
   public List<Long> publishChanges(CatalogCache catalog, long newVersion) {
-    CatalogChange change = read(changed, catalog.view());
+    CatalogChange change = read(unpublished, catalog.view());
     List<Long> dropped =
         change.tables().keySet().stream()
             .filter(id -> change.tables().get(id) == null && catalog.view().byId().containsKey(id))
             .toList();
     catalog.publish(change, newVersion);
-    changed.clear();
+    unpublished = new UnpublishedChanges();
     return dropped;
   }
 
-  private Set<Long> allIds() {
-    Set<Long> ids = new TreeSet<>(Set.of(NO_TABLE));
+  private UnpublishedChanges everything(CatalogView view) {
+    UnpublishedChanges all = new UnpublishedChanges();
+    all.add(ChangeScope.EVERYTHING);
+    all.tables.addAll(view.byId().keySet());
     TreeCursor tables = tree.scan(KeyBounds.prefix(key('T')), false);
     while (tables.next()) {
-      ids.add(ByteBuffer.wrap(tables.key()).getLong(1));
+      all.tables.add(ByteBuffer.wrap(tables.key()).getLong(1));
     }
-    return ids;
+    return all;
   }
 
-  private CatalogChange read(Set<Long> changedIds, CatalogView view) {
+  private CatalogChange read(UnpublishedChanges changed, CatalogView view) {
     Set<String> dropping = names('X');
     Map<Long, StoredTable> batch = pendingBatch();
-    Set<Long> ids = new TreeSet<>(changedIds);
+    Set<Long> ids = new TreeSet<>(changed.tables);
     ids.addAll(batch.keySet());
     dropping.forEach(schema -> ids.addAll(view.idsIn(schema)));
-    boolean schemasOrObjectsChanged = ids.remove(NO_TABLE);
     Map<Long, StoredTable> tables = new HashMap<>();
     for (long id : ids) {
       StoredTable row = table(id);
       StoredTable table = row == null ? batch.get(id) : newest(row, batch);
       tables.put(id, table == null || dropping.contains(table.def().schema()) ? null : table);
     }
-    if (!schemasOrObjectsChanged) {
-      return new CatalogChange(tables, null, null);
+    SortedMap<String, Collation> schemas = changed.schemas ? collations() : null;
+    if (schemas != null) {
+      schemas.keySet().removeAll(dropping);
     }
-    SortedMap<String, Collation> schemas = collations();
-    schemas.keySet().removeAll(dropping);
-    Map<ObjectKey, String> definitions = objects.load();
-    definitions.keySet().removeIf(key -> dropping.contains(key.schema()));
-    return new CatalogChange(tables, schemas, new CatalogObjects(definitions));
+    return new CatalogChange(tables, schemas, readObjects(changed, view.objects(), dropping));
+  }
+
+  private CatalogObjects readObjects(
+      UnpublishedChanges changed, CatalogObjects old, Set<String> dropping) {
+    Map<ObjectKey, String> definitions = new TreeMap<>();
+    if (changed.allObjects) {
+      old.definitions().keySet().forEach(key -> definitions.put(key, null));
+      definitions.putAll(objects.load());
+    } else if (!changed.objects.isEmpty()) {
+      definitions.putAll(objects.load(changed.objects));
+    }
+    CatalogObjects result = old;
+    for (Map.Entry<ObjectKey, String> entry : definitions.entrySet()) {
+      ObjectKey key = entry.getKey();
+      result = result.with(key, dropping.contains(key.schema()) ? null : entry.getValue());
+    }
+    return result;
   }
 
   /** The schemas and their collations. */
@@ -256,10 +273,18 @@ public final class Dictionary {
 
   private final class Change implements Modifier {
     private final long tableId;
+    private final ChangeScope scope;
     private final byte[] value;
 
     Change(long tableId, byte[] value) {
       this.tableId = tableId;
+      this.scope = ChangeScope.EVERYTHING;
+      this.value = value;
+    }
+
+    Change(ChangeScope scope, byte[] value) {
+      this.tableId = NO_TABLE;
+      this.scope = scope;
       this.value = value;
     }
 
@@ -271,9 +296,10 @@ public final class Dictionary {
     @Override
     public void afterChange(Mtr mtr) {
       version++;
-      noteChange(tableId);
-      mtr.logical(
-          LogicalType.DICTIONARY, LogicalPayload.of(tableId, version, System.currentTimeMillis()));
+      byte[] payload =
+          scope.appendTo(LogicalPayload.of(tableId, version, System.currentTimeMillis()));
+      noteChange(payload);
+      mtr.logical(LogicalType.DICTIONARY, payload);
     }
   }
 
@@ -300,14 +326,12 @@ public final class Dictionary {
     return putSchema(name, collation);
   }
 
-  /** Replaces the catalog objects atomically and returns the LSN of the commit. */
-  public long putObjects(CatalogObjects changed) {
+  /** Copies these objects from a snapshot atomically, and returns the LSN of the commit. */
+  public long putObjects(List<ObjectKey> keys, CatalogObjects snapshot) {
     objects.finishBatch();
     upgradeFormat();
-    long lsn =
-        tree.modify(
-            ObjectRows.BATCH,
-            new Change(NO_TABLE, ObjectRows.batch(objects.load(), changed.definitions())));
+    Change commit = new Change(new ChangeScope(false, keys), ObjectRows.batch(keys, snapshot));
+    long lsn = tree.modify(ObjectRows.BATCH, commit);
     objects.finishBatch();
     return lsn;
   }
@@ -315,7 +339,8 @@ public final class Dictionary {
   public long putSchema(String name, Collation collation) {
     upgradeFormat();
     return tree.modify(
-        key('S', name), new Change(NO_TABLE, collation.sqlName().getBytes(StandardCharsets.UTF_8)));
+        key('S', name),
+        new Change(ChangeScope.SCHEMAS, collation.sqlName().getBytes(StandardCharsets.UTF_8)));
   }
 
   /**
@@ -324,7 +349,8 @@ public final class Dictionary {
    */
   public void dropSchema(String name, CatalogView view) {
     finishBatch();
-    tree.modify(key('X', name), new Change(NO_TABLE, new byte[0]));
+    ChangeScope scope = new ChangeScope(true, objects.keysIn(name));
+    tree.modify(key('X', name), new Change(scope, new byte[0]));
     removeSchema(name, view.idsIn(name));
   }
 
@@ -348,8 +374,8 @@ public final class Dictionary {
   private void removeSchema(String name, List<Long> tableIds) {
     tableIds.forEach(this::removeTable);
     objects.removeSchema(name);
-    tree.modify(key('S', name), new Change(NO_TABLE, null));
-    tree.modify(key('X', name), new Change(NO_TABLE, null));
+    tree.modify(key('S', name), new Change(ChangeScope.SCHEMAS, null));
+    tree.modify(key('X', name), new Change(ChangeScope.SCHEMAS, null));
   }
 
   /** Adds a table or replaces its definition. Returns the LSN. */

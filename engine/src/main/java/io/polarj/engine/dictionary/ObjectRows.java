@@ -14,12 +14,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * The dictionary rows of {@link CatalogObjects}. A change commits with one batch row, which
@@ -53,17 +52,42 @@ final class ObjectRows {
     return objects;
   }
 
-  /** The value of the batch row that turns one set of objects into the other. */
-  static byte[] batch(Map<ObjectKey, String> before, Map<ObjectKey, String> after) {
-    Set<ObjectKey> keys = new TreeSet<>(before.keySet());
-    keys.addAll(after.keySet());
-    ByteArrayOutputStream batch = new ByteArrayOutputStream();
+  /** The definitions of these objects, with null for one that does not exist. */
+  Map<ObjectKey, String> load(Collection<ObjectKey> keys) {
+    Map<ObjectKey, String> batch = pendingBatch();
+    Map<ObjectKey, String> objects = new TreeMap<>();
     for (ObjectKey key : keys) {
-      if (!Objects.equals(before.get(key), after.get(key))) {
-        encode(batch, key.kind().name(), key.schema(), key.name(), after.get(key));
-      }
+      objects.put(key, batch.containsKey(key) ? batch.get(key) : stored(key));
     }
+    return objects;
+  }
+
+  private String stored(ObjectKey key) {
+    byte[] value = tree.get(rowKey(key.kind().name(), key.schema(), key.name()));
+    return value == null ? null : new String(value, StandardCharsets.UTF_8);
+  }
+
+  /** The value of the batch row that gives these objects their definitions in {@code after}. */
+  static byte[] batch(List<ObjectKey> keys, CatalogObjects after) {
+    ByteArrayOutputStream batch = new ByteArrayOutputStream();
+    keys.forEach(
+        key -> encode(batch, key.kind().name(), key.schema(), key.name(), after.definition(key)));
     return batch.toByteArray();
+  }
+
+  static byte[] encodeKeys(List<ObjectKey> keys) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    keys.forEach(key -> encode(bytes, key.kind().name(), key.schema(), key.name()));
+    return bytes.toByteArray();
+  }
+
+  static List<ObjectKey> decodeKeys(byte[] bytes, int offset) {
+    List<String> fields = decode(bytes, offset);
+    List<ObjectKey> keys = new ArrayList<>();
+    for (int i = 0; i < fields.size(); i += 3) {
+      keys.add(key(fields.subList(i, Math.min(i + 3, fields.size()))));
+    }
+    return keys;
   }
 
   /** Copies a committed batch into the objects' rows. It can be repeated after a crash. */
@@ -72,22 +96,37 @@ final class ObjectRows {
     tree.remove(BATCH);
   }
 
-  void removeSchema(String schema) {
+  /** The objects of a schema. It finishes a pending batch first. */
+  List<ObjectKey> keysIn(String schema) {
     finishBatch();
-    load().keySet().stream()
-        .filter(key -> key.schema().equals(schema))
-        .forEach(key -> store(key, null));
+    List<ObjectKey> keys = new ArrayList<>();
+    for (ObjectKey.Kind kind : ObjectKey.Kind.values()) {
+      TreeCursor rows = tree.scan(KeyBounds.prefix(rowKey(kind.name(), schema)), false);
+      while (rows.next()) {
+        keys.add(key(decode(rows.key(), 1)));
+      }
+    }
+    return keys;
+  }
+
+  void removeSchema(String schema) {
+    keysIn(schema).forEach(key -> store(key, null));
   }
 
   private void store(ObjectKey key, String definition) {
+    byte[] row = rowKey(key.kind().name(), key.schema(), key.name());
+    if (definition == null) {
+      tree.remove(row);
+    } else {
+      tree.put(row, definition.getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  private static byte[] rowKey(String... fields) {
     ByteArrayOutputStream row = new ByteArrayOutputStream();
     row.write(OBJECT);
-    encode(row, key.kind().name(), key.schema(), key.name());
-    if (definition == null) {
-      tree.remove(row.toByteArray());
-    } else {
-      tree.put(row.toByteArray(), definition.getBytes(StandardCharsets.UTF_8));
-    }
+    encode(row, fields);
+    return row.toByteArray();
   }
 
   private Map<ObjectKey, String> pendingBatch() {

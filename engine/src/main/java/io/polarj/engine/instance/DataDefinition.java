@@ -149,8 +149,9 @@ final class DataDefinition {
         waitMillis,
         () -> {
           CatalogObjects changed = edit.apply(catalog.objects());
-          changed.definitions().keySet().forEach(this::requireValid);
-          return dictionary.putObjects(changed);
+          List<ObjectKey> keys = changed.differences(catalog.objects());
+          keys.stream().filter(key -> changed.definition(key) != null).forEach(this::requireValid);
+          return dictionary.putObjects(keys, changed);
         });
   }
 

@@ -140,7 +140,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
       transactions.purgeFloor(in.getLong());
     } else if (type == LogicalType.DICTIONARY.code()) {
       catalogLsn = Math.min(catalogLsn, kernel.appliedLsn());
-      dictionary.noteChange(LogicalPayload.field(payload, 0));
+      dictionary.noteChange(payload);
     } else if (type == LogicalType.DDL_LOCKS.code() && !onStandby) {
       changedDdlLocks = DdlLock.decode(payload);
     } else if (type == LogicalType.STATISTICS.code()) {

@@ -3,16 +3,22 @@ package io.polarj.engine.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.api.Catalog;
+import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.ObjectKey;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableIndex;
 import io.polarj.engine.api.TableRename;
+import io.polarj.engine.btree.BTree;
+import io.polarj.engine.btree.TreeCursor;
+import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.schema.TableDef;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -85,6 +91,43 @@ class IncrementalCatalogTest {
         .zipSatisfy(onPrimary, (a, b) -> assertThat(a).isSameAs(b));
     assertThat(tables(replica.catalog()))
         .zipSatisfy(onReplica, (a, b) -> assertThat(a).isSameAs(b));
+  }
+
+  @Test
+  void objectDdlRereadsNoOtherObject() {
+    ObjectKey other = new ObjectKey(ObjectKey.Kind.VIEW, "a", "other");
+    ObjectKey changed = new ObjectKey(ObjectKey.Kind.VIEW, "b", "changed");
+    primary.changeObjects(objects -> objects.with(other, "published"), 1);
+    replica.applyTo(flushLog());
+    // Only a statement that reads the other object's row can notice this change.
+    BTree tree = primary.dictionary().tree();
+    TreeCursor rows = tree.scan(KeyBounds.prefix(new byte[] {'O'}), false);
+    assertThat(rows.next()).isTrue();
+    tree.put(rows.key(), new byte[] {'?'});
+
+    primary.changeObjects(objects -> objects.with(changed, "new"), 1);
+    replica.applyTo(flushLog());
+    assertThat(replica.catalog().objects().definition(changed)).isEqualTo("new");
+    primary.dropSchema("b", 1);
+    primary.createSchema("b");
+    replica.applyTo(flushLog());
+
+    for (Catalog catalog : List.of(primary.catalog(), replica.catalog())) {
+      assertThat(catalog.objects().definitions()).isEqualTo(Map.of(other, "published"));
+    }
+  }
+
+  @Test
+  void changeWithTooManyKeysForItsRecordReachesTheReplica() {
+    Map<ObjectKey, String> views = new HashMap<>();
+    IntStream.range(0, 400)
+        .forEach(i -> views.put(new ObjectKey(ObjectKey.Kind.VIEW, "a", "v".repeat(40) + i), "v"));
+    primary.changeObjects(_ -> new CatalogObjects(views), 1);
+    replica.applyTo(flushLog());
+    assertThat(replica.catalog().objects().definitions()).isEqualTo(views);
+    primary.dropSchema("a", 1);
+    replica.applyTo(flushLog());
+    assertThat(replica.catalog().objects().definitions()).isEmpty();
   }
 
   private static TableRename rename(String schema, String table, String toSchema, String to) {

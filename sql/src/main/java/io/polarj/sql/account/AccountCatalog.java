@@ -4,7 +4,9 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.ObjectKey;
+import io.polarj.engine.api.TableIndex;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.object.ObjectIndex;
 import io.polarj.sql.object.ObjectType;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
@@ -26,6 +28,12 @@ public final class AccountCatalog {
   /** Keyed by identity, so an entry lives as long as its catalog snapshot. */
   private static final LoadingCache<StoredAccount, Account> CONVERTED =
       Caffeine.newBuilder().weakKeys().build(StoredAccount::toAccount);
+
+  private static final ObjectIndex<StoredAccount> BY_ROLE =
+      TYPE.index(stored -> CONVERTED.get(stored).roleNames().stream().map(AccountName::key));
+
+  private static final ObjectIndex<StoredAccount> BY_RESOURCE =
+      TYPE.index(stored -> CONVERTED.get(stored).grants().stream().map(grant -> key(grant.on())));
 
   private CatalogObjects objects;
 
@@ -57,7 +65,8 @@ public final class AccountCatalog {
 
   /** The user's account whose host pattern matches the client most specifically, or null. */
   public Account match(String user, InetAddress client) {
-    return all().stream()
+    return TYPE.startingWith(objects, "", AccountName.identifier(user) + "@").stream()
+        .map(CONVERTED::get)
         .filter(account ->
             account.name().user().equals(user)
                 && NamePatterns.matchesHost(account.name().host(), client))
@@ -114,14 +123,22 @@ public final class AccountCatalog {
   /** Removes an account and revokes it from every account that has it as a role. */
   public void remove(AccountName name) {
     objects = TYPE.remove(objects, "", name.toSql());
-    all().stream()
-        .filter(member -> member.roleNames().contains(name))
-        .forEach(member -> put(member.withoutRole(name)));
+    members(name).forEach(member -> put(member.withoutRole(name)));
+  }
+
+  /** The accounts that have been granted this one as a role. */
+  public List<Account> members(AccountName role) {
+    return BY_ROLE.find(objects, List.of(role.key())).stream().map(CONVERTED::get).toList();
+  }
+
+  private static String key(Resource resource) {
+    return resource.level() + TableIndex.key(resource.schema(), resource.name());
   }
 
   /** Revokes all grants on a routine that is being dropped. */
   public void revokeAllOn(Resource resource) {
-    for (Account account : all()) {
+    for (StoredAccount stored : BY_RESOURCE.find(objects, List.of(key(resource)))) {
+      Account account = CONVERTED.get(stored);
       Account changed =
           account.editGrants(grants -> grants.removeIf(grant -> grant.on().equals(resource)));
       if (!changed.equals(account)) {

@@ -13,6 +13,11 @@ public record AccountName(String user, String host) implements Comparable<Accoun
     return identifier(user) + "@" + identifier(host);
   }
 
+  /** A key for an index. It is not a prefix of any other account's key. */
+  public String key() {
+    return toSql() + ' ';
+  }
+
   /** The form used in error messages and information_schema. */
   public String quoted() {
     return "'" + user + "'@'" + host + "'";

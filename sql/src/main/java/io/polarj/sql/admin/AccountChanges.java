@@ -172,7 +172,7 @@ final class AccountChanges {
     if (account == null
         || to.user().isEmpty()
         || accounts.find(to) != null
-        || accounts.all().stream().anyMatch(member -> member.roleNames().contains(from))) {
+        || !accounts.members(from).isEmpty()) {
       throw SqlError.CANNOT_USER.with("RENAME USER", from.quoted());
     }
     accounts.remove(from);

@@ -1,15 +1,18 @@
 package io.polarj.sql.admin;
 
 import io.polarj.engine.api.Catalog;
+import io.polarj.engine.api.TableIndex;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.object.ObjectIndex;
 import io.polarj.sql.program.RoutineKind;
 import io.polarj.sql.program.TableTriggers;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionSecurity;
 import io.polarj.sql.view.ViewDefinition;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -18,6 +21,11 @@ import java.util.stream.Stream;
  * from running its own code with the privileges of another.
  */
 public final class Definers {
+  private static final ObjectIndex<ViewDefinition> VIEWS =
+      ViewDefinition.TYPE.index(view -> Stream.of(view.definer().key()));
+  private static final TableIndex TRIGGERS =
+      table -> TableTriggers.of(table).all().stream().map(each -> each.context().definer().key());
+
   private final Session session;
   private final SessionSecurity security;
 
@@ -71,22 +79,12 @@ public final class Definers {
   /** The kind of some object that has this definer. */
   private Optional<String> referenceTo(AccountName account) {
     Catalog catalog = session.services().engine().catalog();
-    if (Stream.of(RoutineKind.values())
-        .flatMap(kind -> kind.list(catalog).stream())
-        .anyMatch(routine -> routine.context().definer().equals(account))) {
+    if (RoutineKind.anyDefinedBy(catalog.objects(), account)) {
       return Optional.of("stored routine");
     }
-    for (String schema : catalog.schemas()) {
-      if (catalog.tables(schema).stream()
-          .flatMap(table -> TableTriggers.of(table).all().stream())
-          .anyMatch(trigger -> trigger.context().definer().equals(account))) {
-        return Optional.of("trigger");
-      }
-      if (ViewDefinition.TYPE.list(catalog.objects(), schema).stream()
-          .anyMatch(view -> view.definer().equals(account))) {
-        return Optional.of("view");
-      }
+    if (!VIEWS.find(catalog.objects(), List.of(account.key())).isEmpty()) {
+      return Optional.of("view");
     }
-    return Optional.empty();
+    return catalog.find(TRIGGERS, account.key()).stream().findAny().map(_ -> "trigger");
   }
 }

@@ -49,11 +49,8 @@ final class GrantChanges {
   private void requireExists(Resource resource, boolean mayCreate) {
     if (resource.level() == Level.PROCEDURE || resource.level() == Level.FUNCTION) {
       ObjectKey.Kind kind = ObjectKey.Kind.valueOf(resource.level().name());
-      if (accounts.objects().definitions().keySet().stream()
-          .noneMatch(key ->
-              key.kind() == kind
-                  && key.schema().equals(resource.schema())
-                  && key.name().equalsIgnoreCase(resource.name()))) {
+      ObjectKey routine = new ObjectKey(kind, resource.schema(), resource.name());
+      if (accounts.objects().definition(routine) == null) {
         throw SqlError.SP_DOES_NOT_EXIST.with(kind, resource.name());
       }
     } else if (resource.object().level() == Level.TABLE

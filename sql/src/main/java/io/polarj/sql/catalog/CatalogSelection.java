@@ -1,11 +1,13 @@
 package io.polarj.sql.catalog;
 
 import io.polarj.engine.api.Catalog;
+import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.codec.CollationOrder;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.LikePattern;
+import io.polarj.sql.object.ObjectIndex;
 import io.polarj.sql.operator.NameCondition;
 import io.polarj.sql.view.ViewDefinition;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -25,6 +28,10 @@ import java.util.stream.Stream;
 public final class CatalogSelection {
   /** Past this many combinations of two IN lists, only the more selective list is looked up. */
   private static final int MAX_COMBINED_LOOKUPS = 1000;
+
+  /** At most two for each collation. */
+  private static final Map<NameIndex.Part, ObjectIndex<ViewDefinition>> VIEWS_BY_NAME =
+      new ConcurrentHashMap<>();
 
   private record Restriction(NameIndex.Part part, List<String> values, Predicate<String> accepts) {
     static Restriction of(NameKind kind, NameCondition condition) {
@@ -137,8 +144,23 @@ public final class CatalogSelection {
     return true;
   }
 
-  /** The selected views, by schema and name. Only their names are compared. */
+  /** The selected views, by schema and name. */
   public List<ViewDefinition> views() {
-    return ViewDefinition.TYPE.list(catalog.objects(), key -> includes(key.schema(), key.name()));
+    CatalogObjects objects = catalog.objects();
+    Restriction name = best(kind -> kind == NameKind.OBJECT);
+    Stream<ViewDefinition> candidates =
+        name == null
+            ? catalog.schemas().stream()
+                .filter(schema -> accepts(NameKind.SCHEMA, schema))
+                .flatMap(schema -> ViewDefinition.TYPE.list(objects, schema).stream())
+            : viewsByName(name.part())
+                .find(objects, name.values().stream().map(name.part()::prefix).toList())
+                .stream();
+    return candidates.filter(view -> includes(view.schema(), view.name())).toList();
+  }
+
+  private static ObjectIndex<ViewDefinition> viewsByName(NameIndex.Part part) {
+    return VIEWS_BY_NAME.computeIfAbsent(
+        part, _ -> ViewDefinition.TYPE.index(view -> Stream.of(part.key(view.name()))));
   }
 }

@@ -13,7 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Typed access to one kind of catalog object. A definition is an immutable record that is stored as
@@ -38,28 +39,31 @@ public final class ObjectType<T extends Record> {
 
   /** Returns the definition, or null. Names are compared exactly. */
   public T find(CatalogObjects objects, String schema, String name) {
-    String text = objects.definitions().get(new ObjectKey(kind, schema, name));
+    String text = objects.definition(new ObjectKey(kind, schema, name));
     return text == null ? null : decoded.get(text, this::decode);
   }
 
   /** The definitions in a schema, ordered by name. */
   public List<T> list(CatalogObjects objects, String schema) {
+    return startingWith(objects, schema, "");
+  }
+
+  /** The definitions in a schema whose names start with a prefix, ordered by name. */
+  public List<T> startingWith(CatalogObjects objects, String schema, String prefix) {
     return objects
-        .definitions()
-        .subMap(new ObjectKey(kind, schema, ""), new ObjectKey(kind, schema + '\0', ""))
+        .from(
+            new ObjectKey(kind, schema, prefix),
+            key ->
+                key.kind() == kind && key.schema().equals(schema) && key.name().startsWith(prefix))
         .values()
         .stream()
         .map(text -> decoded.get(text, this::decode))
         .toList();
   }
 
-  /** The definitions with selected keys, ordered by schema and name. */
-  public List<T> list(CatalogObjects objects, Predicate<ObjectKey> selected) {
-    return objects.definitions().tailMap(new ObjectKey(kind, "", "")).entrySet().stream()
-        .takeWhile(entry -> entry.getKey().kind() == kind)
-        .filter(entry -> selected.test(entry.getKey()))
-        .map(entry -> decoded.get(entry.getValue(), this::decode))
-        .toList();
+  /** An index that finds each definition under the keys that the function gives for it. */
+  public ObjectIndex<T> index(Function<T, Stream<String>> keys) {
+    return new ObjectIndex<>(this, kind, keys);
   }
 
   /** Adds or replaces a definition, for use in {@code Engine.changeObjects}. */

@@ -3,11 +3,14 @@ package io.polarj.sql.program;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.ObjectKey;
+import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Resource;
+import io.polarj.sql.object.ObjectIndex;
 import io.polarj.sql.object.ObjectType;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The two kinds of routine. Each has its own namespace of case-insensitive names. */
 public enum RoutineKind {
@@ -18,6 +21,17 @@ public enum RoutineKind {
       new ObjectType<>(ObjectKey.Kind.PROCEDURE, Routine.class);
   private static final ObjectType<Routine> FUNCTIONS =
       new ObjectType<>(ObjectKey.Kind.FUNCTION, Routine.class);
+
+  private static final List<ObjectIndex<Routine>> BY_DEFINER =
+      Stream.of(PROCEDURES, FUNCTIONS)
+          .map(type -> type.index(routine -> Stream.of(routine.context().definer().key())))
+          .toList();
+
+  /** Whether any routine has this definer. */
+  public static boolean anyDefinedBy(CatalogObjects objects, AccountName definer) {
+    return BY_DEFINER.stream()
+        .anyMatch(index -> !index.find(objects, List.of(definer.key())).isEmpty());
+  }
 
   private ObjectType<Routine> type() {
     return this == FUNCTION ? FUNCTIONS : PROCEDURES;

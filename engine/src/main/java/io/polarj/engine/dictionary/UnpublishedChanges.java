@@ -1,0 +1,22 @@
+package io.polarj.engine.dictionary;
+
+import io.polarj.engine.api.ObjectKey;
+import java.util.HashSet;
+import java.util.Set;
+
+/** What the DICTIONARY records have changed since the catalog was last updated. One thread. */
+final class UnpublishedChanges {
+  final Set<Long> tables = new HashSet<>();
+  final Set<ObjectKey> objects = new HashSet<>();
+  boolean schemas;
+  boolean allObjects;
+
+  void add(ChangeScope scope) {
+    schemas |= scope.schemas();
+    if (scope.objects() == null) {
+      allObjects = true;
+    } else {
+      objects.addAll(scope.objects());
+    }
+  }
+}
