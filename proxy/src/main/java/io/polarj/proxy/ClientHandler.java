@@ -1,8 +1,10 @@
 package io.polarj.proxy;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
@@ -24,6 +26,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +47,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter implements Sessio
   private final ProxySession session;
   private PacketFramer framer = new PacketFramer(PacketFramer.LOGIN_LIMIT_BYTES);
   private Channel pausedLink;
+  private boolean draining;
 
   /** {@code tls} is null if the proxy offers none. */
   ClientHandler(
@@ -68,6 +72,15 @@ final class ClientHandler extends ChannelInboundHandlerAdapter implements Sessio
   void tick() {
     session.tick();
     throttle();
+  }
+
+  /** The result completes when the client's connection has closed. */
+  CompletableFuture<Void> drain() {
+    CompletableFuture<Void> closed = new CompletableFuture<>();
+    var _ = client.closeFuture().addListener(_ -> closed.complete(null));
+    draining = true;
+    session.drain();
+    return closed;
   }
 
   private void throttle() {
@@ -127,9 +140,13 @@ final class ClientHandler extends ChannelInboundHandlerAdapter implements Sessio
     framer.limitBytes(bytes);
   }
 
+  /** A drained client still receives its last reply. The end of the drain bounds that wait. */
   @Override
   public void closeClient() {
-    var _ = client.close();
+    var _ =
+        draining
+            ? client.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE)
+            : client.close();
   }
 
   private final class NodeLink extends ChannelInboundHandlerAdapter implements Link {

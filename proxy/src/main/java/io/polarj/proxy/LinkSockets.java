@@ -94,7 +94,7 @@ public final class LinkSockets {
   /** Connects to a node. The future fails unless the peer is trusted. */
   ChannelFuture connect(EventLoop loop, Address replicationAddress, ChannelHandler handler) {
     Channel channel = tls == null ? new EpollDomainSocketChannel() : new EpollSocketChannel();
-    loop.register(channel);
+    var _ = loop.register(channel);
     if (tls != null) {
       channel.pipeline().addLast(new SslHandler(tls.clientEngine()));
     }

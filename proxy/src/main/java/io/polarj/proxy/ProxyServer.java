@@ -17,6 +17,7 @@ import io.polarj.proxy.routing.Backends;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -58,6 +59,14 @@ public final class ProxyServer implements AutoCloseable {
       }
     }
 
+    /** The result completes when every client has left. */
+    CompletableFuture<Void> drain() {
+      return CompletableFuture.allOf(
+          List.copyOf(clients).stream()
+              .map(ClientHandler::drain)
+              .toArray(CompletableFuture<?>[]::new));
+    }
+
     Counters counters() {
       return new Counters(clients.size(), backends.primaryCommands(), backends.replicaCommands());
     }
@@ -66,21 +75,23 @@ public final class ProxyServer implements AutoCloseable {
   private final LinkSockets sockets;
   private final SslContext tls;
   private final EventLoopGroup group;
+  private final Channel listener;
   private final List<Shard> shards = new ArrayList<>();
 
   /** The random start separates proxies. The primary refuses an ID that is in use. */
   private final AtomicInteger connections = new AtomicInteger(new SecureRandom().nextInt());
 
-  /** {@code tls} is null to offer none. */
-  public ProxyServer(LinkSockets sockets, SslContext tls) {
+  /** {@code tls} is null to offer none. Commands wait for a primary up to {@code primaryWait}. */
+  public ProxyServer(LinkSockets sockets, SslContext tls, Duration primaryWait) {
     this.sockets = sockets;
     this.tls = tls;
     int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / PROCESSORS_PER_LOOP);
     group =
         new MultiThreadIoEventLoopGroup(
             loops, new DefaultThreadFactory("proxy", true), EpollIoHandler.newFactory());
+    listener = new EpollServerSocketChannel(); // The group has loaded the native library.
     for (int i = 0; i < loops; i++) {
-      Shard shard = new Shard(group.next(), new Backends(), new LinkedHashSet<>());
+      Shard shard = new Shard(group.next(), new Backends(primaryWait), new LinkedHashSet<>());
       shards.add(shard);
       var _ =
           shard
@@ -90,7 +101,6 @@ public final class ProxyServer implements AutoCloseable {
   }
 
   public void listen(String host, int port) throws IOException {
-    Channel listener = new EpollServerSocketChannel();
     listener.pipeline().addLast(new Acceptor());
     group.register(listener).awaitUninterruptibly();
     ChannelFuture bound = listener.bind(new InetSocketAddress(host, port)).awaitUninterruptibly();
@@ -129,7 +139,7 @@ public final class ProxyServer implements AutoCloseable {
   private void serve(Shard shard, Channel client) {
     client.config().setOption(ChannelOption.TCP_NODELAY, true);
     client.config().setOption(ChannelOption.SO_KEEPALIVE, true);
-    shard.loop().register(client);
+    var _ = shard.loop().register(client);
     ClientHandler handler =
         new ClientHandler(client, sockets, tls, shard.backends(), this::nextConnectionId);
     shard.clients().add(handler);
@@ -149,6 +159,26 @@ public final class ProxyServer implements AutoCloseable {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
       LOG.error("the proxy cannot accept a connection", cause);
+    }
+  }
+
+  /**
+   * Closes the port and waits until every session has ended between two transactions. Call after
+   * {@link #listen}.
+   */
+  public void drain(Duration limit) {
+    listener.close().awaitUninterruptibly();
+    CompletableFuture<?>[] drained =
+        shards.stream()
+            .map(shard ->
+                CompletableFuture.supplyAsync(shard::drain, shard.loop()).thenCompose(done -> done))
+            .toArray(CompletableFuture<?>[]::new);
+    CompletableFuture.allOf(drained)
+        .completeOnTimeout(null, limit.toNanos(), TimeUnit.NANOSECONDS)
+        .join();
+    long left = counters().connections();
+    if (left > 0) {
+      LOG.warn("closing {} connections whose work has outlasted drain.timeout", left);
     }
   }
 

@@ -1,14 +1,18 @@
 package io.polarj.server;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.config.Settings;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
@@ -59,6 +63,20 @@ final class ProxiedCluster implements Cluster {
 
   Tool tool(String... words) {
     return Tool.run(words, "--data", data.toString());
+  }
+
+  /** The process of a node that has this role now. */
+  Optional<Long> pid(String role) throws IOException {
+    return status()
+        .path("nodes")
+        .valueStream()
+        .filter(node -> node.get("role").asText().equals(role))
+        .map(node -> node.get("pid").asLong())
+        .findAny();
+  }
+
+  JsonNode status() throws IOException {
+    return new ObjectMapper().readTree(tool("status", "--json").out());
   }
 
   @Override

@@ -2,24 +2,15 @@ package io.polarj.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,60 +74,14 @@ final class ProxyFailoverTest {
 
   @Test
   void switchoversUnderLoadCauseNoError() throws Exception {
-    AtomicBoolean running = new AtomicBoolean(true);
-    AtomicInteger commits = new AtomicInteger();
     try (ProxiedCluster cluster = new ProxiedCluster(data, 2, false, PATIENT);
-        ExecutorService threads = Executors.newCachedThreadPool()) {
-      List<Future<?>> clients = new ArrayList<>();
-      for (int i = 0; i < 4; i++) {
-        String name = "client" + i;
-        SqlSession session = cluster.open(ProxiedCluster.DRIVERS.get(i % 2), "");
-        clients.add(threads.submit(() -> insertAndVerify(session, name, running, commits)));
-      }
-      try {
-        for (int round = 0; round < 3; round++) {
-          if (round > 0) {
-            cluster.tool("switchover").done();
-          }
-          int target = commits.get() + 40;
-          ProxiedCluster.await()
-              .until(() -> commits.get() >= target || clients.stream().anyMatch(Future::isDone));
-        }
-      } finally {
-        running.set(false);
-      }
-      for (Future<?> client : clients) {
-        client.get();
-      }
-      try (SqlSession session = cluster.direct()) {
-        assertThat(session.run("SELECT COUNT(*) FROM t")).isEqualTo("" + commits.get());
+        ProxiedLoad load = new ProxiedLoad(cluster)) {
+      load.awaitProgress();
+      for (int round = 0; round < 2; round++) {
+        cluster.tool("switchover").done();
+        load.awaitProgress();
       }
     }
-  }
-
-  /** Alternates between autocommit and transactions. A lost or repeated step breaks the counts. */
-  private static Void insertAndVerify(
-      SqlSession session, String name, AtomicBoolean running, AtomicInteger commits)
-      throws SQLException {
-    try (session;
-        PreparedStatement insert =
-            session.connection().prepareStatement("INSERT INTO t (v) VALUES (?)")) {
-      session.run("SET @n = 0");
-      for (int n = 1; running.get(); n++) {
-        session.connection().setAutoCommit(n % 2 == 0);
-        insert.setString(1, name);
-        insert.executeUpdate();
-        session.connection().setAutoCommit(true);
-        commits.incrementAndGet();
-        assertThat(
-                session.run(
-                    "SELECT CONCAT_WS(' ', @n := @n + 1, COUNT(*), MAX(id) = LAST_INSERT_ID()) FROM t WHERE v = '"
-                        + name
-                        + "'"))
-            .isEqualTo(n + " " + n + " 1");
-      }
-    }
-    return null;
   }
 
   static List<String> faults() {
@@ -172,16 +117,7 @@ final class ProxyFailoverTest {
 
   private static Optional<ProcessHandle> signalPrimary(ProxiedCluster cluster, String signal)
       throws Exception {
-    JsonNode nodes =
-        new ObjectMapper().readTree(cluster.tool("status", "--json").out()).get("nodes");
-    long pid =
-        nodes
-            .valueStream()
-            .filter(node -> node.get("role").asText().equals("primary"))
-            .findAny()
-            .orElseThrow()
-            .get("pid")
-            .asLong();
+    long pid = cluster.pid("primary").orElseThrow();
     Optional<ProcessHandle> process = ProcessHandle.of(pid);
     assertThat(new ProcessBuilder("kill", "-" + signal, "" + pid).start().waitFor()).isZero();
     return process;

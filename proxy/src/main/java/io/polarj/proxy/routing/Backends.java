@@ -5,16 +5,27 @@ import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.MemberState;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.proxy.routing.Backend.State;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The nodes of the cluster as the sessions of one event loop see them, and the load balancer. */
 public final class Backends {
   private final List<Backend> replicas = new ArrayList<>();
+  private final long primaryWaitNanos;
   private Appointment appointment;
   private Backend primary;
   private long primaryCommands;
   private long replicaCommands;
+
+  public Backends(Duration primaryWait) {
+    primaryWaitNanos = primaryWait.toNanos();
+  }
+
+  /** The limit on waiting for a primary. */
+  long primaryWaitNanos() {
+    return primaryWaitNanos;
+  }
 
   public void update(TopologyView view) {
     Appointment next = view.topology().appointment();

@@ -28,9 +28,6 @@ import java.util.function.LongSupplier;
  * with any other command, the client's connection is closed. Confined to one event loop.
  */
 public final class ProxySession {
-  /** The limit on waiting for a primary. */
-  static final long PRIMARY_WAIT_NANOS = 30_000_000_000L;
-
   static final long OPEN_TIMEOUT_NANOS = 5_000_000_000L;
   static final long IDLE_REPLICA_LINK_NANOS = 60_000_000_000L;
 
@@ -39,6 +36,9 @@ public final class ProxySession {
 
   /** Among equally loaded replicas, a session moves on after this many reads. */
   static final int READS_PER_TURN = 16;
+
+  /** While the proxy stops, a session that has just been active gets this long to be told so. */
+  static final long STOP_LINGER_NANOS = 250_000_000L;
 
   /** What the proxy knows of a client before its login. */
   public record Client(InetAddress address, boolean tlsOffered, LongSupplier connectionIds) {}
@@ -53,6 +53,7 @@ public final class ProxySession {
   private long connectionId;
   private long reads;
   private boolean greeted;
+  private boolean draining;
   private boolean closed;
 
   /** The most recent one; null before the login has ended. */
@@ -138,6 +139,20 @@ public final class ProxySession {
     close(!queue.isEmpty() && new Request(queue.getLast()).quits());
   }
 
+  /**
+   * Ends the session once it is outside a command and a transaction. A command that arrives then is
+   * refused, so the client knows that it has not run.
+   */
+  public void drain() {
+    draining = true;
+    tick();
+  }
+
+  /** Withheld state may be a cursor that the client is fetching. */
+  private boolean drained() {
+    return draining && holder == null && !primaryWithholds;
+  }
+
   /** Call after each change of the backends, and several times per second. */
   public void tick() {
     long now = clock.nanoTime();
@@ -181,13 +196,15 @@ public final class ProxySession {
 
   private void checkTimeouts(long now) {
     if (status == null || request != null) {
-      if (now - sinceNanos > PRIMARY_WAIT_NANOS) {
+      if (now - sinceNanos > backends.primaryWaitNanos()) {
         fail(
             SqlError.SERVER_SHUTDOWN,
             "No primary is available, and nothing was executed. Retry, or check `polarj status`.");
       }
     } else if (now - sinceNanos > TimeUnit.SECONDS.toNanos(status.waitTimeoutSeconds())) {
       close(false);
+    } else if (drained() && now - sinceNanos > STOP_LINGER_NANOS) {
+      close(true);
     }
   }
 
@@ -220,6 +237,11 @@ public final class ProxySession {
     request = new Request(queue.remove());
     sinceNanos = clock.nanoTime();
     if (request.quits()) {
+      close(true);
+    } else if (drained()) {
+      sendError(
+          SqlError.SERVER_SHUTDOWN,
+          "This proxy is stopping, and nothing was executed. Reconnect and retry.");
       close(true);
     }
     return !closed;
@@ -425,13 +447,17 @@ public final class ProxySession {
 
   /** Sends the error if the client is waiting for a reply, and ends the session. */
   private void fail(SqlError error, String message) {
+    sendError(error, message);
+    close(false);
+  }
+
+  private void sendError(SqlError error, String message) {
     if (request == null ? !greeted : !request.answered) {
       byte[] text = ((greeted ? "#" + error.sqlState() : "") + message).getBytes(UTF_8);
       ByteBuf packet = Unpooled.buffer().writeMediumLE(3 + text.length);
       packet.writeByte(request == null ? 0 : request.packet.sequence() + 1);
       io.sendToClient(packet.writeByte(0xff).writeShortLE(error.code()).writeBytes(text));
     }
-    close(false);
   }
 
   private void close(boolean orderly) {

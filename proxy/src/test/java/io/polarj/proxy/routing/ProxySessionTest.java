@@ -25,6 +25,7 @@ import io.polarj.sql.session.StateChange;
 import io.polarj.sql.session.StateKey;
 import io.polarj.sql.session.StateKey.Kind;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +45,7 @@ final class ProxySessionTest {
   private static final Status WITHHOLDING = new Status(false, true, true, false, 3600, 1 << 20);
   private static final StateKey X = Kind.USER_VARIABLE.key("x");
 
-  private final Backends backends = new Backends();
+  private final Backends backends = new Backends(Duration.ofSeconds(30));
   private long nanos;
   private long term;
   private long connectionIds;
@@ -372,7 +373,7 @@ final class ProxySessionTest {
     promote("", "b");
     assertThat(client.run("SELECT", IDLE).node).isEqualTo("b");
     client.query("INSERT");
-    elapse(ProxySession.PRIMARY_WAIT_NANOS);
+    elapse(backends.primaryWaitNanos());
     assertThat(client.executed).hasSize(1);
     assertThat(client.received).contains("nothing was executed");
     assertThat(client.closed).isTrue();
@@ -399,6 +400,36 @@ final class ProxySessionTest {
     assertThat(client.links).extracting(link -> link.node).containsExactly("a");
     elapse(TimeUnit.SECONDS.toNanos(IDLE.waitTimeoutSeconds()));
     assertThat(client.links).isEmpty();
+    assertThat(client.closed).isTrue();
+  }
+
+  @Test
+  void aDrainLetsTheTransactionFinishAndRefusesTheNextCommand() {
+    client.run("INSERT", IN_TRANSACTION);
+    client.session.drain();
+    elapse(ProxySession.STOP_LINGER_NANOS);
+    Client.FakeLink commit = client.query("COMMIT");
+    elapse(ProxySession.STOP_LINGER_NANOS);
+    commit.report(Outcome.DONE, IDLE);
+    assertThat(client.closed).isFalse();
+    client.query("DELETE");
+    assertThat(client.executed).containsExactly("a:INSERT", "a:COMMIT");
+    assertThat(client.received).contains("proxy is stopping, and nothing was executed");
+    assertThat(commit.frames).endsWith(Signal.CLOSE);
+    assertThat(client.closed).isTrue();
+  }
+
+  @Test
+  void aDrainWaitsForACommandThatNeedsTheNextPrimaryAndThenClosesTheIdleClient() {
+    client.query("INSERT").report(Outcome.LEAVING, IDLE);
+    promote("", "b");
+    client.session.drain();
+    elapse(ProxySession.STOP_LINGER_NANOS);
+    promote("b");
+    client.running.report(Outcome.DONE, IDLE);
+    assertThat(client.executed).endsWith("b:INSERT");
+    elapse(ProxySession.STOP_LINGER_NANOS);
+    assertThat(client.received).isEmpty();
     assertThat(client.closed).isTrue();
   }
 }

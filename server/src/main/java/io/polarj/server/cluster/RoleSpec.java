@@ -153,7 +153,7 @@ public sealed interface RoleSpec {
 
     @Override
     public Role start(RoleContext in) {
-      return new ProxyRole(in.cluster(), in.settings(), in.networks(), port);
+      return new ProxyRole(in.data(), in.cluster(), in.settings(), in.networks(), port);
     }
   }
 }

@@ -3,14 +3,11 @@ package io.polarj.server.cluster;
 import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.topology.Appointment;
 import io.polarj.polarctrl.topology.Member;
-import io.polarj.polarctrl.topology.MemberState;
 import io.polarj.polarctrl.topology.TopologyAction;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Host;
-import io.polarj.server.config.Keys;
-import io.polarj.server.config.StartException;
 import io.polarj.server.role.Role;
 import io.polarj.server.route.ClientRouter;
 import io.polarj.server.route.Handoff;
@@ -18,7 +15,6 @@ import io.polarj.server.route.RelayHandoff;
 import io.polarj.server.route.TopologyRoutes;
 import io.polarj.server.security.ClusterSecurity;
 import io.polarj.server.standby.StandbySetup;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -40,7 +36,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Supervisor implements Cluster {
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
-  private static final Duration HANDOVER_LIMIT = Duration.ofSeconds(15);
 
   private final HostPlan plan;
   private final ClusterIdentity cluster;
@@ -207,7 +202,7 @@ final class Supervisor implements Cluster {
     RunningRoles.closeInOrder(
         this::stopBranches,
         proxy,
-        this::handOver,
+        this::stopAccepting,
         this::stopFollowing,
         this::stopNodes,
         router,
@@ -221,23 +216,11 @@ final class Supervisor implements Cluster {
     Branch.stopAll(plan.data());
   }
 
-  /** Moves the primary to another host, so that a restart of this one is not a failover. */
-  private void handOver() {
+  /** The clients that a stopping node disconnects should choose another host. */
+  private void stopAccepting() {
     serving = false;
-    if (view == null) {
-      return;
-    }
-    router.stopListening(); // The clients that the handover disconnects should choose another host.
-    boolean successor =
-        view.states().entrySet().stream()
-            .anyMatch(node -> node.getValue() == MemberState.REPLICA && !plan.owns(node.getKey()));
-    if (successor
-        && view.servingPrimary().filter(primary -> nodes.contains(primary.name())).isPresent()) {
-      try {
-        topology.switchOver("", HANDOVER_LIMIT.plus(plan.settings().get(Keys.DRAIN_TIMEOUT)));
-      } catch (StartException e) {
-        LOG.warn("stopping without a switchover: {}", e.getMessage());
-      }
+    if (view != null) {
+      router.stopListening();
     }
   }
 
@@ -249,7 +232,7 @@ final class Supervisor implements Cluster {
     changes.close();
   }
 
-  /** Stops the primary last, so that shutting down causes no failover among this host's nodes. */
+  /** Stops the primary last, so that it hands its role only to a node of another host. */
   private void stopNodes() {
     Comparator<String> primaryLast =
         Comparator.comparing(name -> name.equals(view.topology().appointment().node()));

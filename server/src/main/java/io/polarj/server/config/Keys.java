@@ -58,6 +58,12 @@ public final class Keys {
           "0",
           "Port of the proxy. With 0 it is the primary's port plus 99, or on one host the next free"
               + " port below that.");
+  public static final Setting<Duration> PROXY_PRIMARY_WAIT =
+      declare(
+          "proxy.primary.wait",
+          duration(SECONDS, "1s", "1h"),
+          "30s",
+          "Time that a command waits in the proxy for a primary before it fails.");
   public static final Setting<Boolean> LOCAL_INFILE =
       declare("local.infile", flag(), "on", "Whether clients may send files with LOAD DATA LOCAL.");
   public static final Setting<String> SECURE_FILE_PRIV =
@@ -221,8 +227,8 @@ public final class Keys {
           "drain.timeout",
           duration(SECONDS, "0", "1h"),
           "3s",
-          "Time that open transactions get to finish during a switchover or when a replica"
-              + " stops. They are rolled back after it.");
+          "Time that open transactions get to finish during a switchover or when a node or the"
+              + " proxy stops. They are rolled back after it.");
 
   // Readers on replicas
 

@@ -54,6 +54,17 @@ public final class StopProgress implements AutoCloseable {
     return progress;
   }
 
+  /** Reports the time that is left of a bounded wait. */
+  public static StopProgress countDown(Path logDirectory, String awaited, Duration limit) {
+    long start = System.nanoTime();
+    return report(
+        logDirectory,
+        () -> {
+          long seconds = Math.max(0, limit.minusNanos(System.nanoTime() - start).toSeconds());
+          return "waiting for %s: at most %d s more".formatted(awaited, seconds);
+        });
+  }
+
   private void write() {
     String line = state.get();
     if (line.equals(reported)) {

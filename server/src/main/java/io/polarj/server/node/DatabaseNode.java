@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -65,6 +66,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   private volatile Runnable stopLinks = () -> {};
   private volatile WriterTerm term;
   private volatile boolean following;
+  private volatile boolean stopping;
   private volatile boolean closed;
 
   /** The epoch of the promotion in progress, until its mount takes it over. */
@@ -213,7 +215,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
 
   /** Starts or stops the replica to match the role, and resigns if the writer has failed. */
   private void maintain() {
-    if (closed) {
+    if (stopping) {
       return;
     }
     try {
@@ -275,7 +277,10 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     maintain();
   }
 
-  /** Fencing protects the data if a step of a demotion fails, so the remaining steps still run. */
+  /**
+   * Fencing protects the data if a step of a demotion or stop fails, so the remaining steps still
+   * run.
+   */
   private void attempt(String step, Runnable action) {
     try {
       action.run();
@@ -291,7 +296,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
       if (progress.serving() && following) {
         ready.complete(null);
       }
-      return progress;
+      return stopping ? Progress.NONE : progress;
     }
 
     @Override
@@ -306,7 +311,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
 
     @Override
     public CompletableFuture<Long> fence(long afterEpoch) {
-      if (closed) {
+      if (stopping) {
         return CompletableFuture.failedFuture(new IllegalStateException("the node is stopping"));
       }
       return WriterLease.acquire(node.loop(), polarCtrl, volumeId, name, true, afterEpoch, () -> {})
@@ -320,7 +325,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     public CompletableFuture<Void> recover(PrimaryLease lease) {
       return CompletableFuture.runAsync(
               () -> {
-                if (closed) {
+                if (stopping) {
                   throw new IllegalStateException("the node is stopping");
                 }
                 beginTerm(lease);
@@ -365,6 +370,14 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   /** The agent runs until the end: flushing needs the lease to hear the replicas. */
   @Override
   public void close() {
+    stopping = true;
+    if (ready.state() == Future.State.SUCCESS) {
+      attempt(
+          "move its clients away",
+          () ->
+              new PlannedStop(node, network, agent.self())
+                  .run(() -> server(Endpoint.PRIMARY), replica::server));
+    }
     closed = true;
     reporter.close();
     replica.stopWaitingForStorage();

@@ -15,6 +15,7 @@ import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.config.StopProgress;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.Reporter;
 import io.polarj.server.role.Role;
@@ -22,7 +23,9 @@ import io.polarj.server.security.ClusterSecurity;
 import io.polarj.server.security.SqlTls;
 import io.polarj.sql.protocol.LinkServer;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +43,8 @@ public final class ProxyRole implements Role {
   private final Address address;
   private final long incarnation = System.currentTimeMillis();
   private final String name;
+  private final Duration drainLimit;
+  private final Path logDirectory;
   private final ProxyServer server;
   private final ThreadLoop loop;
   private final Network network;
@@ -47,10 +52,17 @@ public final class ProxyRole implements Role {
   private final Reporter reporter;
 
   /** Starts serving at once. Clients wait until there is a primary. */
-  public ProxyRole(ClusterIdentity cluster, Settings settings, Networks networks, int port) {
+  public ProxyRole(
+      Path data, ClusterIdentity cluster, Settings settings, Networks networks, int port) {
     address = new Address(settings.sqlHost(), port);
     name = cluster.multiHost() ? "proxy-" + cluster.hosts().self().name() : "proxy";
-    server = new ProxyServer(sockets(cluster, settings), SqlTls.forClients(settings));
+    drainLimit = settings.get(Keys.DRAIN_TIMEOUT);
+    logDirectory = data.resolve("log");
+    server =
+        new ProxyServer(
+            sockets(cluster, settings),
+            SqlTls.forClients(settings),
+            settings.get(Keys.PROXY_PRIMARY_WAIT));
     try {
       server.listen(settings.get(Keys.MYSQL_HOST), port);
     } catch (IOException e) {
@@ -126,6 +138,9 @@ public final class ProxyRole implements Role {
 
   @Override
   public void close() {
+    try (StopProgress _ = StopProgress.countDown(logDirectory, "the proxy's clients", drainLimit)) {
+      server.drain(drainLimit);
+    }
     reporter.close();
     topology.close();
     network.close();

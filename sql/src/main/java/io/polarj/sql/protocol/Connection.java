@@ -2,6 +2,7 @@ package io.polarj.sql.protocol;
 
 import io.netty.channel.Channel;
 import io.netty.channel.IoHandlerFactory;
+import io.polarj.sql.protocol.PacketFramer.Packet;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.Variables;
 import java.net.InetAddress;
@@ -14,6 +15,7 @@ final class Connection implements ServedConnection, Runnable {
   private final ServerContext server;
   private final ClientSession client;
   private final Session session;
+  private final OpenWork work = new OpenWork();
   private volatile boolean draining;
   private volatile DirectPackets channel;
 
@@ -48,11 +50,14 @@ final class Connection implements ServedConnection, Runnable {
       return;
     }
     while (!commands.ended()) {
-      commands.answer(
+      Packet command =
           packets.read(
               session.variable(Variables.WAIT_TIMEOUT),
-              session.variable(Variables.NET_READ_TIMEOUT)));
+              session.variable(Variables.NET_READ_TIMEOUT));
+      work.open(true);
+      commands.answer(command);
       packets.flush();
+      work.open(session.placement().holdsNode());
     }
     client.endsInOrder();
   }
@@ -60,6 +65,11 @@ final class Connection implements ServedConnection, Runnable {
   private InetAddress clientAddress() {
     InetAddress relayed = accepted.attr(MySqlServer.RELAYED_CLIENT).get();
     return relayed != null ? relayed : ((InetSocketAddress) accepted.remoteAddress()).getAddress();
+  }
+
+  @Override
+  public OpenWork work() {
+    return work;
   }
 
   @Override

@@ -36,6 +36,7 @@ final class LinkConnection implements ServedConnection, Runnable {
   private final LinkFrame.Open open;
   private final ClientSession client;
   private final Session session;
+  private final OpenWork work = new OpenWork();
   private final SessionPlacement placement;
   private final SessionState state;
   private final LinkPackets packets;
@@ -102,7 +103,11 @@ final class LinkConnection implements ServedConnection, Runnable {
           leave();
           return;
         }
-        case LinkFrame.Command command -> execute(command);
+        case LinkFrame.Command command -> {
+          work.open(true);
+          execute(command);
+          work.open(placement.holdsNode());
+        }
         case LinkFrame.Activity(String node, String sql, long elapsedMillis) ->
             session.runsElsewhere(node, sql, elapsedMillis);
         case Signal.CLOSE -> {
@@ -270,6 +275,16 @@ final class LinkConnection implements ServedConnection, Runnable {
       frame = io.read(LEAVE_TIMEOUT_SECONDS, () -> false);
       LinkServer.release(frame);
     } while (frame != Signal.CLOSE);
+  }
+
+  @Override
+  public OpenWork work() {
+    return work;
+  }
+
+  @Override
+  public boolean proxied() {
+    return true;
   }
 
   @Override

@@ -26,6 +26,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +44,7 @@ public final class MySqlServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MySqlServer.class);
   private static final int BACKLOG = 512;
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(10);
+  private static final Duration WORK_POLL = Duration.ofMillis(5);
 
   private final ServerContext context;
   private final boolean epoll = Epoll.isAvailable();
@@ -144,6 +147,47 @@ public final class MySqlServer implements AutoCloseable {
     return endClients(ServedConnection::drain, limit);
   }
 
+  /**
+   * Waits for the statements and transactions that are open now, and ends the connections of those
+   * that outlast the limit. All clients are served meanwhile. Before a {@link #drain}, this keeps a
+   * long transaction from pausing the other clients.
+   */
+  public void finishOpenWork(Duration limit) {
+    Map<ServedConnection, BooleanSupplier> open = new HashMap<>();
+    clients().keySet().forEach(connection -> open.put(connection, connection.work().ended()));
+    long start = System.nanoTime();
+    while (true) {
+      open.keySet()
+          .removeIf(connection ->
+              open.get(connection).getAsBoolean() || !connections.containsKey(connection));
+      if (open.isEmpty() || System.nanoTime() - start >= limit.toNanos()) {
+        break;
+      }
+      LockSupport.parkNanos(WORK_POLL.toNanos());
+    }
+    if (!open.isEmpty()) {
+      LOG.warn("closing {} connections whose work has outlasted drain.timeout", open.size());
+      open.keySet().forEach(ServedConnection::close);
+    }
+  }
+
+  /** Like {@link #drain}, but ends direct connections at once, since they cannot move. */
+  public void drainProxied(Duration limit) {
+    refuseNewClients();
+    Map<ServedConnection, Thread> clients = clients();
+    clients
+        .keySet()
+        .forEach(client -> {
+          if (client.proxied()) {
+            client.drain();
+          } else {
+            client.close();
+          }
+        });
+    clients.keySet().removeIf(client -> !client.proxied());
+    awaitEnd(clients.values(), limit);
+  }
+
   /** Refuses new clients and ends all connections except those that ship redo. */
   public void closeClients() {
     refuseNewClients();
@@ -152,9 +196,14 @@ public final class MySqlServer implements AutoCloseable {
     }
   }
 
-  private boolean endClients(Consumer<ServedConnection> end, Duration limit) {
+  private Map<ServedConnection, Thread> clients() {
     Map<ServedConnection, Thread> clients = new HashMap<>(connections);
     clients.keySet().removeIf(ServedConnection::shipsRedo);
+    return clients;
+  }
+
+  private boolean endClients(Consumer<ServedConnection> end, Duration limit) {
+    Map<ServedConnection, Thread> clients = clients();
     clients.keySet().forEach(end);
     return awaitEnd(clients.values(), limit);
   }

@@ -8,6 +8,13 @@ interface ServedConnection {
   /** Interrupts the running statement and ends the connection. */
   void close();
 
+  OpenWork work();
+
+  /** Whether a proxy continues the session on another node after {@link #drain}. */
+  default boolean proxied() {
+    return false;
+  }
+
   /** See {@link StandbyChannel#REDO}. */
   default boolean shipsRedo() {
     return false;
