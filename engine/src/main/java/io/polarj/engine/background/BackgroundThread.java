@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +25,7 @@ public final class BackgroundThread implements AutoCloseable {
   /** One round of a thread's work. */
   @FunctionalInterface
   public interface Step {
-    /** Returns the nanoseconds until the next step, which may begin earlier. */
+    /** Returns the nanoseconds until the next step. Only a wake-up shortens that pause. */
     long run() throws IOException;
   }
 
@@ -32,6 +33,7 @@ public final class BackgroundThread implements AutoCloseable {
   private final Step step;
   private final boolean retries;
   private final Thread thread;
+  private final AtomicBoolean woken = new AtomicBoolean();
   private volatile boolean stopped;
   private volatile String error;
 
@@ -62,6 +64,7 @@ public final class BackgroundThread implements AutoCloseable {
 
   /** Ends the current or the next pause between steps. */
   public void wake() {
+    woken.set(true);
     LockSupport.unpark(thread);
   }
 
@@ -73,13 +76,23 @@ public final class BackgroundThread implements AutoCloseable {
   private void run() {
     try {
       for (long pause; !stopping() && (pause = attempt()) != FINISHED; ) {
-        // Checked again: a wait inside the step may have consumed the wake-up of a stop.
-        if (!stopping()) {
-          LockSupport.parkNanos(this, pause);
-        }
+        pause(pause);
       }
     } catch (Throwable e) {
       failNode(e);
+    }
+  }
+
+  /**
+   * The thread's park permit cannot stand for a wake-up: an I/O wait inside the step may consume
+   * the permit, or leave one behind.
+   */
+  private void pause(long nanos) {
+    long begin = System.nanoTime();
+    for (long left = nanos;
+        !woken.getAndSet(false) && left > 0 && !stopping();
+        left = nanos - (System.nanoTime() - begin)) {
+      LockSupport.parkNanos(this, left);
     }
   }
 

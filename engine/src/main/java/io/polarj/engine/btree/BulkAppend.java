@@ -81,6 +81,7 @@ final class BulkAppend {
   }
 
   private void write(NodeImage image, byte[] first) {
+    tree.mtrs().awaitSpaceToContinue();
     Mtr mtr = tree.mtrs().begin();
     long stamp = tree.latch().writeLock();
     try {

@@ -122,7 +122,8 @@ public final class Checkpointer implements AutoCloseable {
       removeRedo();
       return current.lsn(); // nothing has happened since
     }
-    if (log.shortage().message() != null && pool.oldestDirtyLsn() <= current.lsn()) {
+    if (log.shortage().message() != null
+        && (recovering || pool.oldestDirtyLsn() <= current.lsn())) {
       removeRedo();
       return current.lsn(); // It cannot advance, and each attempt would use up scarce redo.
     }

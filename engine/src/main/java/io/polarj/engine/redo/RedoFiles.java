@@ -122,10 +122,9 @@ public final class RedoFiles implements AutoCloseable {
   }
 
   /**
-   * To be asked by whoever is going to write more from that LSN on. It waits in the last quarter of
-   * what is ready until the next file is, or is known to find no room: that quarter is for those
-   * who end what they have begun, and for the checkpoint that sets old files free. Without it a
-   * full volume could be noticed too late for either.
+   * Call it before writing more redo from this LSN on. Near the end of the prepared files it waits
+   * until the next file is ready or is known to lack space. A full volume is therefore noticed
+   * while the {@link #nearlyUsedUp margin} is still unused.
    */
   public void awaitAhead(long lsn) {
     if (isAhead(lsn)) {
@@ -139,12 +138,19 @@ public final class RedoFiles implements AutoCloseable {
 
   /** Whether the prepared files hold little more than what commits, checkpoints and DROP need. */
   public boolean nearlyUsedUp(long lsn) {
-    long margin = Math.max(fileBytes / 8, Math.min(fileBytes / 2, LogWriter.MAX_WRITE_BYTES));
-    return lsn >= (ready + 1) * fileBytes - margin;
+    return bytesLeft(lsn) <= marginBytes();
   }
 
   private boolean isAhead(long lsn) {
-    return lsn < (ready + 1) * fileBytes - fileBytes / 4;
+    return bytesLeft(lsn) > Math.max(fileBytes / 4, marginBytes());
+  }
+
+  private long bytesLeft(long lsn) {
+    return (ready + 1) * fileBytes - lsn;
+  }
+
+  private long marginBytes() {
+    return Math.max(fileBytes / 8, Math.min(fileBytes / 2, LogWriter.MAX_WRITE_BYTES));
   }
 
   private void want(long number) {

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 final class BackgroundThreadTest {
@@ -47,6 +49,29 @@ final class BackgroundThreadTest {
     CompletableFuture<Throwable> lateListener = new CompletableFuture<>();
     node.onFailure(lateListener::complete);
     assertThat(lateListener).isCompletedWithValue(cause);
+  }
+
+  @Test
+  void onlyAWakeUpEndsAPause() {
+    AtomicInteger steps = new AtomicInteger();
+    CompletableFuture<Thread> worker = new CompletableFuture<>();
+    try (BackgroundThread thread =
+        node.retrying(
+            "worker",
+            () -> {
+              steps.incrementAndGet();
+              LockSupport.unpark(
+                  Thread.currentThread()); // as an I/O request that completes at once
+              worker.complete(Thread.currentThread());
+              return Long.MAX_VALUE;
+            })) {
+      thread.start();
+      await().until(() -> worker.join().getState() == Thread.State.TIMED_WAITING);
+      assertThat(steps).hasValue(1);
+      thread.wake();
+      await().until(() -> steps.get() == 2);
+    }
+    assertThat(steps).hasValue(2);
   }
 
   @Test
