@@ -95,6 +95,11 @@ public final class LockOwner {
     }
   }
 
+  /** The session that runs the transaction, or null. */
+  public Client client() {
+    return client;
+  }
+
   /** See {@link Client#killed}. */
   public boolean killed() {
     Client session = client;

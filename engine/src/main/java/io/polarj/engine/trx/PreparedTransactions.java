@@ -1,5 +1,6 @@
 package io.polarj.engine.trx;
 
+import io.polarj.engine.api.Client;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.XaBranches;
 import io.polarj.engine.api.Xid;
@@ -39,6 +40,9 @@ public final class PreparedTransactions implements XaBranches {
   private final Set<Xid> reserved = ConcurrentHashMap.newKeySet();
   private final Map<Xid, Branch> prepared = new ConcurrentHashMap<>();
 
+  /** Branches whose outcome is logged, and whose client was killed before it was durable. */
+  private final Set<Xid> unconfirmed = ConcurrentHashMap.newKeySet();
+
   public PreparedTransactions(Transactions transactions, LongSupplier newestLsn) {
     this.transactions = transactions;
     this.undo = transactions.undoLog();
@@ -63,6 +67,7 @@ public final class PreparedTransactions implements XaBranches {
   @Override
   public void prepare(Xid xid, Transaction transaction) {
     EngineTransaction own = (EngineTransaction) transaction;
+    Client client = own.lockOwner().client();
     try {
       prepared.put(xid, new Branch(own, writeRecords(xid, own)));
     } catch (RuntimeException e) {
@@ -70,7 +75,11 @@ public final class PreparedTransactions implements XaBranches {
       own.rollback();
       throw e;
     }
-    transactions.log().awaitDurable(newestLsn.getAsLong());
+    awaitDurable(client);
+  }
+
+  private void awaitDurable(Client client) {
+    transactions.log().awaitDurable(newestLsn.getAsLong(), () -> client != null && client.killed());
   }
 
   private long writeRecords(Xid xid, EngineTransaction transaction) {
@@ -105,24 +114,25 @@ public final class PreparedTransactions implements XaBranches {
   }
 
   @Override
-  public boolean commit(Xid xid) {
-    return complete(xid, branch -> branch.transaction.commit());
+  public boolean commit(Xid xid, Client client) {
+    return complete(xid, client, branch -> branch.transaction.commit());
   }
 
   @Override
-  public boolean rollback(Xid xid) {
+  public boolean rollback(Xid xid, Client client) {
     return complete(
         xid,
+        client,
         branch -> {
           // First, so that a crash cannot leave a half-undone transaction that could still commit.
           undo.changeKind(branch.position, UndoLayout.KIND_PREPARE_ABORTED);
           branch.transaction.rollback();
-          transactions.log().awaitDurable(newestLsn.getAsLong());
+          awaitDurable(client);
         });
   }
 
   /** A branch is reported as unknown only after its outcome is durable. */
-  private boolean complete(Xid xid, Consumer<Branch> outcome) {
+  private boolean complete(Xid xid, Client client, Consumer<Branch> outcome) {
     Branch branch = prepared.get(xid);
     if (branch == null) {
       return false;
@@ -131,15 +141,33 @@ public final class PreparedTransactions implements XaBranches {
       if (!branch.equals(prepared.get(xid))) {
         return false;
       }
+      if (unconfirmed.contains(xid)) {
+        awaitDurable(client);
+        forget(xid);
+        return false;
+      }
       if (!branch.transaction.active()) {
         throw new EngineException.NotServing(
             "the outcome of XA transaction " + xid + " could not be made durable");
       }
-      outcome.accept(branch);
-      prepared.remove(xid);
-      release(xid);
+      branch.transaction.client(client);
+      try {
+        outcome.accept(branch);
+      } catch (EngineException.StorageFailure e) {
+        if (client != null && client.killed() && !branch.transaction.active()) {
+          unconfirmed.add(xid);
+        }
+        throw e;
+      }
+      forget(xid);
       return true;
     }
+  }
+
+  private void forget(Xid xid) {
+    unconfirmed.remove(xid);
+    prepared.remove(xid);
+    release(xid);
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.api.XaBranches;
 import io.polarj.engine.api.Xid;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.error.EngineException;
@@ -262,6 +263,40 @@ final class OutOfSpaceRecoveryTest {
     disks.full(true);
     CompletableFuture<Void> commit = Fixture.later(transaction::commit);
     assertThatThrownBy(commit::join).hasMessageContaining("the outcome is unknown");
+  }
+
+  @Test
+  void killEndsTheWaitsOfXaStatementsForFullDisks() {
+    FaultyFileSystem disks = new FaultyFileSystem();
+    engine = PrimaryEngine.create(disks, CONFIG);
+    Blobs table = Blobs.create(engine, "t");
+    XaBranches branches = engine.xaBranches();
+    Xid committed = new Xid(1, "01", "");
+    Xid rolledBack = new Xid(1, "02", "");
+    Xid late = new Xid(1, "03", "");
+    branches.prepare(committed, inserting(table, 1));
+    branches.prepare(rolledBack, inserting(table, 2));
+    Transaction killed = inserting(table, 3);
+    killed.client(new KilledClient());
+    disks.full(true);
+    assertThatThrownBy(() -> branches.prepare(late, killed)).hasMessageContaining("unknown");
+    assertThatThrownBy(() -> branches.commit(committed, new KilledClient()))
+        .hasMessageContaining("unknown");
+    assertThatThrownBy(() -> branches.rollback(rolledBack, new KilledClient()))
+        .hasMessageContaining("unknown");
+
+    disks.full(false);
+    assertThat(branches.commit(committed)).isFalse();
+    assertThat(branches.rollback(rolledBack)).isFalse();
+    assertThat(branches.commit(late)).isTrue();
+    assertThat(branches.prepared()).isEmpty();
+    assertThat(table.contents()).containsOnlyKeys(1L, 3L);
+  }
+
+  private static Transaction inserting(Blobs table, long id) {
+    Transaction transaction = table.begin();
+    table.put(transaction, id, 10, 1);
+    return transaction;
   }
 
   private record KilledClient() implements Client {

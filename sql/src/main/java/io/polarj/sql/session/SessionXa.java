@@ -72,7 +72,7 @@ public final class SessionXa {
 
   public void commit(Xid xid, boolean onePhase) {
     if (!xid.equals(attached)) {
-      completePrepared(branches -> branches.commit(xid));
+      completePrepared(branches -> branches.commit(xid, session));
       session.consistency().committed();
     } else if (transaction.xaState() == XaState.ROLLBACK_ONLY) {
       release();
@@ -91,7 +91,7 @@ public final class SessionXa {
       release();
       transaction.rollback();
     } else {
-      completePrepared(branches -> branches.rollback(xid));
+      completePrepared(branches -> branches.rollback(xid, session));
     }
   }
 
