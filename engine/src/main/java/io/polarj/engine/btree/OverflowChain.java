@@ -39,6 +39,9 @@ final class OverflowChain {
   private static final int POSITION = TYPE_HEADER + 12;
   private static final int PAGES_PER_MTR = 16;
 
+  /** Shorter values log no more than a page split. TRUNCATE must be able to store its table. */
+  private static final int MAX_UNTHROTTLED_PAGES = 4;
+
   private final TreeContext tree;
 
   OverflowChain(TreeContext tree) {
@@ -51,10 +54,11 @@ final class OverflowChain {
     int next = NO_PAGE;
     try {
       for (int end = pages; end > 0; end -= Math.min(PAGES_PER_MTR, end)) {
-        if (end < pages) {
-          tree.mtrs().awaitSpaceToContinue();
-        }
-        next = writePart(value, Math.max(0, end - PAGES_PER_MTR), end, next);
+        int from = Math.max(0, end - PAGES_PER_MTR);
+        next =
+            pages <= MAX_UNTHROTTLED_PAGES
+                ? writePart(value, from, end, next)
+                : writeLargePart(value, from, end, next);
       }
     } catch (RuntimeException e) {
       if (next != NO_PAGE) {
@@ -63,6 +67,11 @@ final class OverflowChain {
       throw e;
     }
     return reference(value, next);
+  }
+
+  private int writeLargePart(byte[] value, int from, int end, int next) {
+    return tree.mtrs()
+        .largeStep((long) (end - from) * PAGE_BYTES, () -> writePart(value, from, end, next));
   }
 
   private static byte[] reference(byte[] value, int firstPage) {

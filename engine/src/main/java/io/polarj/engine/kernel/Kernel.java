@@ -42,6 +42,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -320,6 +321,11 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   @Override
   public void awaitSpaceToContinue() {
     throttle.awaitSpaceToContinue();
+  }
+
+  @Override
+  public <T> T largeStep(long redoBytes, Supplier<T> step) {
+    return throttle.largeStep(redoBytes, step);
   }
 
   /** Whether {@link #awaitRoom} would wait. */

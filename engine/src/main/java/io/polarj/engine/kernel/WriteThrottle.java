@@ -8,8 +8,10 @@ import io.polarj.engine.redo.LogWriter;
 import io.polarj.engine.redo.RedoFiles;
 import io.polarj.engine.redo.Shortage;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Delays writers while the checkpoint lags or storage is out of space. In a shortage, new work
@@ -26,6 +28,9 @@ final class WriteThrottle {
   private final Flusher flusher;
   private final Checkpointer checkpointer;
   private final long maxCheckpointAgeBytes;
+
+  /** The redo of the {@link #largeStep}s that are running. */
+  private final AtomicLong announcedBytes = new AtomicLong();
 
   WriteThrottle(
       LogWriter log,
@@ -84,6 +89,25 @@ final class WriteThrottle {
   void awaitSpaceToContinue() {
     if (refusesAllWork()) {
       awaitSpace(this::refusesAllWork);
+    }
+  }
+
+  /**
+   * Counts the step's redo before it is written. Many writers that each saw space for one step
+   * could otherwise use up the remaining redo together.
+   */
+  <T> T largeStep(long redoBytes, Supplier<T> step) {
+    while (true) {
+      awaitSpaceToContinue();
+      long others = announcedBytes.getAndAdd(redoBytes);
+      try {
+        if (others == 0 ? !refusesAllWork() : !files.nearlyUsedUp(log.newestLsn() + others)) {
+          return step.get();
+        }
+      } finally {
+        announcedBytes.addAndGet(-redoBytes);
+      }
+      LockSupport.parkNanos(this, 1_000_000L);
     }
   }
 

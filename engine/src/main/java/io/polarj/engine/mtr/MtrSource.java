@@ -1,5 +1,7 @@
 package io.polarj.engine.mtr;
 
+import java.util.function.Supplier;
+
 /** Begins mini-transactions. Thread-safe. */
 @FunctionalInterface
 public interface MtrSource {
@@ -15,6 +17,11 @@ public interface MtrSource {
    * throws {@code NoSpace} after a timeout.
    */
   default void awaitSpaceToContinue() {}
+
+  /** Runs a step that logs about this many bytes, after {@link #awaitSpaceToContinue}. */
+  default <T> T largeStep(long redoBytes, Supplier<T> step) {
+    return step.get();
+  }
 
   /** Begins a read-only mini-transaction. */
   default Mtr read() {
