@@ -1,4 +1,2 @@
-/**
- * The {@code platform} module of PolarJ; see the module's README for its place in the data path.
- */
+/** Clocks, event loops, disks, networks and native calls. See the module's README. */
 package io.polarj.platform;

@@ -15,7 +15,7 @@ public record SwitchSettings(
     int attemptTimeoutMillis,
     int longestAttemptTimeoutMillis,
     int firstBackoffMillis,
-    int longestBackoffMillis,
+    int maxBackoffMillis,
     int ioTimeoutMillis) {
 
   public static final SwitchSettings DEFAULT = new SwitchSettings(256, 400, 3_200, 5, 500, 30_000);
@@ -25,7 +25,7 @@ public record SwitchSettings(
         || attemptTimeoutMillis <= 0
         || longestAttemptTimeoutMillis < attemptTimeoutMillis
         || firstBackoffMillis <= 0
-        || longestBackoffMillis < firstBackoffMillis
+        || maxBackoffMillis < firstBackoffMillis
         || ioTimeoutMillis <= 0) {
       throw new IllegalArgumentException("PolarSwitch settings out of range: " + this);
     }
@@ -36,7 +36,7 @@ public record SwitchSettings(
   }
 
   long backoffNanos(int attempt) {
-    return doubled(firstBackoffMillis, longestBackoffMillis, attempt);
+    return doubled(firstBackoffMillis, maxBackoffMillis, attempt);
   }
 
   private static long doubled(int firstMillis, int longestMillis, int times) {

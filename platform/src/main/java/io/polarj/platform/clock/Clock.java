@@ -1,12 +1,12 @@
 package io.polarj.platform.clock;
 
-/**
- * The only source of time. Sans-I/O code gets one handed in and never asks the operating system.
- */
+/** The source of time. Sans-I/O code is given a clock and never reads the system's. */
 public interface Clock {
-  /** A monotonic reading in nanoseconds; only differences mean anything. */
+  /** A monotonic reading in nanoseconds. Only differences are meaningful. */
   long nanoTime();
 
-  /** Milliseconds since 1970 UTC. It may step back; never use it for leases or timeouts. */
+  /**
+   * Milliseconds since the Unix epoch. It may step backwards; never use it for leases or timeouts.
+   */
   long wallMillis();
 }

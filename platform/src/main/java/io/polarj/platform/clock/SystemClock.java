@@ -1,6 +1,6 @@
 package io.polarj.platform.clock;
 
-/** The machine's own clock. Thread-safe. */
+/** The system clock. Thread-safe. */
 public final class SystemClock implements Clock {
   public static final SystemClock INSTANCE = new SystemClock();
 

@@ -1,2 +1,2 @@
-/** Time, as a thing that is handed in. */
+/** The injectable source of time. */
 package io.polarj.platform.clock;

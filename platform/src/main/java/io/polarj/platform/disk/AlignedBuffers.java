@@ -4,11 +4,13 @@ import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** Direct buffers that a {@link BlockDevice} takes without a copy. */
+/** Direct buffers that a {@link BlockDevice} can use without a copy. */
 public final class AlignedBuffers {
   private AlignedBuffers() {}
 
-  /** Zeroed, aligned to {@link BlockDevice#ALIGNMENT}, little-endian, of exactly that size. */
+  /**
+   * Returns a zeroed little-endian buffer of that size, aligned to {@link BlockDevice#ALIGNMENT}.
+   */
   public static ByteBuffer allocate(int bytes) {
     return ByteBuffer.allocateDirect(Math.addExact(bytes, BlockDevice.ALIGNMENT))
         .alignedSlice(BlockDevice.ALIGNMENT)
@@ -16,14 +18,14 @@ public final class AlignedBuffers {
         .order(ByteOrder.LITTLE_ENDIAN);
   }
 
-  /** Whether the buffer's remaining bytes may go to a device. */
+  /** Whether the buffer's remaining bytes are suitable for direct I/O. */
   public static boolean aligned(ByteBuffer buffer) {
     return buffer.isDirect()
         && buffer.remaining() % BlockDevice.ALIGNMENT == 0
         && MemorySegment.ofBuffer(buffer).address() % BlockDevice.ALIGNMENT == 0;
   }
 
-  /** The checks that every device owes its callers. */
+  /** Validates a request's alignment and bounds, as every device must. */
   public static void check(long size, long offset, ByteBuffer buffer) {
     if (!aligned(buffer)) {
       throw new IllegalArgumentException(

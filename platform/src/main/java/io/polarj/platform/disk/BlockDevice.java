@@ -3,23 +3,25 @@ package io.polarj.platform.disk;
 import java.nio.ByteBuffer;
 
 /**
- * A disk, or a file that stands for one, read and written directly (no page cache) and
- * asynchronously.
+ * A disk or a file with asynchronous, direct I/O.
  *
- * <p>Buffers are direct, their address, position, remaining bytes and the offset are multiples of
- * {@link #ALIGNMENT}; anything else is an {@link IllegalArgumentException} at the call. A buffer
- * belongs to the device until its callback. Callbacks run on the loop that the device was opened
- * for. Requests may complete in any order. A completed write is readable but not durable: only a
- * later completed {@link #flush} promises that every write completed before the flush was submitted
- * survives power loss. After a flush has failed every later one fails. Errors reach the callback;
- * no method throws for an I/O error. A write for which the file system that holds the device has no
- * room ends in a {@link NoSpaceException}, and may be tried again. What is under way when the
- * device is closed still ends.
+ * <p>Buffers must be direct. Their address, position and remaining bytes, and the offset, must be
+ * multiples of {@link #ALIGNMENT}; otherwise the call throws {@link IllegalArgumentException}. A
+ * buffer belongs to the device until its callback runs. Callbacks run on the loop that the device
+ * was opened for, and requests may complete in any order.
+ *
+ * <p>A completed write is readable but not durable. A completed {@link #flush} guarantees that
+ * every write completed before its submission survives a power loss. After a flush has failed, all
+ * later ones fail.
+ *
+ * <p>I/O errors are passed to the callback, never thrown. A write for which the host file system
+ * has no space fails with a {@link NoSpaceException}, and may be retried. Requests in flight when
+ * the device is closed still complete.
  */
 public interface BlockDevice extends AutoCloseable {
   int ALIGNMENT = 4096;
 
-  /** Bytes. Fixed while the device is open. */
+  /** The size in bytes, which is fixed while the device is open. */
   long size();
 
   /** Fills the buffer's remaining bytes from the offset. */
@@ -32,8 +34,8 @@ public interface BlockDevice extends AutoCloseable {
   void flush(IoCallback done);
 
   /**
-   * Writes the buffer's remaining bytes at the offset and makes them durable: a write and the flush
-   * after it, in one request where the system has one. Says nothing about other writes.
+   * Writes the buffer's remaining bytes and makes them durable, in one request if the system
+   * supports it. Other writes may remain unflushed.
    */
   default void writeDurably(long offset, ByteBuffer source, IoCallback done) {
     write(
@@ -48,22 +50,24 @@ public interface BlockDevice extends AutoCloseable {
         });
   }
 
-  /** What holds the device and may run full before it. Cheap; any thread. */
+  /**
+   * The space on the host file system, which may run out before the device's. Thread-safe, cheap.
+   */
   default HostSpace hostSpace() {
     return HostSpace.UNLIMITED;
   }
 
   /**
-   * Gives the range its space for good, so that no write there ever ends in a {@link
-   * NoSpaceException}; its content stays. Nobody may write there meanwhile.
+   * Preallocates the range, so that no write to it fails with a {@link NoSpaceException}. Its
+   * content is unchanged. The range must not be written meanwhile.
    */
   default void allocate(long offset, long bytes, IoCallback done) {
     done.completed(null);
   }
 
   /**
-   * Nobody needs the content of the range any more: where the device is a file, the file system
-   * gets its space back, and what is read there then are zeros. Nobody may write there meanwhile.
+   * Discards the content of the range. If the device is a file, its space is released to the file
+   * system and it then reads as zeros. The range must not be written meanwhile.
    */
   default void discard(long offset, long bytes, IoCallback done) {
     done.completed(null);

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes and opens block devices. */
+/** Creates and opens block devices. */
 public final class BlockDevices {
   private static final Logger LOG = LoggerFactory.getLogger(BlockDevices.class);
   private static final long OPEN_TIMEOUT_SECONDS = 30;
@@ -26,9 +26,8 @@ public final class BlockDevices {
   private BlockDevices() {}
 
   /**
-   * Opens the file or block device for the loop. A file that does not exist yet is made, {@code
-   * size} bytes of holes; one that does exist keeps its own size, which must be at least {@code
-   * size} (0: whatever it is).
+   * Opens a file or block device for the loop. A missing file is created as a sparse file of {@code
+   * size} bytes. An existing one keeps its size, which must be at least {@code size}.
    */
   public static BlockDevice open(Path path, long size, EventLoop loop, DeviceMode mode)
       throws IOException {
@@ -37,7 +36,7 @@ public final class BlockDevices {
     }
     long present = sizeOf(path);
     if (present < size || present == 0) {
-      throw new IOException(path + " has " + present + " bytes, but " + size + " were asked for");
+      throw new IOException(path + " has " + present + " bytes, but " + size + " are required");
     }
     return new FlushGuard(engine(path, present, loop, mode));
   }
@@ -55,7 +54,7 @@ public final class BlockDevices {
         try {
           yield openUring(path, present, loop);
         } catch (IOException | LinkageError e) {
-          LOG.info("{}: the file engine carries the I/O, not io_uring: {}", path, e.getMessage());
+          LOG.info("{}: io_uring is unavailable; using the file engine: {}", path, e.getMessage());
           yield FileBlockDevice.open(path, FileAccess.DIRECT, loop);
         }
       }
@@ -82,10 +81,10 @@ public final class BlockDevices {
     } catch (ExecutionException e) {
       throw new IOException(e.getCause().getMessage(), e.getCause());
     } catch (TimeoutException e) {
-      throw new IOException(path + ": loop " + threadLoop.name() + " does not answer", e);
+      throw new IOException(path + ": loop " + threadLoop.name() + " does not respond", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException(path + ": interrupted while it was opened");
+      throw new InterruptedIOException(path + ": interrupted while opening");
     }
   }
 
@@ -96,9 +95,7 @@ public final class BlockDevices {
     }
   }
 
-  /**
-   * A new file of that size without space of its own: quick to make, slower in its first writes.
-   */
+  /** Creates a sparse file. That is quick, but the first write to each block is slower. */
   public static void createSparse(Path path, long size) throws IOException {
     checkSize(path, size);
     create(
@@ -109,13 +106,12 @@ public final class BlockDevices {
         });
   }
 
-  /** A new file of that size, written with zeros once, so that later writes change no metadata. */
+  /** Creates a file filled with zeros, so that later writes change no metadata. */
   public static void createZeroed(Path path, long size) throws IOException {
     checkSize(path, size);
     long free = Files.getFileStore(path.toAbsolutePath().getParent()).getUsableSpace();
     if (free < size) {
-      throw new IOException(
-          path + " is to have " + size + " bytes, but only " + free + " are free");
+      throw new IOException(path + " needs " + size + " bytes, but only " + free + " are free");
     }
     create(
         path,
@@ -131,12 +127,12 @@ public final class BlockDevices {
   }
 
   @FunctionalInterface
-  private interface Filling {
+  private interface Filler {
     void fill(FileChannel channel) throws IOException;
   }
 
-  /** A file that cannot be filled does not stay behind: it would be taken for a whole one later. */
-  private static void create(Path path, long size, Filling filling) throws IOException {
+  /** Deletes a file that cannot be filled, which could later be mistaken for a complete one. */
+  private static void create(Path path, long size, Filler filling) throws IOException {
     try (FileChannel channel =
         FileChannel.open(
             path,

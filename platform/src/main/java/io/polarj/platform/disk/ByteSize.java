@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Sizes as people write them: {@code 64M}, {@code 1.5G}, {@code 4096}. */
+/** Parses and formats sizes such as {@code 64M}, {@code 1.5G} and {@code 4096}. */
 public final class ByteSize {
   private static final String UNITS = "KMGT";
   private static final Pattern SIZE = Pattern.compile("([+-]?\\d*\\.?\\d+)\\s*([KMGT])?I?B?");

@@ -8,8 +8,8 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
 /**
- * What devices need of the system: direct I/O, io_uring and the space of files. A failed call
- * returns {@code -errno} unless it throws. Thread-safe.
+ * The system calls for devices: direct I/O, io_uring and file space. A failed call returns {@code
+ * -errno} unless it throws. Thread-safe.
  */
 final class DeviceCalls {
   private static final int O_RDWR_CLOEXEC = 2 | 0x80000;
@@ -60,17 +60,17 @@ final class DeviceCalls {
     Syscall.CLOSE.call(fd);
   }
 
-  /** Space for the range, which keeps its content. */
+  /** Preallocates the range without changing its content. */
   static int allocate(int fd, long offset, long bytes) {
     return (int) Syscall.FALLOCATE.call(fd, 0, offset, bytes);
   }
 
-  /** Makes the range a hole. */
+  /** Punches a hole in the range. */
   static int punch(int fd, long offset, long bytes) {
     return (int) Syscall.FALLOCATE.call(fd, KEEP_SIZE_AND_PUNCH_HOLE, offset, bytes);
   }
 
-  /** How much space a file has, holes not counted. */
+  /** The space that a file occupies, excluding holes. */
   static long allocatedBytes(String path) throws IOException {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment state = arena.allocate(STATX_BYTES, Long.BYTES);
@@ -108,13 +108,13 @@ final class DeviceCalls {
     Syscall.MUNMAP.call(segment.address(), segment.byteSize());
   }
 
-  /** Whether the file system was full, or the owner's share of it. */
+  /** Whether the error means a full file system or an exceeded quota. */
   static boolean noSpace(int errno) {
     return errno == SystemError.ENOSPC || errno == SystemError.EDQUOT;
   }
 
-  /** The same for an error of the JDK, which has the C library's words and not its number. */
-  static boolean tellsNoSpace(IOException error) {
+  /** Like {@link #noSpace}, for a JDK exception, which has only the C library's message. */
+  static boolean isNoSpace(IOException error) {
     return SystemError.text(SystemError.ENOSPC).equals(error.getMessage())
         || SystemError.text(SystemError.EDQUOT).equals(error.getMessage());
   }

@@ -14,14 +14,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The portable device: a FileChannel, with O_DIRECT where possible, over a file or a block device,
- * with a few threads that carry the blocking calls. Any thread may call; callbacks run on the loop.
+ * The portable device: a FileChannel, with O_DIRECT where possible, whose blocking calls run on a
+ * few threads. It is the reference implementation, and the fallback for kernels without io_uring.
+ * Thread-safe; callbacks run on the loop.
  *
- * <p>Why threads and not the loop itself: one call costs 20 to 30 us, a flush up to milliseconds,
- * and while it lasts a loop would serve nobody; with a handful of requests in flight four threads
- * carry three times what the loop alone does. The price is one hand-over there and one back for a
- * lone request. The uring engine has neither cost; this one is for kernels without it, and the
- * reference.
+ * <p>The calls do not run on the loop because each takes 20 to 30 us, and a flush up to
+ * milliseconds, during which the loop would serve nothing else. With a few requests in flight, four
+ * threads reach three times the throughput of the loop alone. The cost is two thread handoffs per
+ * request, which the io_uring engine avoids.
  */
 final class FileBlockDevice implements BlockDevice {
   private static final int THREADS = 4;
@@ -29,7 +29,7 @@ final class FileBlockDevice implements BlockDevice {
   private final Path path;
   private final FileChannel channel;
 
-  /** The same file; what is written through it is durable when the call returns. */
+  /** The same file opened with O_DSYNC, so that a write is durable when it returns. */
   private final FileChannel durable;
 
   private final long size;
@@ -51,7 +51,7 @@ final class FileBlockDevice implements BlockDevice {
             Thread.ofPlatform().daemon().name("disk-" + path.getFileName() + "-", 0).factory());
   }
 
-  /** Opens what is there already; its size is the device's, rounded down to the alignment. */
+  /** Opens an existing file. The device's size is the file's, rounded down to the alignment. */
   static FileBlockDevice open(Path path, FileAccess access, EventLoop loop) throws IOException {
     FileChannel channel = access.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
     try {
@@ -85,7 +85,7 @@ final class FileBlockDevice implements BlockDevice {
     submit("write at ", offset, () -> writeFully(channel, offset, source), done);
   }
 
-  /** One hand-over to a thread and back instead of two. */
+  /** Saves the second thread handoff of a separate flush. */
   @Override
   public void writeDurably(long offset, ByteBuffer source, IoCallback done) {
     AlignedBuffers.check(size, offset, source);
@@ -149,9 +149,7 @@ final class FileBlockDevice implements BlockDevice {
     } catch (IOException e) {
       String message = path + ": " + what + bytes + ": " + e.getMessage();
       error =
-          DeviceCalls.tellsNoSpace(e)
-              ? new NoSpaceException(message, e)
-              : new IOException(message, e);
+          DeviceCalls.isNoSpace(e) ? new NoSpaceException(message, e) : new IOException(message, e);
     } catch (RuntimeException e) {
       error = new IOException(path + ": " + what + bytes + ": " + e, e);
     }
@@ -162,7 +160,7 @@ final class FileBlockDevice implements BlockDevice {
     loop.execute(() -> done.completed(error));
   }
 
-  /** Works on a duplicate, so that the caller's buffer keeps its position whatever happens. */
+  /** Uses a duplicate, so that the position of the caller's buffer is unchanged. */
   private void readFully(long offset, ByteBuffer target) throws IOException {
     ByteBuffer view = target.duplicate();
     long at = offset;

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Remembers that a flush failed. The kernel reports a write that was lost on its way to the disk
- * once, to the next flush, and forgets it: a flush that is tried again succeeds without the data.
- * So after a failure every later flush of the device fails as well, until it is opened anew.
+ * Makes a failed flush permanent. The kernel reports a lost write only once, to the next flush, so
+ * a retry would succeed without the data. After one failure, every flush therefore fails until the
+ * device is reopened.
  */
 final class FlushGuard implements BlockDevice {
   private final BlockDevice engine;
@@ -31,7 +31,7 @@ final class FlushGuard implements BlockDevice {
     engine.write(offset, source, done);
   }
 
-  /** The failure is looked for when the flush has ended: one under way may fail before it. */
+  /** Checks for a failure on completion, because a concurrent flush may fail first. */
   @Override
   public void flush(IoCallback done) {
     engine.flush(guarded(done));
@@ -48,7 +48,7 @@ final class FlushGuard implements BlockDevice {
       if (earlier != null) {
         done.completed(
             new IOException(
-                "a flush failed before, and what it lost stays lost: " + earlier.getMessage(),
+                "an earlier flush failed, and its data may be lost: " + earlier.getMessage(),
                 earlier));
         return;
       }

@@ -14,19 +14,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a device that is a regular file asks of the file system that holds it; of a real disk there
- * is nothing to ask. Thread-safe.
+ * Space management for a device that is a regular file. Does nothing for a real disk. Thread-safe.
  */
 final class HostFile {
   private static final Logger LOG = LoggerFactory.getLogger(HostFile.class);
 
-  /** Small, because some file systems want the whole of a piece free though it has its space. */
+  /** Small, because some file systems need the whole range free even if it is already allocated. */
   private static final int PIECE_BYTES = 1 << 20;
 
   private final Path path;
   private final long size;
 
-  /** Null for a real disk, and when nobody knows. */
+  /** Null for a real disk, or if the file system is unknown. */
   private final FileStore store;
 
   private volatile boolean unlimited;
@@ -46,17 +45,17 @@ final class HostFile {
     try {
       store = Files.isRegularFile(path) ? Files.getFileStore(path) : null;
     } catch (IOException e) {
-      LOG.warn("{}: the file system that holds it cannot be found, nor how full it is", path, e);
+      LOG.warn("{}: cannot determine its file system, so its free space is unknown", path, e);
     }
     return new HostFile(path, size, store);
   }
 
-  /** Of the device, in bytes. */
+  /** The device's size in bytes. */
   long size() {
     return size;
   }
 
-  /** Two calls of the system, none if the whole file had its space from the start. */
+  /** Costs two system calls, or none if the file was fully allocated from the start. */
   HostSpace space() {
     if (unlimited) {
       return HostSpace.UNLIMITED;
@@ -68,18 +67,21 @@ final class HostFile {
         return new HostSpace(store.toString(), allocated, store.getUsableSpace());
       }
     } catch (IOException e) {
-      LOG.warn("{}: its file system does not report its free space; not asked again", path, e);
+      LOG.warn(
+          "{}: its file system does not report its free space; assuming that it is unlimited",
+          path,
+          e);
     }
     unlimited = true;
     return HostSpace.UNLIMITED;
   }
 
   void allocate(long offset, long bytes, EventLoop loop, IoCallback done) {
-    aside("allocate", () -> allocate(offset, bytes), loop, done);
+    runInBackground("allocate", () -> allocate(offset, bytes), loop, done);
   }
 
   void discard(long offset, long bytes, EventLoop loop, IoCallback done) {
-    aside("discard", () -> discard(offset, bytes), loop, done);
+    runInBackground("discard", () -> discard(offset, bytes), loop, done);
   }
 
   @FunctionalInterface
@@ -87,8 +89,8 @@ final class HostFile {
     void make() throws IOException;
   }
 
-  /** On a thread of its own: it may take seconds. The callback runs on the loop. */
-  private void aside(String what, Change change, EventLoop loop, IoCallback done) {
+  /** Runs the change on a new thread, since it may take seconds. The callback runs on the loop. */
+  private void runInBackground(String what, Change change, EventLoop loop, IoCallback done) {
     if (store == null) {
       loop.execute(() -> done.completed(null));
       return;
@@ -97,12 +99,12 @@ final class HostFile {
         .daemon()
         .name(what + "-" + path.getFileName())
         .start(() -> {
-          IOException error = made(what, change);
+          IOException error = tryChange(what, change);
           loop.execute(() -> done.completed(error));
         });
   }
 
-  private IOException made(String what, Change change) {
+  private IOException tryChange(String what, Change change) {
     try {
       change.make();
       return null;
@@ -143,7 +145,7 @@ final class HostFile {
         }
       }
     } catch (IOException e) {
-      if (!DeviceCalls.tellsNoSpace(e)) {
+      if (!DeviceCalls.isNoSpace(e)) {
         throw e;
       }
       throw new NoSpaceException(
@@ -155,7 +157,7 @@ final class HostFile {
     }
   }
 
-  /** Writes zeros where zeros are read: that gives a hole its space, and changes nothing. */
+  /** Rewrites the pages that read as zeros, which allocates holes without changing the content. */
   void fillHoles(long offset, int bytes) throws IOException {
     try (FileChannel channel =
         FileAccess.probe(path).open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {

@@ -1,19 +1,18 @@
 package io.polarj.platform.disk;
 
 /**
- * The space of a device that is a sparse file: what it has already, and what its file system has
- * left for it and everybody else.
+ * The host space of a device that is a sparse file.
  *
- * @param fileSystem its name, for messages
- * @param allocatedBytes of the device: written again, they need nothing more
- * @param usableBytes that are left on the file system
+ * @param fileSystem the file system's name, for messages
+ * @param allocatedBytes the space that the device already occupies, and can overwrite for free
+ * @param usableBytes the free space on the file system, shared with its other users
  */
 public record HostSpace(String fileSystem, long allocatedBytes, long usableBytes) {
-  /** Every byte of the device has its space. */
+  /** A device that is fully allocated. */
   public static final HostSpace UNLIMITED = new HostSpace("", Long.MAX_VALUE, 0);
 
-  /** How much of the device can have content while so much of the file system is left alone. */
-  public long roomBytes(long leftAlone) {
-    return allocatedBytes + Math.max(0, usableBytes - leftAlone);
+  /** How much of the device can hold data while {@code marginBytes} bytes of the host stay free. */
+  public long capacityBytes(long marginBytes) {
+    return allocatedBytes + Math.max(0, usableBytes - marginBytes);
   }
 }

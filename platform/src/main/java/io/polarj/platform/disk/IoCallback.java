@@ -2,9 +2,9 @@ package io.polarj.platform.disk;
 
 import java.io.IOException;
 
-/** Told once when an asynchronous I/O has ended. */
+/** Called once when an asynchronous I/O has completed. */
 @FunctionalInterface
 public interface IoCallback {
-  /** {@code error} is null when the I/O did all that was asked for. */
+  /** {@code error} is null if the whole I/O succeeded. */
   void completed(IOException error);
 }

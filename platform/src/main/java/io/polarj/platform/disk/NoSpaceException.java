@@ -2,7 +2,7 @@ package io.polarj.platform.disk;
 
 import java.io.IOException;
 
-/** The file system that holds a device has no room for what was written; nothing is broken. */
+/** The file system that holds a device is out of space. The device is not faulty. */
 public final class NoSpaceException extends IOException {
   private static final long serialVersionUID = 1;
 

@@ -8,8 +8,8 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.VarHandle;
 
 /**
- * One io_uring: its file descriptor and the memory it shares with the kernel (man io_uring_setup(2)
- * for the layout). Belongs to one thread.
+ * One io_uring: its file descriptor and the memory that it shares with the kernel. See
+ * io_uring_setup(2) for the layout. Confined to one thread.
  */
 final class RingMemory {
   private static final int SETUP_CQSIZE = 1 << 3;
@@ -102,7 +102,7 @@ final class RingMemory {
     return DeviceCalls.ioUringSetup(entries, parameters);
   }
 
-  /** Requests filled in but not handed to the kernel yet. */
+  /** The number of requests queued but not yet submitted to the kernel. */
   int unsubmitted() {
     return tail - (int) SHARED.getAcquire(rings, sqHead);
   }
@@ -127,7 +127,7 @@ final class RingMemory {
     SHARED.setRelease(rings, sqTail, tail);
   }
 
-  /** Whether the kernel has completions that it shows only to a call of {@link #enter}. */
+  /** Whether the kernel has completions that only a call of {@link #enter} delivers. */
   boolean kernelHasWork() {
     int flags = (int) SHARED.getAcquire(rings, sqFlags);
     return (flags & (SQ_TASKRUN | SQ_CQ_OVERFLOW)) != 0;
@@ -137,7 +137,7 @@ final class RingMemory {
     return rings.get(INT, cqHead) != (int) SHARED.getAcquire(rings, cqTail);
   }
 
-  /** Where the next completion stands, for {@link #userData} and {@link #result}. */
+  /** The offset of the next completion, for {@link #userData} and {@link #result}. */
   long nextCompletion() {
     return cqes + (long) (rings.get(INT, cqHead) & (cqEntries - 1)) * CQE_BYTES;
   }
@@ -154,12 +154,12 @@ final class RingMemory {
     SHARED.setRelease(rings, cqHead, rings.get(INT, cqHead) + 1);
   }
 
-  /** Submits, and reaps without waiting. Returns what the kernel took, or -errno. */
+  /** Submits and reaps without waiting. Returns the number submitted, or -errno. */
   int enter() {
     return DeviceCalls.ioUringEnter(fd, unsubmitted(), 0, ENTER_GETEVENTS, MemorySegment.NULL, 0);
   }
 
-  /** Submits and waits for one completion. Returns what the kernel took, or -errno. */
+  /** Submits and waits for one completion. Returns the number submitted, or -errno. */
   int enterAndWait(long timeoutNanos) {
     timeout.set(ValueLayout.JAVA_LONG, 0, timeoutNanos / 1_000_000_000L);
     timeout.set(ValueLayout.JAVA_LONG, 8, timeoutNanos % 1_000_000_000L);
@@ -167,14 +167,14 @@ final class RingMemory {
         fd, unsubmitted(), 1, ENTER_GETEVENTS | ENTER_EXT_ARG, waitArgument, 24);
   }
 
-  /** Has the eventfd written with completions, see {@link #signals}. Returns 0 or -errno. */
+  /** Registers an eventfd for completions; see {@link #signals}. Returns 0 or -errno. */
   int signal(int eventFd) {
     MemorySegment descriptor = arena.allocate(4, 4);
     descriptor.set(INT, 0, eventFd);
     return DeviceCalls.ioUringRegister(fd, REGISTER_EVENTFD, descriptor, 1);
   }
 
-  /** Whether completions write the eventfd. What came before this is found by a look. */
+  /** Enables or disables the eventfd. The caller must poll for completions that came earlier. */
   void signals(boolean wanted) {
     SHARED.setVolatile(rings, cqFlags, wanted ? 0 : CQ_EVENTFD_DISABLED);
     VarHandle.fullFence();

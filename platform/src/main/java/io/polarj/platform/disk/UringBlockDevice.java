@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The io_uring device: requests and completions stay on the loop, without another thread. Calls
- * from other threads are handed over to it.
+ * The io_uring device. Requests are submitted and completed on the loop, without another thread.
+ * Calls from other threads are passed to the loop.
  */
 final class UringBlockDevice implements BlockDevice {
   private static final Logger LOG = LoggerFactory.getLogger(UringBlockDevice.class);
@@ -35,7 +35,7 @@ final class UringBlockDevice implements BlockDevice {
     this.fd = fd;
   }
 
-  /** On the loop's thread; {@code size} is the file's, a multiple of the alignment. */
+  /** Call on the loop. {@code size} is the file's size, a multiple of the alignment. */
   static UringBlockDevice open(Path path, long size, ThreadLoop loop) throws IOException {
     UringPoller ring = UringPoller.of(loop);
     int fd = DeviceCalls.openDirect(path.toString());
@@ -66,7 +66,7 @@ final class UringBlockDevice implements BlockDevice {
     start(new UringRequest(this, UringOperation.WRITE, fd, offset, source, done));
   }
 
-  /** RWF_DSYNC: one request and one completion, where a flush of its own wakes the loop again. */
+  /** Uses RWF_DSYNC, which saves the request and the wake-up of a separate flush. */
   @Override
   public void writeDurably(long offset, ByteBuffer source, IoCallback done) {
     AlignedBuffers.check(size, offset, source);
@@ -93,7 +93,7 @@ final class UringBlockDevice implements BlockDevice {
     host.discard(offset, bytes, loop, done);
   }
 
-  /** Waits for what is in flight, unless it is called on the loop: then the last one closes. */
+  /** Waits for requests in flight. On the loop it returns at once, and the last request closes. */
   @Override
   public void close() {
     if (loop.inLoop()) {
@@ -115,7 +115,7 @@ final class UringBlockDevice implements BlockDevice {
     }
   }
 
-  /** A callback that throws must not take the other completions with it. */
+  /** A callback that throws must not prevent the other completions. */
   void completed(IoCallback done, IOException error) {
     inFlight--;
     try {

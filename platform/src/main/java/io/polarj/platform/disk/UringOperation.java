@@ -1,6 +1,6 @@
 package io.polarj.platform.disk;
 
-/** What a request asks of an io_uring: the entry's opcode and the flags that belong to it. */
+/** An io_uring operation: the submission entry's opcode and flags. */
 enum UringOperation {
   READ(UringOperation.OP_READ, 0, "read"),
   WRITE(UringOperation.OP_WRITE, 0, "write"),

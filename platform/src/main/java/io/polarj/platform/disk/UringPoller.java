@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The io_uring of one loop, shared by all devices that were opened for it. Requests gather while
- * the loop runs its tasks and are submitted together; the loop sleeps in the ring itself, where a
- * read of an eventfd stands for its inbox. All on the loop's thread but {@link #wakeup}.
+ * The io_uring of one loop, shared by all of its devices. Requests accumulate while the loop runs
+ * its tasks, and are submitted together. The loop sleeps in the ring, where a pending read of an
+ * eventfd wakes it for its inbox. Confined to the loop's thread, except for {@link #wakeup}.
  */
 final class UringPoller implements GuestPoller {
   private static final Logger LOG = LoggerFactory.getLogger(UringPoller.class);
@@ -53,7 +53,7 @@ final class UringPoller implements GuestPoller {
     armWakeup();
   }
 
-  /** The ring of that loop, made when there is none. On the loop's thread. */
+  /** Returns the loop's ring, creating it if necessary. Call on the loop. */
   static UringPoller of(ThreadLoop loop) throws IOException {
     UringPoller present = loop.attached(UringPoller.class);
     if (present != null) {
@@ -69,7 +69,7 @@ final class UringPoller implements GuestPoller {
     return made;
   }
 
-  /** Takes a request; its completion comes in a later {@link #poll}. */
+  /** Queues a request, which completes in a later {@link #poll}. */
   void submit(UringRequest request) {
     backlog.add(request);
     fillRing();
@@ -96,7 +96,7 @@ final class UringPoller implements GuestPoller {
   }
 
   @Override
-  public boolean underWay() {
+  public boolean hasRequestsInFlight() {
     return free < SLOTS;
   }
 
@@ -137,7 +137,7 @@ final class UringPoller implements GuestPoller {
     ring.signals(false);
   }
 
-  /** Waits, within reason, for what the kernel still works on: it writes into our buffers. */
+  /** Waits a bounded time for requests in flight, because the kernel writes into their buffers. */
   @Override
   public void close() {
     for (int i = 0; i < CLOSE_ROUNDS && free < SLOTS && broken == null; i++) {
@@ -208,7 +208,7 @@ final class UringPoller implements GuestPoller {
     }
   }
 
-  /** Most refusals pass; on one that does not, everything fails rather than waits for ever. */
+  /** Ignores transient errors. Any other fails all requests, which would otherwise wait forever. */
   private void checked(int result) {
     if (result >= 0) {
       return;
@@ -217,12 +217,12 @@ final class UringPoller implements GuestPoller {
       case SystemError.EINTR, SystemError.EAGAIN, SystemError.EBUSY, SystemError.ETIME -> {}
       default -> {
         broken = new IOException("io_uring_enter: " + SystemError.message(-result));
-        LOG.error("the disk I/O of a loop ends: its ring is broken", broken);
+        LOG.error("a loop's io_uring has failed; its disk I/O has stopped", broken);
       }
     }
   }
 
-  /** Requests in the kernel's hands keep their slot, and so their memory. */
+  /** Submitted requests keep their slots, which keeps their buffers alive. */
   private int failBacklog() {
     int failed = 0;
     for (int i = 0; i < SLOTS; i++) {

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 
-/** One request on its way through a {@link UringPoller}; keeps its buffer reachable. */
+/** A request in a {@link UringPoller}. Keeps its buffer reachable. */
 final class UringRequest {
   private final UringBlockDevice device;
   private final UringOperation operation;
@@ -16,7 +16,7 @@ final class UringRequest {
   private final IoCallback done;
   private int progress;
   private IOException error;
-  private boolean told;
+  private boolean finished;
 
   /** {@code buffer} is null for a flush. */
   UringRequest(
@@ -45,7 +45,7 @@ final class UringRequest {
         slot);
   }
 
-  /** Takes in a result; false when there is a rest to be submitted again. */
+  /** Processes a result. Returns false if a remainder must be resubmitted. */
   boolean ended(int result) {
     if (result == -SystemError.EINTR || result == -SystemError.EAGAIN) {
       return false;
@@ -71,13 +71,13 @@ final class UringRequest {
   }
 
   void complete() {
-    told = true;
+    finished = true;
     device.completed(done, error);
   }
 
-  /** Tells the error unless something was told before. */
+  /** Fails the request, unless it has already completed. */
   boolean fail(IOException reason) {
-    if (told) {
+    if (finished) {
       return false;
     }
     error = new IOException(describe() + ": " + reason.getMessage(), reason);

@@ -13,9 +13,9 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * One FUSE mount: /dev/fuse, opened and mounted by mount(2), which takes root. Requests are read
- * and answers written as whole messages; what is in them is the caller's matter. Any number of
- * threads may read and write at once. The mount ends with close, or with umount(8).
+ * One FUSE mount: /dev/fuse, mounted with mount(2), which requires root. Requests and replies are
+ * transferred as whole messages, which the caller interprets. Any number of threads may read and
+ * write concurrently. The mount ends with {@link #close} or umount(8).
  */
 public final class FuseDevice implements AutoCloseable {
   private static final Path DEVICE = Path.of("/dev/fuse");
@@ -36,28 +36,28 @@ public final class FuseDevice implements AutoCloseable {
     this.mountPoint = mountPoint;
   }
 
-  /** Why nothing can be mounted here, or null. */
+  /** Returns why FUSE is unavailable, or null. */
   public static String missing() {
     if (!System.getProperty("os.name").equals("Linux")) {
-      return "FUSE is a part of Linux";
+      return "FUSE requires Linux";
     }
     if (!Files.exists(DEVICE)) {
       return DEVICE + " does not exist: the kernel has no FUSE, or its module is not loaded";
     }
     if (!Files.isReadable(DEVICE) || !Files.isWritable(DEVICE)) {
-      return DEVICE + " is not open to this user: mounting takes root";
+      return DEVICE + " is not accessible to this user: mounting requires root";
     }
     return null;
   }
 
-  /** Mounts on an existing directory. {@code name} is what stands in the mount table. */
+  /** Mounts on an existing directory. {@code name} appears in the mount table. */
   public static FuseDevice mount(Path mountPoint, String name, boolean readOnly)
       throws IOException {
     String missing = missing();
     if (missing != null) {
       throw new IOException(missing);
     }
-    mustBeDirectory(mountPoint);
+    requireDirectory(mountPoint);
     Path real = mountPoint.toRealPath();
     try (Arena arena = Arena.ofConfined()) {
       long path = arena.allocateFrom(DEVICE.toString()).address();
@@ -80,13 +80,13 @@ public final class FuseDevice implements AutoCloseable {
       }
       FuseDevice device = new FuseDevice(fd, real);
       if (readOnly) {
-        device.leaveReadOnlyToTheFileSystem();
+        device.makeMountPointWritable();
       }
       return device;
     }
   }
 
-  private static void mustBeDirectory(Path mountPoint) throws IOException {
+  private static void requireDirectory(Path mountPoint) throws IOException {
     try {
       if (Files.readAttributes(mountPoint, BasicFileAttributes.class).isDirectory()) {
         return;
@@ -96,9 +96,9 @@ public final class FuseDevice implements AutoCloseable {
         throw new IOException(
             "the process that served "
                 + mountPoint
-                + " has ended; `umount "
+                + " has exited; run `umount "
                 + mountPoint
-                + "` removes what it left",
+                + "` to remove its stale mount",
             e);
       }
     }
@@ -106,10 +106,10 @@ public final class FuseDevice implements AutoCloseable {
   }
 
   /**
-   * What is read-only is the file system, not this place where it is seen: so bind mounts made of
-   * it, in containers for instance, become writable with it.
+   * Makes only the file system read-only, not the mount point. Bind mounts of it, such as those in
+   * containers, then become writable together with the file system.
    */
-  private void leaveReadOnlyToTheFileSystem() throws IOException {
+  private void makeMountPointWritable() throws IOException {
     try {
       remount(mountPoint, MS_BIND);
     } catch (IOException e) {
@@ -120,8 +120,8 @@ public final class FuseDevice implements AutoCloseable {
   }
 
   /**
-   * Has the kernel let changes through to a file system that is mounted, or refuse them with EROFS;
-   * takes root. What is open stays open.
+   * Remounts read-write, or read-only so that the kernel rejects changes with EROFS. Requires root.
+   * Open files stay open.
    */
   public static void remount(Path mountPoint, boolean readOnly) throws IOException {
     remount(mountPoint.toRealPath(), readOnly ? MS_RDONLY : 0);
@@ -144,7 +144,7 @@ public final class FuseDevice implements AutoCloseable {
     }
   }
 
-  /** Waits for a request; its bytes, or -1 when the mount has ended. */
+  /** Waits for a request. Returns its length, or -1 if the mount has ended. */
   public long read(MemorySegment into) throws IOException {
     while (true) {
       long bytes = transfer(Syscall.READ, into);
@@ -161,7 +161,7 @@ public final class FuseDevice implements AutoCloseable {
     }
   }
 
-  /** Sends an answer; one that nobody waits for any more is dropped by the kernel. */
+  /** Sends a reply. The kernel drops it if the request has been aborted. */
   public void write(MemorySegment answer) throws IOException {
     long bytes = transfer(Syscall.WRITE, answer);
     if (bytes < 0 && -bytes != SystemError.ENOENT && -bytes != SystemError.ENODEV) {
@@ -169,7 +169,7 @@ public final class FuseDevice implements AutoCloseable {
     }
   }
 
-  /** Has the kernel begin to write back what it keeps of files. While somebody answers it. */
+  /** Starts the write-back of the kernel's cached pages. Requests must still be being served. */
   public void writeBack() throws IOException {
     try (Arena arena = Arena.ofConfined()) {
       long path = arena.allocateFrom(mountPoint.toString()).address();
@@ -185,20 +185,20 @@ public final class FuseDevice implements AutoCloseable {
     }
   }
 
-  /** Takes the mount out of the tree; readers come back with -1 when its last user is gone. */
+  /** Detaches the mount. {@link #read} returns -1 once its last user is gone. */
   public void unmount() throws IOException {
     if (mounted.compareAndSet(true, false)) {
       try (Arena arena = Arena.ofConfined()) {
         long path = arena.allocateFrom(mountPoint.toString()).address();
         long result = Syscall.UMOUNT2.call(path, MNT_DETACH);
-        if (result < 0 && -result != SystemError.EINVAL) { // somebody has unmounted it already
+        if (result < 0 && -result != SystemError.EINVAL) { // EINVAL: already unmounted
           throw new IOException("unmounting " + mountPoint + ": " + SystemError.message(-result));
         }
       }
     }
   }
 
-  /** Ends the connection; call it when no thread reads any more. */
+  /** Closes the connection. No thread may still be reading. */
   @Override
   public void close() throws IOException {
     try {

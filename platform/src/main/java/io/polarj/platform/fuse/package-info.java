@@ -1,2 +1,2 @@
-/** The kernel's side of FUSE: mounting, and moving requests and answers through /dev/fuse. */
+/** The kernel interface of FUSE: mounting, and transferring messages through /dev/fuse. */
 package io.polarj.platform.fuse;

@@ -10,13 +10,13 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 
 /**
- * A system call, made by its number. One method handle serves all of them: the JVM generates and
- * compiles classes for each that is linked, tens of milliseconds at every start, and a killed role
- * is missed until it serves again.
+ * A system call, invoked by number. All calls share one method handle, because the JVM generates
+ * and compiles classes for each linked handle. That costs tens of milliseconds at every start,
+ * which prolongs a failover.
  *
- * <p>A failed call returns {@code -errno}, as the kernel itself does; on a processor that is not
- * known here every call fails with ENOSYS. Memory is given as its address, which nothing checks:
- * the caller keeps it alive until the call returns. Thread-safe.
+ * <p>A failed call returns {@code -errno}, like the kernel. On an unknown architecture every call
+ * fails with ENOSYS. Memory is passed as an unchecked address, and the caller must keep it alive
+ * until the call returns. Thread-safe.
  */
 public enum Syscall {
   READ(0, 63),

@@ -6,7 +6,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 
-/** The numbers of errors that callers of {@link Syscall} tell apart, and the words for all. */
+/** The error numbers that callers of {@link Syscall} distinguish, and the message for any errno. */
 public final class SystemError {
   public static final int ENOENT = 2;
   public static final int EINTR = 4;
@@ -20,7 +20,7 @@ public final class SystemError {
   public static final int ESTALE = 116;
   public static final int EDQUOT = 122;
 
-  private static final int MOST_TEXT_BYTES = 256;
+  private static final int MAX_TEXT_BYTES = 256;
   private static final MethodHandle STRERROR =
       Linker.nativeLinker()
           .downcallHandle(
@@ -29,16 +29,16 @@ public final class SystemError {
 
   private SystemError() {}
 
-  /** For people: what it means and its number. */
+  /** The error's description and number. */
   public static String message(long errno) {
     return text((int) errno) + " (errno " + errno + ")";
   }
 
-  /** The C library's words, which the JDK puts into its exceptions too. */
+  /** The C library's message, which the JDK also uses in its exceptions. */
   public static String text(int errno) {
     try {
       MemorySegment text = (MemorySegment) STRERROR.invokeExact(errno);
-      return text.reinterpret(MOST_TEXT_BYTES).getString(0);
+      return text.reinterpret(MAX_TEXT_BYTES).getString(0);
     } catch (Throwable e) {
       throw new IllegalStateException("strerror", e);
     }

@@ -1,2 +1,2 @@
-/** System calls of Linux, for what the JDK has no API. */
+/** Linux system calls for which the JDK has no API. */
 package io.polarj.platform.linux;

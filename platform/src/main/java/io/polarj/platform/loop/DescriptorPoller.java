@@ -1,7 +1,7 @@
 package io.polarj.platform.loop;
 
-/** A {@link LoopPoller} that sleeps on file descriptors, and so on behalf of another one too. */
+/** A {@link LoopPoller} that sleeps on file descriptors, and can also watch another poller's. */
 public interface DescriptorPoller extends LoopPoller {
-  /** From now on every write to what that descriptor reads ends a sleep. On the loop's thread. */
+  /** Makes every write to the descriptor wake the loop. Call on the loop. */
   void watch(int descriptor);
 }

@@ -3,28 +3,26 @@ package io.polarj.platform.loop;
 import io.polarj.platform.clock.Clock;
 
 /**
- * One thread (or, in simulation, one turn of the virtual scheduler) that runs tasks one after
- * another. Protocol state machines live on exactly one loop and need no locks.
+ * Runs tasks sequentially, on one thread or in the simulator's scheduler. A protocol state machine
+ * is confined to one loop and needs no locks.
  */
 public interface EventLoop {
   Clock clock();
 
-  /** Runs the task on this loop, after those handed in before it. Any thread may call. */
+  /** Runs the task on this loop, after those submitted earlier. Thread-safe. */
   void execute(Runnable task);
 
-  /**
-   * Runs the task on this loop once the delay has passed, unless cancelled. Any thread may call.
-   */
+  /** Runs the task on this loop after the delay, unless it is cancelled. Thread-safe. */
   Timer schedule(long delayNanos, Runnable task);
 
   /** Whether the caller is running on this loop. */
   boolean inLoop();
 
-  /** Whether tasks that are handed in now are dropped. */
+  /** Whether the loop has ended and drops new tasks. */
   default boolean ended() {
     return false;
   }
 
-  /** Tells that a rare place in the code was reached; simulation counts it, and metrics may. */
+  /** Records a rare event, which the simulator and the metrics may count. */
   default void reached(Probe probe) {}
 }

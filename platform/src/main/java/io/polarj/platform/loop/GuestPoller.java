@@ -2,15 +2,12 @@ package io.polarj.platform.loop;
 
 /** A {@link LoopPoller} whose loop may sleep in a {@link DescriptorPoller} instead. */
 public interface GuestPoller extends LoopPoller {
-  /** Is written to when there is something to reap while the loop sleeps; -1: can not. */
+  /** A descriptor that is signalled for new work while the loop sleeps, or -1 if unsupported. */
   int descriptor();
 
-  /**
-   * The loop is about to sleep there: from now on the descriptor must tell. False when there is
-   * something to reap already.
-   */
+  /** Enables the descriptor before the loop sleeps. Returns false if there is already work. */
   boolean fallAsleep();
 
-  /** The loop is awake again and looks by itself. */
+  /** Disables the descriptor once the loop polls again. */
   void wakeUp();
 }

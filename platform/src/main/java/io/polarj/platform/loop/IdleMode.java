@@ -1,22 +1,23 @@
 package io.polarj.platform.loop;
 
-/** What a loop does while there is nothing to do. */
+/** What a loop does when it has no work. */
 public enum IdleMode {
   /** Spins about 20 times, yields about 10 times, then sleeps until woken: the default. */
   HYBRID,
   /** Never sleeps. For a machine with a core to spare for every loop. */
   BUSY,
-  /** Sleeps at once. For tests and for loops that are hardly ever used. */
+  /** Sleeps at once. For tests and rarely used loops. */
   BLOCK;
 
-  /** Reads the setting's spelling: {@code hybrid}, {@code busy} or {@code block}. */
+  /** Parses the setting's value: {@code hybrid}, {@code busy} or {@code block}. */
   public static IdleMode parse(String text) {
     return switch (text) {
       case "hybrid" -> HYBRID;
       case "busy" -> BUSY;
       case "block" -> BLOCK;
       default ->
-          throw new IllegalArgumentException("idle mode '" + text + "': say hybrid, busy or block");
+          throw new IllegalArgumentException(
+              "idle mode '" + text + "' is not one of hybrid, busy or block");
     };
   }
 }

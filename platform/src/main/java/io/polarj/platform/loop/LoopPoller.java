@@ -1,25 +1,25 @@
 package io.polarj.platform.loop;
 
 /**
- * What a {@link ThreadLoop} looks at and sleeps on besides its inbox: the place where a completion
- * ring hooks itself into the loop. All methods but {@link #wakeup} are called on the loop's thread.
+ * An event source, such as a completion ring, that a {@link ThreadLoop} polls and sleeps on besides
+ * its inbox. All methods except {@link #wakeup} are called on the loop's thread.
  */
 public interface LoopPoller {
-  /** Submits and reaps what it can without blocking; returns how much it found to do. */
+  /** Submits and reaps without blocking. Returns the amount of work found. */
   int poll();
 
   /**
-   * Sleeps until there is something to reap, {@link #wakeup} was called, or the time is over. It
-   * may return early. A wake-up that came just before the call makes it return at once.
+   * Sleeps until there is work, {@link #wakeup} is called, or the timeout expires. It may return
+   * early. It returns at once if a wake-up came just before the call.
    */
   void await(long timeoutNanos);
 
-  /** Whether something is submitted that will end a sleep by completing. */
-  boolean underWay();
+  /** Whether a request is in flight whose completion will wake the loop. */
+  boolean hasRequestsInFlight();
 
-  /** Ends a sleep. Any thread may call. */
+  /** Wakes the loop. Thread-safe. */
   void wakeup();
 
-  /** The loop ends; nothing is called after this. */
+  /** Called last, when the loop ends. */
   void close();
 }

@@ -1,6 +1,8 @@
 package io.polarj.platform.loop;
 
-/** A task in a {@link ThreadLoop}'s timer heap. Its fields but the flag belong to the loop. */
+/**
+ * A task in a {@link ThreadLoop}'s timer heap. Only {@code cancelled} is shared between threads.
+ */
 final class LoopTimer implements Timer {
   private final ThreadLoop loop;
   final long deadlineNanos;

@@ -1,8 +1,8 @@
 package io.polarj.platform.loop;
 
-/** Two pollers of one loop: it sleeps in the first, and the second wakes it there. */
+/** Combines two pollers of one loop, which sleeps in the first and is also woken by the second. */
 record PairedPoller(DescriptorPoller place, GuestPoller guest) implements LoopPoller {
-  /** Null when neither can sleep on behalf of the other. */
+  /** Returns null if neither can watch the other. */
   static PairedPoller of(LoopPoller one, LoopPoller other) {
     if (one instanceof DescriptorPoller place && other instanceof GuestPoller guest) {
       return of(place, guest);
@@ -36,8 +36,8 @@ record PairedPoller(DescriptorPoller place, GuestPoller guest) implements LoopPo
   }
 
   @Override
-  public boolean underWay() {
-    return place.underWay() || guest.underWay();
+  public boolean hasRequestsInFlight() {
+    return place.hasRequestsInFlight() || guest.hasRequestsInFlight();
   }
 
   @Override
@@ -45,7 +45,7 @@ record PairedPoller(DescriptorPoller place, GuestPoller guest) implements LoopPo
     place.wakeup();
   }
 
-  /** The guest's descriptor must not be gone while it is watched. */
+  /** The guest's descriptor must stay open while it is watched. */
   @Override
   public void close() {
     place.close();

@@ -2,7 +2,7 @@ package io.polarj.platform.loop;
 
 import java.util.concurrent.locks.LockSupport;
 
-/** Sleeps by parking the loop's thread; has nothing to reap. */
+/** Sleeps by parking the loop's thread, and has no events. */
 final class ParkPoller implements LoopPoller {
   private final Thread thread;
 
@@ -21,7 +21,7 @@ final class ParkPoller implements LoopPoller {
   }
 
   @Override
-  public boolean underWay() {
+  public boolean hasRequestsInFlight() {
     return false;
   }
 

@@ -9,30 +9,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An event loop on one platform thread: an inbox that any thread may fill, timers, and {@link
- * LoopPoller}s to look into and sleep on: sockets, a disk's completion ring (parking without any).
+ * An event loop on one platform thread. It has a thread-safe inbox, timers, and {@link LoopPoller}s
+ * for sockets or a completion ring, which it polls and sleeps on. Without a poller, it parks.
  *
- * <p>A task that throws is logged and counted and does not end the loop; an {@link Error} is
- * treated the same, for a loop that is gone would hang its node without a word. Only a task that
- * finds no memory ends the whole process: it can have stopped between any two of its steps, and
- * what is on disk is the last that can be trusted. {@link #close} runs what was handed in before,
- * forgets the timers and ends the thread; tasks that come later are dropped and counted.
+ * <p>A task that throws is logged and counted, and the loop continues. That includes an {@link
+ * Error}, because a dead loop would hang its node silently. Only running out of memory halts the
+ * process: the task may have stopped at any point, so only the state on disk can be trusted.
+ *
+ * <p>{@link #close} runs the tasks already submitted, drops the timers and ends the thread. Later
+ * tasks are dropped and counted.
  */
 public final class ThreadLoop implements EventLoop, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ThreadLoop.class);
   private static final int SPINS = 20;
   private static final int YIELDS = 10;
 
-  /** Exit code of a process that a loop has ended. */
+  /** The exit code after a task has run out of memory. */
   static final int OUT_OF_MEMORY = 3;
 
-  /** Tasks in one go before completions and timers get their turn. */
+  /** The number of tasks that run before completions and timers get a turn. */
   private static final int BATCH = 256;
 
   private static final long LONG_YIELD_NANOS = 50_000;
   private static final long CONTENTION_NANOS = 100_000_000;
   private static final long FAILURE_PAUSE_NANOS = 10_000_000;
-  private static final long LONGEST_SLEEP_NANOS = 1_000_000_000L;
+  private static final long MAX_SLEEP_NANOS = 1_000_000_000L;
 
   private final ManyToOneConcurrentLinkedQueue<Runnable> inbox =
       new ManyToOneConcurrentLinkedQueue<>();
@@ -58,7 +59,7 @@ public final class ThreadLoop implements EventLoop, AutoCloseable {
     this.poller = new ParkPoller(thread);
   }
 
-  /** A running loop in the default idle mode. */
+  /** Starts a loop in the default idle mode. */
   public static ThreadLoop start(String name) {
     return start(name, IdleMode.HYBRID);
   }
@@ -115,21 +116,21 @@ public final class ThreadLoop implements EventLoop, AutoCloseable {
     return ended;
   }
 
-  /** Tasks that ended with an exception so far. */
+  /** The number of tasks that have thrown. */
   public long failedTasks() {
     return failures.sum();
   }
 
-  /** Tasks that came after the end so far. */
+  /** The number of tasks submitted after the loop had ended. */
   public long droppedTasks() {
     return dropped.sum();
   }
 
   /**
-   * Lets the loop look into a poller and sleep there instead of parking; a second one must be able
-   * to share its sleep with the first. On the loop's own thread.
+   * Adds a poller, in which the loop sleeps instead of parking. A second poller must be able to
+   * pair with the first. Call on the loop.
    *
-   * @throws IllegalStateException when the loop can not sleep on both
+   * @throws IllegalStateException if the loop cannot sleep on both
    */
   public void attach(LoopPoller added) {
     if (!inLoop()) {
@@ -143,7 +144,7 @@ public final class ThreadLoop implements EventLoop, AutoCloseable {
     poller = both;
   }
 
-  /** What of that kind was attached, or null. */
+  /** The attached poller of that class, or null. */
   public <P extends LoopPoller> P attached(Class<P> kind) {
     LoopPoller now = poller;
     if (now instanceof PairedPoller(DescriptorPoller place, LoopPoller guest)) {
@@ -154,7 +155,7 @@ public final class ThreadLoop implements EventLoop, AutoCloseable {
     return kind.isInstance(now) ? kind.cast(now) : null;
   }
 
-  /** Ends the loop; called on another thread, returns when it has ended. Idempotent. */
+  /** Ends the loop. Unless called on the loop, waits until it has ended. Idempotent. */
   @Override
   public void close() {
     closing = true;
@@ -235,7 +236,7 @@ public final class ThreadLoop implements EventLoop, AutoCloseable {
     try {
       return poller.poll();
     } catch (Throwable e) {
-      failed("look at " + poller, e);
+      failed("poll of " + poller, e);
       return 0;
     }
   }
@@ -270,17 +271,17 @@ public final class ThreadLoop implements EventLoop, AutoCloseable {
 
   private void failed(String what, Throwable e) {
     if (e instanceof OutOfMemoryError) {
-      endProcess(e);
+      haltProcess(e);
     }
     failures.increment();
     LOG.error("loop {}: a {} failed", name(), what, e);
   }
 
-  private void endProcess(Throwable e) {
+  private void haltProcess(Throwable e) {
     try {
       LOG.error(
-          "loop {}: out of memory ({}). This process ends; what it has acknowledged is durable."
-              + " Give it more memory, for instance with -Xmx",
+          "loop {}: out of memory ({}). The process exits; acknowledged writes are durable."
+              + " Give it more memory, for example with -Xmx",
           name(),
           e.getMessage());
     } finally {
@@ -288,12 +289,12 @@ public final class ThreadLoop implements EventLoop, AutoCloseable {
     }
   }
 
-  /** With completions under way there is nothing to spin for: the ring wakes the loop by itself. */
+  /** Does not spin while requests are in flight, since their completions wake the loop. */
   private void idle() {
     idleRounds++;
     if (idleMode == IdleMode.BUSY) {
       Thread.onSpinWait();
-    } else if (idleMode == IdleMode.BLOCK || poller.underWay()) {
+    } else if (idleMode == IdleMode.BLOCK || poller.hasRequestsInFlight()) {
       sleep();
     } else if (idleRounds <= SPINS) {
       Thread.onSpinWait();
@@ -305,9 +306,9 @@ public final class ThreadLoop implements EventLoop, AutoCloseable {
   }
 
   /**
-   * On a machine with threads that want the core, a yield gives it away for a whole time slice,
-   * while a thread that sleeps is let in again when it is woken. One long yield is the sign; for a
-   * while after it the loop goes to sleep instead.
+   * On a contended core, a yield gives up a whole time slice, whereas a sleeping thread runs again
+   * as soon as it is woken. One long yield indicates contention, and the loop then sleeps instead
+   * of yielding for a while.
    */
   private void yieldUnlessContended() {
     long before = clock.nanoTime();
@@ -323,14 +324,14 @@ public final class ThreadLoop implements EventLoop, AutoCloseable {
   }
 
   /**
-   * The flag goes up before the last look into the inbox, and a producer looks at the flag after it
-   * has put its task there: one of the two sees the other.
+   * The loop sets the flag before its last check of the inbox, and a producer reads the flag after
+   * adding its task. At least one of them sees the other's write.
    */
   private void sleep() {
     asleep = true;
     try {
       if (inbox.isEmpty() && !closing) {
-        long sleepNanos = LONGEST_SLEEP_NANOS;
+        long sleepNanos = MAX_SLEEP_NANOS;
         if (!timers.isEmpty()) {
           sleepNanos = Math.min(sleepNanos, timers.first().deadlineNanos - clock.nanoTime());
         }

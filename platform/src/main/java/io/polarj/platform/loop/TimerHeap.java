@@ -3,9 +3,9 @@ package io.polarj.platform.loop;
 import java.util.Arrays;
 
 /**
- * A binary heap of timers in which every timer knows its place, so that cancelling one frees it at
- * once: request deadlines are nearly always cancelled, long before they are due. Timers of the same
- * deadline run in the order in which they were added. Not thread-safe.
+ * A binary heap in which each timer knows its index, so that cancelling removes it at once. Request
+ * deadlines are almost always cancelled long before they are due. Timers with the same deadline run
+ * in insertion order. Not thread-safe.
  */
 final class TimerHeap {
   private LoopTimer[] heap = new LoopTimer[64];

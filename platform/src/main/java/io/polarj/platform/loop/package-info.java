@@ -1,2 +1,2 @@
-/** Event loops: the threads that protocol state machines live on. */
+/** Event loops, on which the protocol state machines run. */
 package io.polarj.platform.loop;

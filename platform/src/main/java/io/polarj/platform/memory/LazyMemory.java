@@ -6,11 +6,12 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 
 /**
- * Memory of zeros that costs nothing until it is touched: an anonymous mapping, whose pages the
- * kernel gives one by one. {@link Arena#allocate} writes all of it first, a second and more for
- * each GiB, which a buffer pool would add to every start. Does not count against {@code
- * MaxDirectMemorySize}. Where the mapping is not to be had (other systems than Linux, limits of
- * address space) the arena's own allocation stands in.
+ * Zeroed memory that costs nothing until it is touched: an anonymous mapping, whose pages the
+ * kernel allocates on demand. {@link Arena#allocate} zeroes eagerly, at a second or more per GiB,
+ * which a buffer pool would add to every start.
+ *
+ * <p>It does not count against {@code MaxDirectMemorySize}. If the mapping is unavailable, on
+ * another operating system or under an address space limit, the arena allocates the memory instead.
  */
 public final class LazyMemory {
   private static final int PROT_READ_WRITE = 3;
@@ -18,7 +19,7 @@ public final class LazyMemory {
 
   private LazyMemory() {}
 
-  /** That many bytes, a multiple of 4096, aligned to 4096; given back when the arena closes. */
+  /** Allocates a multiple of 4096 bytes, aligned to 4096. It is freed when the arena closes. */
   public static MemorySegment allocate(Arena arena, long bytes) {
     if (bytes <= 0 || bytes % 4096 != 0) {
       throw new IllegalArgumentException(bytes + " bytes: not a positive multiple of 4096");

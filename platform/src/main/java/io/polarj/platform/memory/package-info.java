@@ -1,2 +1,2 @@
-/** Large memory outside of the heap. */
+/** Large off-heap memory. */
 package io.polarj.platform.memory;

@@ -1,6 +1,6 @@
 package io.polarj.platform.net;
 
-/** Where a node listens. In an in-process or simulated network host and port are just a name. */
+/** The address on which a node listens. In an in-process or simulated network it is only a name. */
 public record Address(String host, int port) implements Comparable<Address> {
   @Override
   public int compareTo(Address other) {

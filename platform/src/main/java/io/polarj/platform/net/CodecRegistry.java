@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The codecs that a network speaks. Made once; thread-safe, provided that its codecs are. */
+/** The codecs of a network. Immutable, and thread-safe if its codecs are. */
 public final class CodecRegistry {
   private static final int RANGE_BITS = 8;
   private final List<MessageCodec> codecs;

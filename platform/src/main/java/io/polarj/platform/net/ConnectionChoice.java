@@ -4,36 +4,38 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Which of several connections to one peer a message goes over. Small messages keep to the first
- * and so to their order, and do not stand behind bulk data. Large ones go over the others: where
- * the fewest bytes are outstanding, else in turn.
+ * Chooses one of several connections to a peer for each message. Small messages use the first,
+ * which keeps them in order and away from bulk data. Large ones use the other connection with the
+ * fewest outstanding bytes, or each in turn.
  *
- * <p>What is lost on a connection holds up all that was sent behind it, for milliseconds, while the
- * others go on. So one whose bytes are outstanding for longer than some round trips gets nothing
- * new until it moves again, as long as there is another. A small message that may overtake ({@link
- * Message#mayOvertake}) then takes any that moves. A large one borrows the first if nothing is
- * outstanding there, and only up to {@link #MOST_BORROWED_BYTES}: heartbeats go over it.
+ * <p>A lost packet blocks its connection for milliseconds. A connection whose bytes are outstanding
+ * for more than a few round trips therefore counts as stalled, and is avoided if there is another.
+ * A small message then moves only if it {@linkplain Message#mayOvertake may overtake}. A large one
+ * may borrow the first connection if that is idle, but only up to {@link #MAX_BORROWED_BYTES},
+ * because heartbeats use it.
  */
 public final class ConnectionChoice {
-  /** A block of data does not fit into it, everything else does. */
+  /** Every message without a data block is below this size. */
   private static final int SMALL_BYTES = 4096;
 
-  private static final int MOST_BORROWED_BYTES = 256 << 10;
+  private static final int MAX_BORROWED_BYTES = 256 << 10;
 
   private final Connection[] connections;
-  private final long patienceNanos;
+  private final long stallNanos;
   private int turn;
 
   /**
-   * @param outstandingBytes of each connection: handed to it and not known to have arrived
-   * @param patienceNanos some round trips: what is outstanding for longer is held up
+   * Creates a chooser.
+   *
+   * @param outstandingBytes for each connection, the bytes sent but not known to have arrived
+   * @param stallNanos a few round trips; a connection is stalled if bytes are outstanding longer
    */
-  public ConnectionChoice(List<LongSupplier> outstandingBytes, long patienceNanos) {
+  public ConnectionChoice(List<LongSupplier> outstandingBytes, long stallNanos) {
     this.connections = outstandingBytes.stream().map(Connection::new).toArray(Connection[]::new);
-    this.patienceNanos = patienceNanos;
+    this.stallNanos = stallNanos;
   }
 
-  /** The index of the connection that the message, of so many bytes, is to be handed to. */
+  /** Returns the index of the connection for a message of the given size. */
   public int next(Message message, int bytes, long nowNanos) {
     boolean stays = bytes <= SMALL_BYTES && !message.mayOvertake();
     int chosen = connections.length == 1 || stays ? 0 : choose(bytes, nowNanos);
@@ -43,14 +45,14 @@ public final class ConnectionChoice {
 
   private int choose(int bytes, long nowNanos) {
     boolean small = bytes <= SMALL_BYTES;
-    if (small && !connections[0].heldUp(nowNanos)) {
+    if (small && !connections[0].stalled(nowNanos)) {
       return 0;
     }
     int other = bestOfOthers(nowNanos);
-    if (!connections[other].heldUp(nowNanos)) {
+    if (!connections[other].stalled(nowNanos)) {
       return other;
     }
-    boolean borrows = bytes <= MOST_BORROWED_BYTES && connections[0].outstanding() == 0;
+    boolean borrows = bytes <= MAX_BORROWED_BYTES && connections[0].outstanding() == 0;
     return small || borrows ? 0 : other;
   }
 
@@ -71,9 +73,9 @@ public final class ConnectionChoice {
   }
 
   /**
-   * Tells how old the outstanding bytes are by a mark in the stream, as TCP times one segment at a
-   * time: the end of a message, and once that has arrived, the end of the next one sent. So it need
-   * not be asked what is outstanding until the mark is old.
+   * Measures the age of outstanding bytes with one mark in the stream, as TCP times one segment at
+   * a time. The mark is the end of a message and, once that has arrived, of the next one sent. The
+   * outstanding bytes therefore need to be queried only when the mark is old.
    */
   private final class Connection {
     private final LongSupplier outstandingBytes;
@@ -99,15 +101,15 @@ public final class ConnectionChoice {
       return outstandingBytes.getAsLong();
     }
 
-    boolean heldUp(long nowNanos) {
-      boolean old = marked && nowNanos - markNanos > patienceNanos;
+    boolean stalled(long nowNanos) {
+      boolean old = marked && nowNanos - markNanos > stallNanos;
       marked &= !old || sentBytes - outstanding() < markBytes;
       return old && marked;
     }
 
-    /** Of those held up the one that has been for the longest is likely to move first. */
+    /** Among stalled connections, prefers the one stalled longest, which should recover first. */
     long load(long nowNanos) {
-      return heldUp(nowNanos) ? Long.MAX_VALUE - (nowNanos - markNanos) : outstanding();
+      return stalled(nowNanos) ? Long.MAX_VALUE - (nowNanos - markNanos) : outstanding();
     }
   }
 }

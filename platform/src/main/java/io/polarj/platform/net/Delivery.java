@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last handler of a connection: what one read of the socket brought goes to the node's loop in
+ * The last handler of a connection. Passes the messages of one socket read to the node's loop as
  * one task.
  */
 final class Delivery extends ChannelInboundHandlerAdapter {

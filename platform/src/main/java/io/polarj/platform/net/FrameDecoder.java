@@ -7,7 +7,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Hello and frames off one connection; the first bad byte closes it and says why in the log. */
+/** Decodes the hello and frames of one connection. Invalid input is logged and closes it. */
 final class FrameDecoder extends ByteToMessageDecoder {
   private static final Logger LOG = LoggerFactory.getLogger(FrameDecoder.class);
   private final Frames frames;

@@ -6,13 +6,13 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * The bytes on a connection, over TCP and over RDMA, little-endian. Each side begins with a hello
- * and continues with frames:
+ * The wire format over TCP and RDMA, which is little-endian. Each side sends a hello and then
+ * frames:
  *
  * <pre>
- * hello: magic int "PLRJ" | version short | 0 short | cluster id long
- * frame: length int (of what follows) | version byte | 0 byte | type id short
- *        | CRC32C int (of the four bytes before it, then the body) | body
+ * hello:  magic int "PLRJ" | version short | 0 short | cluster id long
+ * frame:  length int (of what follows) | version byte | 0 byte | type id short
+ *         | CRC32C int (of the four bytes before it, then the body) | body
  * </pre>
  */
 public final class Frames {
@@ -27,16 +27,16 @@ public final class Frames {
 
   private static final int VERSION = 1;
 
-  /** What the length counts besides the body. */
+  /** The header bytes that the length field includes. */
   private static final int COUNTED_HEADER_BYTES = 8;
 
-  private static final int LARGEST_KEPT_WRITER_BYTES = 1 << 20;
+  private static final int MAX_RETAINED_WRITER_BYTES = 1 << 20;
 
   private final CodecRegistry codecs;
   private final CRC32C crc = new CRC32C();
   private MessageWriter body = MessageWriter.gathering(8 << 10);
 
-  /** One per thread that encodes or decodes. */
+  /** Each thread that encodes or decodes needs its own instance. */
   public Frames(CodecRegistry codecs) {
     this.codecs = codecs;
   }
@@ -50,7 +50,7 @@ public final class Frames {
         .writeLongLE(clusterId);
   }
 
-  /** Takes the peer's hello off the buffer and refuses a stranger's. */
+  /** Reads and validates the peer's hello. */
   public static void checkHello(ByteBuf in, long clusterId) {
     int magic = in.readIntLE();
     if ((magic & 0xFFFF) == TLS_HANDSHAKE) {
@@ -59,12 +59,13 @@ public final class Frames {
     }
     if (magic != MAGIC) {
       throw new MalformedMessageException(
-          "the peer does not speak PolarJ: it began with 0x" + Integer.toHexString(magic));
+          "the peer does not use the PolarJ protocol: it began with 0x"
+              + Integer.toHexString(magic));
     }
     int version = in.readShortLE();
     if (version != VERSION) {
       throw new MalformedMessageException(
-          "the peer speaks version " + version + ", this node " + VERSION);
+          "the peer uses protocol version " + version + ", this node " + VERSION);
     }
     in.skipBytes(2);
     long peersCluster = in.readLongLE();
@@ -90,9 +91,9 @@ public final class Frames {
         .writeShortLE(typeId)
         .writeIntLE(0);
     body.forEachPart(frame::writeBytes);
-    // of the copy: what is sent from memory that others share may change meanwhile
+    // Checksums the copy, because a payload in shared memory may change meanwhile.
     frame.setIntLE(CHECKSUM_AT, checksum(typeId, frame.nioBuffer(HEADER_BYTES, length)));
-    if (body.capacity() > LARGEST_KEPT_WRITER_BYTES) {
+    if (body.capacity() > MAX_RETAINED_WRITER_BYTES) {
       body = MessageWriter.gathering(8 << 10);
     } else {
       body.reset();
@@ -100,15 +101,15 @@ public final class Frames {
     return frame;
   }
 
-  /** The length of the frame that begins here; only of one that {@link #decode} found too short. */
+  /** The length of the incomplete frame for which {@link #decode} has returned null. */
   public static int frameBytes(ByteBuf in) {
     if (in.readableBytes() < 4) {
-      throw new MalformedMessageException("a frame cut within its length");
+      throw new MalformedMessageException("a frame is truncated within its length field");
     }
     return 4 + in.getIntLE(in.readerIndex());
   }
 
-  /** The next message, or null when its frame is not all there yet. */
+  /** Returns the next message, or null if its frame is incomplete. */
   public Message decode(ByteBuf in) {
     if (in.readableBytes() < 4) {
       return null;

@@ -10,40 +10,40 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 
 /**
- * How processes of one host reach each other without the kernel's TCP, which costs a replicated
- * write an eighth of its time there: through unix sockets whose (abstract) names are the addresses
- * that they listen on. A name ends with its process and belongs to the host's network namespace,
- * like the port beside it; and whoever may call the port may call the name.
+ * Connects processes on one host through Unix sockets, because TCP costs a replicated write an
+ * eighth of its latency there. A socket's abstract name is the address that its process listens on.
+ * Like the TCP port, the name disappears with its process, belongs to the network namespace, and is
+ * open to every local process.
  */
 final class HostSockets {
-  /** The kernel takes it down to what the host allows, which is still twice what is usual. */
+  /** The kernel caps this at the host's limit, which is still twice the default. */
   static final int SEND_BYTES = 4 << 20;
 
   private HostSockets() {}
 
-  /** The name of who listens there. */
+  /** The socket name for an address. */
   static DomainSocketAddress name(InetSocketAddress address) {
     return new DomainSocketAddress(
         "\0polarj/" + address.getAddress().getHostAddress() + ":" + address.getPort());
   }
 
-  /** Whether a process of this host may listen there. */
+  /** Whether the address belongs to this host. */
   static boolean isOfThisHost(InetSocketAddress address) {
     InetAddress ip = address.getAddress();
     try {
       return ip != null
           && (ip.isLoopbackAddress() || NetworkInterface.getByInetAddress(ip) != null);
     } catch (SocketException e) {
-      return false; // whoever it is, TCP finds out
+      return false; // TCP reaches the peer wherever it is
     }
   }
 
-  /** Who called, in words: the number of the process stands for a port. */
+  /** Describes the connecting peer, with its process ID in place of a port. */
   static Address caller(Channel accepted) {
     try {
       return new Address("process", ((EpollDomainSocketChannel) accepted).peerCredentials().pid());
     } catch (IOException e) {
-      return new Address("process", 0); // it has hung up already
+      return new Address("process", 0); // it has already disconnected
     }
   }
 }

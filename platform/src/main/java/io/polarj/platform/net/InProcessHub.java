@@ -5,25 +5,25 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The addresses that listen in one JVM, shared by the {@link InProcessNetwork}s of its nodes. */
+/** The listeners in one JVM, shared by the {@link InProcessNetwork}s of its nodes. */
 public final class InProcessHub {
-  record Ear(InProcessNetwork owner, EventLoop loop, MessageHandler handler) {}
+  record Listener(InProcessNetwork owner, EventLoop loop, MessageHandler handler) {}
 
-  private final Map<Address, Ear> ears = new ConcurrentHashMap<>();
+  private final Map<Address, Listener> listeners = new ConcurrentHashMap<>();
   private final AtomicInteger links = new AtomicInteger();
 
-  void add(Address address, Ear ear) {
-    if (ears.putIfAbsent(address, ear) != null) {
+  void add(Address address, Listener listener) {
+    if (listeners.putIfAbsent(address, listener) != null) {
       throw new IllegalStateException("address " + address + " is in use in this process");
     }
   }
 
   void remove(InProcessNetwork owner) {
-    ears.values().removeIf(ear -> ear.owner() == owner);
+    listeners.values().removeIf(listener -> listener.owner() == owner);
   }
 
-  Ear find(Address address) {
-    return ears.get(address);
+  Listener find(Address address) {
+    return listeners.get(address);
   }
 
   Address nameOfNewLink() {

@@ -3,8 +3,8 @@ package io.polarj.platform.net;
 import io.polarj.platform.loop.EventLoop;
 
 /**
- * The network between nodes that share one JVM: the message object itself is handed to the loop of
- * its receiver. A message to nobody is dropped, as on any network. Any thread may call.
+ * A network between nodes in one JVM, which passes the message object itself to the receiver's
+ * loop. A message to an address without a listener is dropped. Thread-safe.
  */
 public final class InProcessNetwork implements Network {
   private final InProcessHub hub;
@@ -18,7 +18,7 @@ public final class InProcessNetwork implements Network {
 
   @Override
   public void listen(Address address, MessageHandler handler) {
-    hub.add(address, new InProcessHub.Ear(this, loop, handler));
+    hub.add(address, new InProcessHub.Listener(this, loop, handler));
   }
 
   @Override
@@ -38,7 +38,7 @@ public final class InProcessNetwork implements Network {
     private final MessageHandler answers;
     private final Address name = hub.nameOfNewLink();
     private volatile AnswerLink back;
-    private volatile boolean abandoned;
+    private volatile boolean linkClosed;
 
     CallerLink(Address peer, MessageHandler answers) {
       this.peer = peer;
@@ -52,26 +52,26 @@ public final class InProcessNetwork implements Network {
 
     @Override
     public void send(Message message) {
-      AnswerLink way = closed || abandoned ? null : way();
-      if (way != null) {
-        way.ear.loop().execute(() -> way.deliver(message));
+      AnswerLink link = closed || linkClosed ? null : link();
+      if (link != null) {
+        link.listener.loop().execute(() -> link.deliver(message));
       }
     }
 
-    /** To whoever listens there now, or null. */
-    private AnswerLink way() {
-      AnswerLink way = back;
-      if (way == null || way.ear.owner().closed) {
-        InProcessHub.Ear ear = hub.find(peer);
-        way = ear == null ? null : new AnswerLink(this, ear);
-        back = way;
+    /** The link to the address's current listener, or null. */
+    private AnswerLink link() {
+      AnswerLink link = back;
+      if (link == null || link.listener.owner().closed) {
+        InProcessHub.Listener listener = hub.find(peer);
+        link = listener == null ? null : new AnswerLink(this, listener);
+        back = link;
       }
-      return way;
+      return link;
     }
 
     @Override
     public void close() {
-      abandoned = true;
+      linkClosed = true;
     }
 
     EventLoop loop() {
@@ -79,20 +79,20 @@ public final class InProcessNetwork implements Network {
     }
 
     private void answered(Message message) {
-      if (!closed && !abandoned) {
+      if (!closed && !linkClosed) {
         answers.onMessage(this, message);
       }
     }
   }
 
-  /** The listening side's end; it stays bound to the ear that was found when it was made. */
+  /** The listening side's end, which stays bound to the listener that it was created for. */
   private static final class AnswerLink implements Link {
     private final CallerLink caller;
-    private final InProcessHub.Ear ear;
+    private final InProcessHub.Listener listener;
 
-    AnswerLink(CallerLink caller, InProcessHub.Ear ear) {
+    AnswerLink(CallerLink caller, InProcessHub.Listener listener) {
       this.caller = caller;
-      this.ear = ear;
+      this.listener = listener;
     }
 
     @Override
@@ -102,14 +102,14 @@ public final class InProcessNetwork implements Network {
 
     @Override
     public void send(Message message) {
-      if (!ear.owner().closed) {
+      if (!listener.owner().closed) {
         caller.loop().execute(() -> caller.answered(message));
       }
     }
 
     private void deliver(Message message) {
-      if (!ear.owner().closed) {
-        ear.handler().onMessage(this, message);
+      if (!listener.owner().closed) {
+        listener.handler().onMessage(this, message);
       }
     }
   }

@@ -14,13 +14,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The sockets of one loop, served by the loop's own thread: a message wakes one thread and not two,
- * and all that a turn of the loop sends is written at its end. The loop sleeps in their epoll.
+ * The sockets of one loop, served by the loop's own thread. A message thus wakes one thread instead
+ * of two, and all messages of a loop iteration are written at its end. The loop sleeps in their
+ * epoll instance.
  */
 final class LoopSockets implements DescriptorPoller {
   private static final int CLOSE_ROUNDS = 1000;
 
-  /** Sockets get so long in a turn before tasks and timers have theirs again. */
+  /** The time for sockets in each iteration, before tasks and timers run again. */
   private static final long TURN_NANOS = 1_000_000;
 
   private final ThreadLoop loop;
@@ -31,7 +32,7 @@ final class LoopSockets implements DescriptorPoller {
     this.sockets = new ManualIoEventLoop(Thread.currentThread(), EpollIoHandler.newFactory());
   }
 
-  /** Those of that loop, made when there are none; epoll must be available. Any thread. */
+  /** Returns the loop's sockets, creating them if necessary. Requires epoll. Thread-safe. */
   static LoopSockets of(ThreadLoop loop) {
     if (loop.inLoop()) {
       return onLoop(loop);
@@ -43,7 +44,7 @@ final class LoopSockets implements DescriptorPoller {
     loop.execute(() -> {
       try {
         made.complete(onLoop(loop));
-      } catch (Throwable e) { // whoever waits must hear of anything
+      } catch (Throwable e) { // the waiting caller must see every failure
         made.completeExceptionally(e);
       }
     });
@@ -69,7 +70,7 @@ final class LoopSockets implements DescriptorPoller {
     return sockets;
   }
 
-  /** Waits for something to end on these sockets; the loop may do so too. */
+  /** Waits for an operation on these sockets. May be called on the loop. */
   void await(Future<?> end) {
     if (!loop.inLoop()) {
       end.awaitUninterruptibly();
@@ -90,9 +91,9 @@ final class LoopSockets implements DescriptorPoller {
     sockets.run(timeoutNanos, TURN_NANOS);
   }
 
-  /** A peer may write at any time: there is nothing to spin for. */
+  /** A peer may write at any time and wakes the loop, so spinning gains nothing. */
   @Override
-  public boolean underWay() {
+  public boolean hasRequestsInFlight() {
     return true;
   }
 
@@ -101,7 +102,7 @@ final class LoopSockets implements DescriptorPoller {
     sockets.wakeup();
   }
 
-  /** Each write is an event of its own, whether what came before was read or not. */
+  /** Edge-triggered: each write is a new event, even if earlier ones were not read. */
   @Override
   public void watch(int descriptor) {
     IoRegistration registration =
@@ -110,11 +111,11 @@ final class LoopSockets implements DescriptorPoller {
   }
 
   private record Signal(FileDescriptor fd) implements EpollIoHandle {
-    /** That the sleep has ended is all. */
+    /** Waking the loop is the only purpose. */
     @Override
     public void handle(IoRegistration registration, IoEvent event) {}
 
-    /** It belongs to the poller that is woken through it. */
+    /** The descriptor belongs to the guest poller. */
     @Override
     public void close() {}
   }

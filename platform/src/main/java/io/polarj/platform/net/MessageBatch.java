@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Messages that came in together, handed to the node's loop as one task. A handler that throws
- * fails its own message only: the rest runs as a task of its own.
+ * Messages that arrived together, delivered to the node's loop as one task. If the handler throws
+ * for one, the rest run in a new task.
  */
 public final class MessageBatch implements Runnable {
   private final EventLoop loop;

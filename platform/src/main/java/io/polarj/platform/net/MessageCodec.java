@@ -1,16 +1,14 @@
 package io.polarj.platform.net;
 
 /**
- * Turns the messages of one protocol into bytes and back. Decoding trusts nothing: a malformed body
- * is a {@link MalformedMessageException}, never an allocation by an unchecked length.
+ * Encodes and decodes the messages of one protocol. Decoding validates everything: a malformed body
+ * causes a {@link MalformedMessageException}, never an allocation of an unchecked length.
  */
 public interface MessageCodec {
-  /** Whether this codec speaks messages of that class. */
+  /** Whether this codec handles messages of the class. */
   boolean handles(Class<? extends Message> type);
 
-  /**
-   * The first type id of this codec's range; ids are stable across versions. Ranges hold 256 ids.
-   */
+  /** The first of this codec's 256 type IDs, which are stable across versions. */
   int typeBase();
 
   /** Writes the body and returns the type id, {@code typeBase() <= id < typeBase() + 256}. */

@@ -1,11 +1,8 @@
 package io.polarj.platform.net;
 
-/** A node's ear. Called on the node's loop. */
+/** Receives a node's messages. Called on the node's loop. */
 @FunctionalInterface
 public interface MessageHandler {
-  /**
-   * {@code from} is the way to answer; it stays usable (if only to drop messages) after the peer is
-   * gone.
-   */
+  /** {@code from} is the link for replies. After the peer is gone, it drops messages. */
   void onMessage(Link from, Message message);
 }

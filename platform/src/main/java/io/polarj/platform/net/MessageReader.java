@@ -5,9 +5,9 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads what {@link MessageWriter} wrote. Every read checks the bounds first. What it returns is
- * the caller's own: a network reads straight from the buffer that the bytes came in, so that a
- * payload is copied once. Not thread-safe.
+ * Reads the output of {@link MessageWriter}, checking the bounds of every read. Returned arrays are
+ * copies, so a network can decode directly from its receive buffer and copy a payload only once.
+ * Not thread-safe.
  */
 public final class MessageReader {
   private final ByteBuffer bytes;
@@ -61,10 +61,7 @@ public final class MessageReader {
     return copy;
   }
 
-  /**
-   * Bytes written by {@code putBytes}; their length is checked against what is left before anything
-   * is allocated.
-   */
+  /** Reads the output of {@code putBytes}. The length is validated before anything is allocated. */
   public byte[] getBytes() {
     return getRaw(getInt());
   }
@@ -73,9 +70,7 @@ public final class MessageReader {
     return new String(getBytes(), StandardCharsets.UTF_8);
   }
 
-  /**
-   * A count of elements of at least {@code elementBytes} each, refused when they cannot be there.
-   */
+  /** Reads a count of elements of at least {@code elementBytes} each, and checks that they fit. */
   public int getCount(int elementBytes) {
     int count = getInt();
     if (count < 0 || (long) count * elementBytes > remaining()) {

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A growing little-endian byte buffer. Also used for records on disk. A network's gathers: it keeps
- * large arrays and buffers aside instead of copying them, and hands out everything in parts. Not
- * thread-safe.
+ * A growing little-endian byte buffer for messages and on-disk records. A gathering writer, as
+ * networks use, keeps references to large arrays and buffers instead of copying them, and emits its
+ * content in parts. Not thread-safe.
  */
 public final class MessageWriter {
   private static final VarHandle SHORT =
@@ -23,10 +23,10 @@ public final class MessageWriter {
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-  /** Below this a copy is cheaper than a part of its own. */
+  /** Below this size, a copy is cheaper than a separate part. */
   private static final int PART_BYTES = 1024;
 
-  /** Bytes put aside; they stand before the buffered byte {@code at}. */
+  /** Referenced bytes, which precede the buffered byte {@code at}. */
   private record Aside(int at, ByteBuffer source, int count) {}
 
   private final List<Aside> asides = new ArrayList<>();
@@ -49,8 +49,8 @@ public final class MessageWriter {
   }
 
   /**
-   * One whose large arrays and buffers must not change until {@link #forEachPart} has handed them
-   * out.
+   * Creates a gathering writer. Large arrays and buffers must not change until {@link #forEachPart}
+   * has emitted them.
    */
   static MessageWriter gathering(int capacity) {
     return new MessageWriter(capacity, true);
@@ -87,7 +87,7 @@ public final class MessageWriter {
     return this;
   }
 
-  /** The bytes alone; the reader has to know how many. */
+  /** Writes the bytes without a length. */
   public MessageWriter putRaw(byte[] source, int offset, int count) {
     if (gathers && count >= PART_BYTES) {
       asides.add(new Aside(length, ByteBuffer.wrap(source, offset, count), count));
@@ -106,7 +106,7 @@ public final class MessageWriter {
     return putRaw(source, 0, source.length);
   }
 
-  /** An int length and what remains in the buffer, whose position stays. */
+  /** Writes an int length and the buffer's remaining bytes, leaving its position unchanged. */
   public MessageWriter putBytes(ByteBuffer source) {
     int count = source.remaining();
     putInt(count);
@@ -130,12 +130,12 @@ public final class MessageWriter {
     return length + asideBytes;
   }
 
-  /** How much memory the writer keeps. */
+  /** The size of the internal buffer. */
   int capacity() {
     return bytes.length;
   }
 
-  /** All bytes, in order; the sink may read each buffer to its end, and does not keep it. */
+  /** Emits all bytes in order. The sink may consume each buffer, but must not retain it. */
   void forEachPart(Consumer<ByteBuffer> sink) {
     ByteBuffer buffered = ByteBuffer.wrap(bytes);
     int done = 0;

@@ -11,9 +11,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Frames on their way from a node's loop to the socket's thread. However many are handed in before
- * that thread gets to them, they are written together and flushed once. A peer that does not read
- * costs at most the limit; beyond it messages are dropped and counted.
+ * The frames queued by a node's loop for the socket's thread, which writes them together and
+ * flushes once. If the peer does not read, messages beyond the limit are dropped and counted.
  */
 final class Outbox {
   private final EventLoop socketLoop;
@@ -48,7 +47,7 @@ final class Outbox {
     }
   }
 
-  /** What was handed in and not written yet. Any thread. */
+  /** The bytes queued but not yet written. Thread-safe. */
   long queuedBytes() {
     return queuedBytes.get();
   }
@@ -58,7 +57,7 @@ final class Outbox {
     drain.run();
   }
 
-  /** Writes all that waits. On the socket's thread. */
+  /** Writes all queued frames. Call on the socket's thread. */
   void writeTo(Channel channel) {
     ByteBuf frame;
     boolean any = false;
@@ -77,7 +76,7 @@ final class Outbox {
     }
   }
 
-  /** Drops all that waits. On the socket's thread. */
+  /** Drops all queued frames. Call on the socket's thread. */
   void dropAll() {
     ByteBuf frame;
     while ((frame = queue.poll()) != null) {

@@ -9,16 +9,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the kernel is told about an epoll socket between two nodes. It is made for the open
- * internet: when a request is lost and nothing follows it, it is sent again after 200 ms, because
- * the peer may put its acknowledgement off for that long. Nodes are a millisecond apart or less,
- * and a write that waits for one packet holds up a transaction.
+ * Socket options for epoll connections between nodes. The kernel's defaults suit the internet: a
+ * lone lost packet is retransmitted after 200 ms, because the peer may delay its acknowledgement
+ * that long. Nodes are at most a millisecond apart, and one lost packet stalls a transaction.
  */
 final class SocketTuning {
   private static final Logger LOG = LoggerFactory.getLogger(SocketTuning.class);
   private static final int IPPROTO_TCP = 6;
 
-  /** Since Linux 6.15; the kernel takes no less than two of its ticks (8 ms at 250 a second). */
+  /** Since Linux 6.15. The kernel's minimum is two ticks, which is 8 ms at 250 Hz. */
   static final ChannelOption<Integer> RESEND_AFTER_MICROS =
       new IntegerUnixChannelOption("TCP_RTO_MIN_US", IPPROTO_TCP, 45);
 
@@ -30,7 +29,7 @@ final class SocketTuning {
 
   private SocketTuning() {}
 
-  /** For both ends of a connection. */
+  /** Applies the options to either end of a connection. */
   static void apply(SocketChannel channel, TcpSettings settings) {
     channel.config().setOption(EpollChannelOption.TCP_USER_TIMEOUT, settings.userTimeoutMillis());
     try {

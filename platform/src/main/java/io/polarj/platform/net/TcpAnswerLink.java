@@ -3,7 +3,7 @@ package io.polarj.platform.net;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 
-/** The listening side's link: one accepted connection; after its end messages are dropped. */
+/** The listening side's link: one accepted connection. Drops messages once that has closed. */
 final class TcpAnswerLink implements Link {
   private final TcpNetwork network;
   private final Address remote;

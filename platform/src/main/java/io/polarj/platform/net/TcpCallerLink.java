@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connecting side's link. Connects when the first message is sent, and again after a break; a
- * failed attempt drops what waited and puts the next one off, twice as long every time. All but
- * {@link #send} runs on the socket's thread.
+ * The connecting side's link. It connects on the first message, and reconnects after a failure. A
+ * failed attempt drops the queued messages and delays the next with exponential back-off.
+ * Everything except {@link #send} runs on the socket's thread.
  */
 final class TcpCallerLink implements Link {
   private static final Logger LOG = LoggerFactory.getLogger(TcpCallerLink.class);
@@ -20,24 +20,24 @@ final class TcpCallerLink implements Link {
       "the peer closed the connection; it may belong to another cluster, or only one side has"
           + " certificates";
   private final TcpNetwork network;
-  private final Link face;
+  private final Link owner;
   private final Address peer;
   private final MessageHandler answers;
   private final EventLoop socketLoop;
   private final Outbox outbox;
   private final UnacknowledgedBytes unacknowledged = new UnacknowledgedBytes();
-  private volatile Channel channel; // the owner's loop only asks what is outstanding
+  private volatile Channel channel; // the owner's loop reads it for the outstanding bytes
   private boolean connecting;
   private boolean greeted;
   private boolean closed;
   private int failures;
   private long nextAttemptNanos = Long.MIN_VALUE;
 
-  /** {@code face}: what handlers are told that answers came over; null for this link itself. */
+  /** {@code owner} is the link that handlers see as the source of replies; null for this one. */
   TcpCallerLink(
-      TcpNetwork network, Link face, Address peer, MessageHandler answers, EventLoop socketLoop) {
+      TcpNetwork network, Link owner, Address peer, MessageHandler answers, EventLoop socketLoop) {
     this.network = network;
-    this.face = face == null ? this : face;
+    this.owner = owner == null ? this : owner;
     this.peer = peer;
     this.answers = answers;
     this.socketLoop = socketLoop;
@@ -54,7 +54,7 @@ final class TcpCallerLink implements Link {
     network.send(outbox, message);
   }
 
-  /** What was handed in before still goes out if there is a connection. */
+  /** Queued messages are still sent if there is a connection. */
   @Override
   public void close() {
     try {
@@ -78,7 +78,7 @@ final class TcpCallerLink implements Link {
     return outbox;
   }
 
-  /** What was handed in and is not known to have reached the peer. On the owner's loop. */
+  /** The bytes sent but not known to have reached the peer. Call on the owner's loop. */
   long outstandingBytes() {
     Channel now = channel;
     return outbox.queuedBytes() + (now == null ? 0 : unacknowledged.of(now));
@@ -104,18 +104,18 @@ final class TcpCallerLink implements Link {
   private void connect() {
     connecting = true;
     greeted = false;
-    connect(network.waysTo(peer).iterator());
+    connect(network.addressesOf(peer).iterator());
   }
 
-  private void connect(Iterator<SocketAddress> ways) {
+  private void connect(Iterator<SocketAddress> addresses) {
     ChannelFuture attempt =
-        network.connectChannel(ways.next(), face, answers, socketLoop, this::onHello);
+        network.connectChannel(addresses.next(), owner, answers, socketLoop, this::onHello);
     attempt.addListener(future ->
         socketLoop.execute(() -> {
-          if (attempt.isSuccess() || !ways.hasNext() || network.closed()) {
+          if (attempt.isSuccess() || !addresses.hasNext() || network.closed()) {
             attempted(attempt);
           } else {
-            connect(ways);
+            connect(addresses);
           }
         }));
   }
@@ -165,17 +165,15 @@ final class TcpCallerLink implements Link {
     outbox.dropAll();
     failures++;
     long backoffMillis = network.settings().firstBackoffMillis();
-    for (int i = 1;
-        i < failures && backoffMillis < network.settings().longestBackoffMillis();
-        i++) {
+    for (int i = 1; i < failures && backoffMillis < network.settings().maxBackoffMillis(); i++) {
       backoffMillis *= 2;
     }
-    backoffMillis = Math.min(backoffMillis, network.settings().longestBackoffMillis());
+    backoffMillis = Math.min(backoffMillis, network.settings().maxBackoffMillis());
     nextAttemptNanos = System.nanoTime() + backoffMillis * 1_000_000;
     if (failures == 1 && !network.closed()) {
-      LOG.warn("no connection to {}: {}; it is tried again when there is need", peer, reason);
+      LOG.warn("cannot connect to {}: {}; retrying with the next message", peer, reason);
     } else {
-      LOG.debug("no connection to {} in attempt {}: {}", peer, failures, reason);
+      LOG.debug("cannot connect to {} in attempt {}: {}", peer, failures, reason);
     }
   }
 }

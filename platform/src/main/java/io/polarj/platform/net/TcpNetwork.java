@@ -40,10 +40,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One node's network over TCP, and within a host over {@link HostSockets}: Netty with epoll, served
- * by the node's loop itself ({@link LoopSockets}); with NIO, TCP alone and a thread of its own
- * where there is no epoll. What comes in together is handed over together. See {@link Frames} for
- * the bytes.
+ * One node's network over TCP, or over {@link HostSockets} within a host. It uses Netty's epoll
+ * transport on the node's own loop ({@link LoopSockets}). Without epoll, it uses NIO on a separate
+ * thread, and only TCP. Messages that arrive together are delivered together. {@link Frames}
+ * defines the wire format.
  */
 public final class TcpNetwork implements Network {
   private static final Logger LOG = LoggerFactory.getLogger(TcpNetwork.class);
@@ -148,12 +148,12 @@ public final class TcpNetwork implements Network {
     return bind.channel().localAddress();
   }
 
-  /** Where the last {@link #listen} ended up: the port that port 0 became. */
+  /** The address of the last {@link #listen}, with the port that was assigned for port 0. */
   public Address localAddress() {
     return bound;
   }
 
-  /** Messages dropped for want of a connection or because a peer does not read. */
+  /** The number of messages dropped because there was no connection or the peer did not read. */
   public long droppedMessages() {
     return dropped.get();
   }
@@ -168,7 +168,7 @@ public final class TcpNetwork implements Network {
     int count = settings.connectionsPerPeer();
     return count == 1
         ? new TcpCallerLink(this, null, peer, answers, group.next())
-        : new TcpSpreadLink(this, peer, count, answers, group);
+        : new TcpMultiLink(this, peer, count, answers, group);
   }
 
   @Override
@@ -204,20 +204,20 @@ public final class TcpNetwork implements Network {
     send(frame -> outbox, message);
   }
 
-  /** {@code way}: chooses the outbox for an encoded message, on the loop. */
-  void send(Function<ByteBuf, Outbox> way, Message message) {
+  /** {@code chooseOutbox} chooses the outbox for the encoded message, on the loop. */
+  void send(Function<ByteBuf, Outbox> chooseOutbox, Message message) {
     if (!loop.inLoop()) {
-      loop.execute(() -> send(way, message));
+      loop.execute(() -> send(chooseOutbox, message));
     } else if (closed) {
       dropped.incrementAndGet();
     } else {
       ByteBuf frame = encoder.encode(message, PooledByteBufAllocator.DEFAULT);
-      way.apply(frame).offer(frame);
+      chooseOutbox.apply(frame).offer(frame);
     }
   }
 
-  /** Where a peer may be reached, the better way first. */
-  List<SocketAddress> waysTo(Address peer) {
+  /** The peer's socket addresses, in order of preference. */
+  List<SocketAddress> addressesOf(Address peer) {
     InetSocketAddress tcp = new InetSocketAddress(peer.host(), peer.port());
     return usesHostSockets() && HostSockets.isOfThisHost(tcp)
         ? List.of(HostSockets.name(tcp), tcp)
@@ -225,7 +225,7 @@ public final class TcpNetwork implements Network {
   }
 
   ChannelFuture connectChannel(
-      SocketAddress way,
+      SocketAddress address,
       Link link,
       MessageHandler answers,
       io.netty.channel.EventLoop socketLoop,
@@ -240,10 +240,10 @@ public final class TcpNetwork implements Network {
                 new ChannelInitializer<>() {
                   @Override
                   protected void initChannel(Channel channel) {
-                    equip(channel, link, answers, onHello);
+                    initPipeline(channel, link, answers, onHello);
                   }
                 });
-    if (way instanceof DomainSocketAddress) {
+    if (address instanceof DomainSocketAddress) {
       bootstrap
           .channel(EpollDomainSocketChannel.class)
           .option(ChannelOption.SO_SNDBUF, HostSockets.SEND_BYTES);
@@ -253,21 +253,21 @@ public final class TcpNetwork implements Network {
           .option(ChannelOption.TCP_NODELAY, true)
           .option(ChannelOption.SO_KEEPALIVE, true);
     }
-    return bootstrap.connect(way);
+    return bootstrap.connect(address);
   }
 
   private void accepted(Channel channel, MessageHandler handler) {
     LOG.debug("accepted {}", channel);
-    equip(channel, new TcpAnswerLink(this, channel), handler, () -> greet(channel));
+    initPipeline(channel, new TcpAnswerLink(this, channel), handler, () -> greet(channel));
   }
 
-  /** The listening side shows its cluster only to those who named it. */
+  /** The listening side reveals its cluster ID only to peers that have sent it. */
   private void greet(Channel channel) {
     channel.writeAndFlush(
         Frames.hello(channel.alloc(), settings.clusterId()), channel.voidPromise());
   }
 
-  private void equip(Channel channel, Link link, MessageHandler handler, Runnable onHello) {
+  private void initPipeline(Channel channel, Link link, MessageHandler handler, Runnable onHello) {
     channels.add(channel);
     if (channel instanceof EpollSocketChannel tcp) {
       SocketTuning.apply(tcp, settings);

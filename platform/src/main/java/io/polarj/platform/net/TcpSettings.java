@@ -1,40 +1,39 @@
 package io.polarj.platform.net;
 
 /**
- * How a {@link TcpNetwork} behaves. Both ends must name the same {@code clusterId}: it keeps nodes
- * of different clusters apart, by mistake, not by malice.
+ * The settings of a {@link TcpNetwork}. Both ends must have the same {@code clusterId}, which
+ * guards against misconfiguration, not against attackers.
  *
- * @param maxQueuedBytes of messages to one peer that does not read; beyond it they are dropped
- * @param connectionsPerPeer of each link; with more than one, messages may overtake each other
- * @param hostSockets whether processes of one host may reach each other without TCP
+ * @param maxQueuedBytes the limit of queued messages per peer; further ones are dropped
+ * @param connectionsPerPeer the connections of each link; more than one allows reordering
+ * @param hostSockets whether processes on one host may use Unix sockets instead of TCP
  */
 public record TcpSettings(
     long clusterId,
     int connectTimeoutMillis,
     int userTimeoutMillis,
     int firstBackoffMillis,
-    int longestBackoffMillis,
+    int maxBackoffMillis,
     int maxQueuedBytes,
     int connectionsPerPeer,
     boolean hostSockets) {
-  /** More connections than this help nobody. */
-  private static final int MOST_CONNECTIONS = 16;
+  /** More connections than this bring no benefit. */
+  private static final int MAX_CONNECTIONS = 16;
 
-  private static final int USUAL_QUEUED_BYTES = 64 << 20;
+  private static final int DEFAULT_QUEUED_BYTES = 64 << 20;
 
   /**
-   * A node that comes back listens long before the others call it, if they wait long: groups elect
-   * a leader after less silence than that.
+   * Below the election timeout, so that leaders reconnect to a restarted node before it campaigns.
    */
-  private static final int LONGEST_BACKOFF_MILLIS = 100;
+  private static final int MAX_BACKOFF_MILLIS = 100;
 
   public TcpSettings {
     if (connectTimeoutMillis <= 0
         || userTimeoutMillis <= 0
         || firstBackoffMillis <= 0
-        || longestBackoffMillis < firstBackoffMillis
+        || maxBackoffMillis < firstBackoffMillis
         || connectionsPerPeer < 1
-        || connectionsPerPeer > MOST_CONNECTIONS
+        || connectionsPerPeer > MAX_CONNECTIONS
         || maxQueuedBytes < Frames.MAX_BODY_BYTES) {
       throw new IllegalArgumentException("TCP settings out of range: " + this);
     }
@@ -42,17 +41,17 @@ public record TcpSettings(
 
   public static TcpSettings forCluster(long clusterId) {
     return new TcpSettings(
-        clusterId, 2_000, 10_000, 10, LONGEST_BACKOFF_MILLIS, USUAL_QUEUED_BYTES, 1, true);
+        clusterId, 2_000, 10_000, 10, MAX_BACKOFF_MILLIS, DEFAULT_QUEUED_BYTES, 1, true);
   }
 
-  /** With so many connections of each link to its peer. */
+  /** Returns a copy with the given number of connections per link. */
   public TcpSettings withConnections(int count) {
     return new TcpSettings(
         clusterId,
         connectTimeoutMillis,
         userTimeoutMillis,
         firstBackoffMillis,
-        longestBackoffMillis,
+        maxBackoffMillis,
         maxQueuedBytes,
         count,
         hostSockets);
@@ -64,13 +63,13 @@ public record TcpSettings(
         connectTimeoutMillis,
         userTimeoutMillis,
         firstBackoffMillis,
-        longestBackoffMillis,
+        maxBackoffMillis,
         maxQueuedBytes,
         connectionsPerPeer,
         used);
   }
 
-  /** What may wait for one of a link's connections: together they keep to the limit. */
+  /** The share of the queue limit for each of a link's connections. */
   int queuedBytesPerConnection() {
     return Math.max(
         Frames.MAX_BODY_BYTES + Frames.HEADER_BYTES, maxQueuedBytes / connectionsPerPeer);

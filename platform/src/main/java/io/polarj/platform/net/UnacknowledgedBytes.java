@@ -9,10 +9,10 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
 /**
- * How much of what was written to a connection the peer's kernel has not acknowledged. That is one
- * cheap question to our kernel; without epoll, and within a host, it is only what the socket did
- * not take yet. On the owner's loop, which with epoll is the one that closes the socket: its number
- * is never another one's.
+ * Measures the bytes written to a connection that the peer's kernel has not acknowledged, with one
+ * cheap ioctl. Without epoll, or within a host, it counts only the bytes that the socket has not
+ * accepted. Confined to the owner's loop, which with epoll also closes the socket, so the
+ * descriptor cannot have been reused.
  */
 final class UnacknowledgedBytes {
   private static final long SIOCOUTQ = 0x5411;

@@ -14,9 +14,7 @@ public final class RandomStream {
     this.state = mix(seed);
   }
 
-  /**
-   * The stream of that name: the same for the same seed and name, whatever was drawn from this one.
-   */
+  /** Returns a stream that depends only on the seed and the name, not on earlier draws. */
   public RandomStream split(String name) {
     long hash = mix(origin ^ 0x632BE59BD9B4E019L);
     for (int i = 0; i < name.length(); i++) {
@@ -38,7 +36,7 @@ public final class RandomStream {
     return (int) nextLong(bound);
   }
 
-  /** Uniform in [0, bound), but for a bias below 2^-32 for bounds below 2^31. */
+  /** Uniform in [0, bound), with a bias below 2^-32 for bounds below 2^31. */
   public long nextLong(long bound) {
     if (bound <= 0) {
       throw new IllegalArgumentException("bound " + bound);

@@ -6,17 +6,19 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.VarHandle;
 
 /**
- * Wakes the loop of another process, or one of its threads that waits for an answer by itself: a
- * page of futex words, each 1 while whom it belongs to sleeps. The first is the loop's, the others
- * are those of {@link Sleeper}s. A loop that sleeps among file descriptors says 2 and is woken by a
- * {@link Pipe}, whose number stands behind its word. Ring it after something was put where they
- * look; it costs a load when the loop is awake. Any thread. Ringing one that was closed does
- * nothing. A broken peer can at worst wake somebody in vain or leave it asleep until its next
- * timer.
+ * Wakes another process's loop, or one of its threads that waits directly for a reply.
+ *
+ * <p>It is a shared page of futex words, each 1 while its owner sleeps. The first word is the
+ * loop's, and the others belong to {@link Sleeper}s. A loop that sleeps on file descriptors stores
+ * 2 instead, and is woken through a {@link Pipe} whose descriptor number follows its word.
+ *
+ * <p>Ring after publishing the work. That costs one load if the loop is awake, and does nothing if
+ * the doorbell is closed. A faulty peer can at worst cause a spurious wake-up, or leave a sleeper
+ * waiting until its timeout. Thread-safe.
  */
 public final class Doorbell implements AutoCloseable {
-  /** How many threads can sleep there beside the loop. */
-  public static final int MOST_SLEEPERS = 63;
+  /** The number of threads that can sleep on it besides the loop. */
+  public static final int MAX_SLEEPERS = 63;
 
   static final int BYTES = 4096;
   static final int AWAKE = 0;
@@ -25,19 +27,17 @@ public final class Doorbell implements AutoCloseable {
   static final int LOOP = 0;
   private static final int PIPE_OFFSET = Integer.BYTES;
 
-  /**
-   * Wake-ups through the pipe, a byte each, before they are read: far less than it has room for.
-   */
-  private static final int MOST_UNREAD = 64;
+  /** The one-byte wake-ups that may accumulate in the pipe, far below its capacity. */
+  private static final int MAX_UNREAD = 64;
 
-  private static final int WORD_BYTES = BYTES / (1 + MOST_SLEEPERS);
+  private static final int WORD_BYTES = BYTES / (1 + MAX_SLEEPERS);
   private static final VarHandle WORD = ValueLayout.JAVA_INT.varHandle();
 
   private final SharedMemory memory;
   private final Pipe pipe;
-  private final MemorySegment[] words = new MemorySegment[1 + MOST_SLEEPERS];
+  private final MemorySegment[] words = new MemorySegment[1 + MAX_SLEEPERS];
 
-  /** The loop's. */
+  /** Confined to the loop. */
   private int unread;
 
   private Doorbell(SharedMemory memory, Pipe pipe) {
@@ -55,7 +55,7 @@ public final class Doorbell implements AutoCloseable {
     return new Doorbell(memory, pipe);
   }
 
-  /** The doorbell of a loop of this host. */
+  /** Opens the doorbell of a loop on this host. */
   public static Doorbell open(SharedMemory.Name name) throws IOException {
     if (name.bytes() != BYTES) {
       throw new IOException("a doorbell of " + name.bytes() + " bytes");
@@ -69,14 +69,14 @@ public final class Doorbell implements AutoCloseable {
     return memory.name();
   }
 
-  /** Whoever puts something down first and rings then is never missed. */
+  /** Wakes the loop. Work published before the call is never missed. */
   public void ring() {
     ring(LOOP);
   }
 
   /**
-   * Wakes that sleeper; when it is not asleep, the loop: it may be busy with something else, and
-   * somebody has to look. 0: the loop alone.
+   * Wakes the sleeper. If it is not asleep, wakes the loop instead, because the sleeper may be busy
+   * with something else. 0 wakes only the loop.
    */
   public void ring(int sleeper) {
     VarHandle.fullFence();
@@ -85,7 +85,7 @@ public final class Doorbell implements AutoCloseable {
     }
   }
 
-  /** Whether it was asleep. */
+  /** Returns whether the sleeper was asleep. */
   boolean wake(int sleeper) {
     MemorySegment word = words[sleeper];
     int state = (int) WORD.getVolatile(word, 0L);
@@ -100,25 +100,25 @@ public final class Doorbell implements AutoCloseable {
     return true;
   }
 
-  /** The sleeper alone: tells ringers that they have to wake it, or not to any more. */
-  void say(int sleeper, int state) {
+  /** Publishes whether the sleeper needs to be woken. Called only by that sleeper. */
+  void setState(int sleeper, int state) {
     WORD.setVolatile(words[sleeper], 0L, state);
   }
 
-  /** For the loop, to sleep on: each write to it is a ring; what is read from it means nothing. */
+  /** The descriptor on which the loop sleeps. Each write is a ring; the bytes have no meaning. */
   int descriptor() {
     return pipe.readEnd();
   }
 
-  /** The loop alone, after a sleep at the pipe. */
+  /** Called by the loop after it has slept on the pipe. */
   void wokenUp() {
-    if ((int) WORD.getAndSet(words[LOOP], 0L, AWAKE) == AWAKE && ++unread >= MOST_UNREAD) {
+    if ((int) WORD.getAndSet(words[LOOP], 0L, AWAKE) == AWAKE && ++unread >= MAX_UNREAD) {
       pipe.drain();
       unread = 0;
     }
   }
 
-  /** The sleeper alone: sleeps until it is rung for; returns at once when that has happened. */
+  /** Sleeps until rung, or returns at once if already rung. Called only by that sleeper. */
   void sleep(int sleeper, MemorySegment timeout) {
     LinuxCalls.futexWait(words[sleeper], ASLEEP, timeout);
   }

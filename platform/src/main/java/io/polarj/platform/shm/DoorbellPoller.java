@@ -12,17 +12,17 @@ import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 
 /**
- * Lets a loop look into rings that other processes fill, and sleep on a {@link Doorbell} that they
- * ring. How long it looks before it sleeps is the loop's idle mode. All on the loop's thread but
+ * Lets a loop poll rings that other processes fill, and sleep on a {@link Doorbell} that they ring.
+ * The loop's idle mode decides how long it polls first. Confined to the loop's thread, except for
  * {@link #wakeup} and {@link #sleeper}.
  */
 public final class DoorbellPoller implements GuestPoller {
-  /** Something that others fill. */
+  /** A queue that other processes fill. */
   public interface Source {
-    /** Takes what is there, within reason; returns how much that was. */
+    /** Processes a bounded amount of pending work, and returns how much. */
     int poll();
 
-    /** Whether there is something. */
+    /** Whether there is pending work. */
     boolean pending();
   }
 
@@ -30,17 +30,17 @@ public final class DoorbellPoller implements GuestPoller {
   private final MemorySegment timeout = arena.allocate(16, 8);
   private final Doorbell doorbell;
   private final List<Source> sources = new ArrayList<>();
-  private final Queue<Sleeper> sleepers = new ArrayBlockingQueue<>(Doorbell.MOST_SLEEPERS);
+  private final Queue<Sleeper> sleepers = new ArrayBlockingQueue<>(Doorbell.MAX_SLEEPERS);
   private volatile boolean nudged;
 
   private DoorbellPoller(Doorbell doorbell) {
     this.doorbell = doorbell;
-    for (int number = 1; number <= Doorbell.MOST_SLEEPERS; number++) {
+    for (int number = 1; number <= Doorbell.MAX_SLEEPERS; number++) {
       sleepers.add(new Sleeper(doorbell, number, sleepers));
     }
   }
 
-  /** The loop's doorbell, made when there is none. On the loop's thread. */
+  /** Returns the loop's poller, creating it if necessary. Call on the loop. */
   public static DoorbellPoller of(ThreadLoop loop) throws IOException {
     DoorbellPoller known = loop.attached(DoorbellPoller.class);
     if (known != null) {
@@ -60,7 +60,7 @@ public final class DoorbellPoller implements GuestPoller {
     return doorbell.name();
   }
 
-  /** Where a thread may sleep beside the loop; null when all places are taken. Any thread. */
+  /** Takes a sleeper slot for a thread, or returns null if all are in use. Thread-safe. */
   public Sleeper sleeper() {
     return sleepers.poll();
   }
@@ -85,16 +85,16 @@ public final class DoorbellPoller implements GuestPoller {
     return found;
   }
 
-  /** The word says asleep before the last look, and ringers look at it after they have put. */
+  /** The loop sets its word before its last check, and producers read it after publishing. */
   @Override
   public void await(long timeoutNanos) {
-    doorbell.say(Doorbell.LOOP, Doorbell.ASLEEP);
+    doorbell.setState(Doorbell.LOOP, Doorbell.ASLEEP);
     if (!nudged && !pending()) {
       timeout.set(ValueLayout.JAVA_LONG, 0, timeoutNanos / 1_000_000_000L);
       timeout.set(ValueLayout.JAVA_LONG, 8, timeoutNanos % 1_000_000_000L);
       doorbell.sleep(Doorbell.LOOP, timeout);
     }
-    doorbell.say(Doorbell.LOOP, Doorbell.AWAKE);
+    doorbell.setState(Doorbell.LOOP, Doorbell.AWAKE);
     nudged = false;
   }
 
@@ -105,7 +105,7 @@ public final class DoorbellPoller implements GuestPoller {
 
   @Override
   public boolean fallAsleep() {
-    doorbell.say(Doorbell.LOOP, Doorbell.ASLEEP_AT_PIPE);
+    doorbell.setState(Doorbell.LOOP, Doorbell.ASLEEP_AT_PIPE);
     return !pending();
   }
 
@@ -124,7 +124,7 @@ public final class DoorbellPoller implements GuestPoller {
   }
 
   @Override
-  public boolean underWay() {
+  public boolean hasRequestsInFlight() {
     return false;
   }
 

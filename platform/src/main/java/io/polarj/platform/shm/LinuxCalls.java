@@ -9,22 +9,22 @@ import java.lang.foreign.ValueLayout;
 import java.lang.ref.Reference;
 
 /**
- * The calls that shared memory needs: memfd_create(2) and what belongs to it, and futex(2) without
- * the private flag, so that it works between processes. Thread-safe.
+ * The system calls for shared memory: memfd_create(2) and related ones, and futex(2) without the
+ * private flag, so that it works between processes. Thread-safe.
  */
 final class LinuxCalls {
   private static final int MFD_CLOEXEC_ALLOW_SEALING = 3;
   private static final int F_ADD_SEALS = 1033;
   private static final int SEAL_SEAL_SHRINK_GROW = 7;
-  private static final int OWNER_ALONE = 0600;
+  private static final int OWNER_ONLY = 0600;
   private static final int O_WRONLY_NONBLOCK_CLOEXEC = 1 | 0x800 | 0x80000;
   private static final int O_NONBLOCK_CLOEXEC = 0x800 | 0x80000;
   private static final int FUTEX_WAIT = 0;
   private static final int FUTEX_WAKE = 1;
 
-  private static final int SOME_BYTES = 256;
+  private static final int SCRATCH_BYTES = 256;
   private static final ThreadLocal<MemorySegment> SCRATCH =
-      ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(SOME_BYTES));
+      ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(SCRATCH_BYTES));
 
   private LinuxCalls() {}
 
@@ -35,7 +35,7 @@ final class LinuxCalls {
       int fd = check("memfd_create", Syscall.MEMFD_CREATE.call(address, MFD_CLOEXEC_ALLOW_SEALING));
       try {
         check("ftruncate to " + bytes, Syscall.FTRUNCATE.call(fd, bytes));
-        check("fchmod", Syscall.FCHMOD.call(fd, OWNER_ALONE));
+        check("fchmod", Syscall.FCHMOD.call(fd, OWNER_ONLY));
         check("sealing", Syscall.FCNTL.call(fd, F_ADD_SEALS, SEAL_SEAL_SHRINK_GROW));
       } catch (IOException e) {
         close(fd);
@@ -56,7 +56,7 @@ final class LinuxCalls {
     Syscall.CLOSE.call(fd);
   }
 
-  /** A pipe that nobody waits in: the end to read from and the end to write to. */
+  /** Creates a non-blocking pipe, and returns its read end and its write end. */
   static int[] pipe() throws IOException {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment ends = arena.allocate(ValueLayout.JAVA_INT, 2);
@@ -73,14 +73,14 @@ final class LinuxCalls {
     }
   }
 
-  /** Writes one byte, or none where nobody reads or there is no room. */
+  /** Writes one byte, unless the pipe is full or has no reader. */
   static void writeByte(int fd) {
     Syscall.WRITE.call(fd, SCRATCH.get().address(), 1);
   }
 
-  /** Reads some bytes for nothing. */
+  /** Reads and discards some bytes. */
   static void readBytes(int fd) {
-    Syscall.READ.call(fd, SCRATCH.get().address(), SOME_BYTES);
+    Syscall.READ.call(fd, SCRATCH.get().address(), SCRATCH_BYTES);
   }
 
   /** Sleeps while the word has that value; may return early. {@code timeout}: a timespec. */

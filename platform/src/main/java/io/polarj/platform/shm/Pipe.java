@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What a loop that sleeps among file descriptors is woken through by other processes of its owner.
- * Its maker has both ends, the others find the one to write to through /proc. Descriptors are
- * closed when nobody refers to the pipe any more: a late writer must not hit what has their number
- * by then. Thread-safe.
+ * The pipe through which other processes of the same user wake a loop that sleeps on file
+ * descriptors. Its creator holds both ends, and the others open the write end through /proc. The
+ * descriptors are closed only when the object is unreachable, so that a late writer cannot hit a
+ * reused descriptor. Thread-safe.
  */
 final class Pipe {
   private static final Cleaner CLEANER = Cleaner.create();
@@ -36,17 +36,17 @@ final class Pipe {
     return new Pipe(ends[0], ends[1]);
   }
 
-  /** The pipe whose write end has that number in that process. */
+  /** Opens the pipe whose write end is that descriptor of that process. */
   static Pipe open(long pid, int number) throws IOException {
     Path path = Path.of("/proc/" + pid + "/fd/" + number);
     String target = Files.readSymbolicLink(path).toString();
     if (!target.startsWith("pipe:")) {
-      throw new IOException(path + " is " + target + ", which is no pipe");
+      throw new IOException(path + " is " + target + ", which is not a pipe");
     }
     return new Pipe(-1, LinuxCalls.openForWriting(path.toString()));
   }
 
-  /** For its maker alone. */
+  /** Valid only in the creating process. */
   int readEnd() {
     return readEnd;
   }
@@ -55,12 +55,12 @@ final class Pipe {
     return writeEnd;
   }
 
-  /** Wakes who watches the other end, unless the pipe is full. */
+  /** Wakes the reader, unless the pipe is full. */
   void write() {
     LinuxCalls.writeByte(writeEnd);
   }
 
-  /** Takes out what was written, up to some hundred bytes. */
+  /** Discards up to a few hundred written bytes. */
   void drain() {
     LinuxCalls.readBytes(readEnd);
   }

@@ -9,15 +9,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Memory that two processes have in common. One makes it and tells the other its {@link Name}; it
- * lives as long as one of them has it, so that nothing is left behind by whoever is killed. It has
- * no place in any directory: only processes of its owner (and root) can open it, through /proc. Its
- * size is sealed, so that a broken peer can not take it away from under the other.
+ * Memory shared by two processes. One creates it and sends the other its {@link Name}. It exists
+ * only while one of them has it mapped, so a killed process leaves nothing behind. It has no
+ * directory entry: only its owner's processes and root can open it, through /proc. Its size is
+ * sealed, so a faulty peer cannot truncate it.
  */
 public final class SharedMemory implements AutoCloseable {
   private static final String PREFIX = "polarj-";
 
-  /** Where a process of the same host finds it, while its maker has it open. */
+  /** Identifies the memory on this host while its creator has it open. */
   public record Name(long pid, int fd, long bytes) {}
 
   private final MemorySegment segment;
@@ -32,7 +32,7 @@ public final class SharedMemory implements AutoCloseable {
     this.fd = fd;
   }
 
-  /** Makes zeroed memory. {@code purpose} shows in /proc/PID/maps. */
+  /** Creates zeroed memory. {@code purpose} appears in /proc/PID/maps. */
   public static SharedMemory create(String purpose, long bytes) throws IOException {
     return create(purpose, bytes, false);
   }
@@ -48,17 +48,17 @@ public final class SharedMemory implements AutoCloseable {
     }
   }
 
-  /** Opens what another process of this host, or this one, has made. */
+  /** Opens memory created by a process on this host, possibly this one. */
   public static SharedMemory open(Name name) throws IOException {
     return open(name, false);
   }
 
-  /** {@code counted}: it is unmapped when nobody refers to it any more, not when it is closed. */
+  /** If {@code counted}, the memory is unmapped when it becomes unreachable instead of on close. */
   static SharedMemory open(Name name, boolean counted) throws IOException {
     Path path = Path.of("/proc/" + name.pid() + "/fd/" + name.fd());
     String target = Files.readSymbolicLink(path).toString();
     if (!target.startsWith("/memfd:" + PREFIX)) {
-      throw new IOException(path + " is " + target + ", which is no shared memory of PolarJ");
+      throw new IOException(path + " is " + target + ", which is not PolarJ shared memory");
     }
     return map(path, name.bytes(), counted, -1);
   }
@@ -85,15 +85,15 @@ public final class SharedMemory implements AutoCloseable {
     return segment;
   }
 
-  /** For its maker alone, until {@link #close}. */
+  /** Available only to the creator, until {@link #close}. */
   public Name name() {
     if (fd < 0) {
-      throw new IllegalStateException("only the maker of shared memory can name it");
+      throw new IllegalStateException("only the creator of shared memory can name it");
     }
     return new Name(ProcessHandle.current().pid(), fd, segment.byteSize());
   }
 
-  /** Unmaps it here. Whoever reads or writes the segment afterwards gets an exception. */
+  /** Unmaps the memory in this process. Later accesses to the segment throw. */
   @Override
   public void close() {
     if (fd >= 0) {

@@ -7,16 +7,16 @@ import java.util.Queue;
 import java.util.function.BooleanSupplier;
 
 /**
- * A place where a thread of this process sleeps until another process rings for it, so that no loop
- * has to wake up first to pass that on. Belongs to one thread at a time; a late ring for the one
- * before wakes it in vain.
+ * A slot in which a thread sleeps until another process rings for it, so that no loop has to wake
+ * up to relay the event. It belongs to one thread at a time. A late ring for the previous thread
+ * causes a spurious wake-up.
  */
 public final class Sleeper {
-  /** Not for ever: a broken peer may spoil the word that says who sleeps. */
-  private static final MemorySegment LONGEST = Arena.ofAuto().allocate(16, 8);
+  /** Sleeps are bounded, because a faulty peer may corrupt the futex word. */
+  private static final MemorySegment MAX_SLEEP = Arena.ofAuto().allocate(16, 8);
 
   static {
-    LONGEST.set(ValueLayout.JAVA_LONG, 0, 1);
+    MAX_SLEEP.set(ValueLayout.JAVA_LONG, 0, 1);
   }
 
   private final Doorbell doorbell;
@@ -29,29 +29,29 @@ public final class Sleeper {
     this.free = free;
   }
 
-  /** What {@link Doorbell#ring(int)} takes, from 1 on. */
+  /** The argument for {@link Doorbell#ring(int)}, from 1. */
   public int number() {
     return number;
   }
 
   /**
-   * Sleeps until it is rung for, or sooner. {@code awaited}: looks whether what the ring is to tell
-   * of has come already; a ring after that look is not missed.
+   * Sleeps until rung, unless {@code awaited} finds that the event has already happened. A ring
+   * after that check is not missed. May return early.
    */
   public void sleepUnless(BooleanSupplier awaited) {
-    doorbell.say(number, Doorbell.ASLEEP);
+    doorbell.setState(number, Doorbell.ASLEEP);
     if (!awaited.getAsBoolean()) {
-      doorbell.sleep(number, LONGEST);
+      doorbell.sleep(number, MAX_SLEEP);
     }
-    doorbell.say(number, Doorbell.AWAKE);
+    doorbell.setState(number, Doorbell.AWAKE);
   }
 
-  /** Any thread of this process. */
+  /** Wakes the sleeper from any thread of this process. */
   public void wake() {
     doorbell.wake(number);
   }
 
-  /** The place is free for another thread. */
+  /** Releases the slot for another thread. */
   public void leave() {
     free.add(this);
   }

@@ -1,5 +1,5 @@
 /**
- * Memory that processes of one host share, and loops that processes wake: what a ring between two
- * of them stands on. Linux alone.
+ * Shared memory and cross-process wake-ups, on which rings between the processes of one host are
+ * built. Linux only.
  */
 package io.polarj.platform.shm;

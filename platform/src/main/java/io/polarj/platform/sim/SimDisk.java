@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A simulated disk opened by one life of a node. Requests take random time and end in any order.
- * Writes under way when the node dies are as unsynced as those completed since the last flush: they
- * reach the image when they are submitted.
+ * A simulated disk, opened by one incarnation of a node. Requests take a random time and complete
+ * in any order. A write reaches the image when it is submitted, so one in flight at a crash is
+ * unsynced like one completed since the last flush.
  */
 public final class SimDisk implements BlockDevice {
   private final SimDiskImage image;
@@ -35,12 +35,12 @@ public final class SimDisk implements BlockDevice {
     this.random = random;
   }
 
-  /** Requests take up to twice as long on average. */
+  /** Sets the mean latency. A request takes up to twice as long. */
   public void latency(long nanos) {
     latencyNanos = nanos;
   }
 
-  /** Every request ends in an error from now on. */
+  /** Makes every request fail. */
   public void failing(boolean fails) {
     failing = fails;
   }
@@ -55,14 +55,14 @@ public final class SimDisk implements BlockDevice {
     ignoresFlush = ignores;
   }
 
-  /** So many flushes end in an error; what they should have covered stays unsynced. */
+  /** Fails the next {@code count} flushes, whose writes stay unsynced. */
   public void failFlushes(int count) {
     flushesToFail = count;
   }
 
   /**
-   * Of the writes that lie within the area one share is confirmed and never stored, another is
-   * confirmed and stored elsewhere in the area.
+   * Makes shares of the writes within the area succeed without being stored, or be stored elsewhere
+   * in the area.
    */
   public void strayWrites(long from, long to, double lost, double misdirected) {
     strayFrom = from;
@@ -132,13 +132,13 @@ public final class SimDisk implements BlockDevice {
         });
   }
 
-  /** It stands for a sparse file where there is always room. */
+  /** Behaves like a sparse file on a host that never fills up. */
   @Override
   public HostSpace hostSpace() {
     return new HostSpace("the simulated host", 0, 1L << 40);
   }
 
-  /** Zeros, that a crash may undo: whoever still needed the range finds them. */
+  /** Writes unsynced zeros, which expose any later use of the range. */
   @Override
   public void discard(long offset, long bytes, IoCallback done) {
     List<SimDiskImage.Version> versions = new ArrayList<>();
@@ -148,7 +148,7 @@ public final class SimDisk implements BlockDevice {
     finish(done, () -> versions.forEach(SimDiskImage.Version::completed));
   }
 
-  /** Where a write ends up; -1 for nowhere. */
+  /** The offset at which a write is stored, or -1 if it is lost. */
   private long strayed(long offset, int length) {
     boolean within = offset >= strayFrom && offset + length <= strayTo;
     if (!within || lostShare + misdirectedShare <= 0) {

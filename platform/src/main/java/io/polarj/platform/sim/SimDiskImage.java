@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What lies on a simulated disk, across crashes: per 4 KiB sector the durable bytes and the writes
- * that no flush has covered yet, oldest first.
+ * The content of a simulated disk across crashes. For each 4 KiB sector it holds the durable bytes
+ * and the unflushed writes, oldest first.
  */
 public final class SimDiskImage {
   static final int SECTOR = 4096;
@@ -65,7 +65,7 @@ public final class SimDiskImage {
     return torn;
   }
 
-  /** Writes that went nowhere or to the wrong place. */
+  /** The number of lost or misdirected writes. */
   public long strays() {
     return strayed;
   }
@@ -74,12 +74,12 @@ public final class SimDiskImage {
     strayed++;
   }
 
-  /** Requests that have ended well, in all lives of the disk. */
+  /** The number of successful requests over all incarnations. */
   public long requests() {
     return ended;
   }
 
-  /** Runs the task right after that request's effect and before anybody hears of it. */
+  /** Runs the task right after that request takes effect, before its callback. */
   public void alarm(long request, Runnable task) {
     alarmAt = request;
     alarm = task;
@@ -92,7 +92,7 @@ public final class SimDiskImage {
     }
   }
 
-  /** What a read returns; not to be changed. */
+  /** The sector's current content, which must not be modified. */
   byte[] current(long sector) {
     List<Version> pending = unsynced.isEmpty() ? null : unsynced.get(sector);
     return pending != null ? pending.getLast().bytes : durable.getOrDefault(sector, ZEROS);
@@ -135,7 +135,7 @@ public final class SimDiskImage {
     });
   }
 
-  /** What a read would return, for checkers. */
+  /** Returns the current content, for checkers. */
   public byte[] peek(long offset, int length) {
     byte[] bytes = new byte[length];
     for (int at = 0; at < length; at += SECTOR) {
@@ -144,7 +144,7 @@ public final class SimDiskImage {
     return bytes;
   }
 
-  /** Power is lost: every unsynced sector is, on its own, kept, dropped or torn. */
+  /** Simulates a power loss. Each unsynced sector is independently kept, dropped or torn. */
   public void crash() {
     for (Map.Entry<Long, List<Version>> entry : unsynced.entrySet()) {
       byte[] old = durable.getOrDefault(entry.getKey(), ZEROS);
@@ -163,8 +163,8 @@ public final class SimDiskImage {
   }
 
   /**
-   * The process is killed, the power stays on: completed writes are still there, though no flush
-   * has covered them; of those under way each sector was written or not.
+   * Simulates a killed process. Completed writes remain, still unflushed. Each sector of a write in
+   * flight is kept or dropped.
    */
   public void kill() {
     Iterator<List<Version>> sectors = unsynced.values().iterator();
@@ -178,7 +178,7 @@ public final class SimDiskImage {
     }
   }
 
-  /** Flips one bit of what lies there durably. */
+  /** Flips one bit of the durable content. */
   public void flipBit(long offset, int bit) {
     byte[] bytes = durable.getOrDefault(offset / SECTOR, ZEROS).clone();
     bytes[(int) (offset % SECTOR)] ^= (byte) (1 << bit);

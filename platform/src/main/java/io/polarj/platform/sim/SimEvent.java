@@ -12,7 +12,9 @@ final class SimEvent implements Comparable<SimEvent>, Timer {
   private boolean cancelled;
 
   /**
-   * @param dueNanos by the clock of the loop; {@link Long#MIN_VALUE} where that does not matter
+   * Creates an event.
+   *
+   * @param dueNanos the deadline on the loop's clock, or {@link Long#MIN_VALUE} for none
    */
   SimEvent(SimLoop loop, long atNanos, long sequence, long dueNanos, Runnable task) {
     this.loop = loop;
@@ -22,7 +24,7 @@ final class SimEvent implements Comparable<SimEvent>, Timer {
     this.task = task;
   }
 
-  /** Puts it off; it is in no queue meanwhile. */
+  /** Postpones the event, which must not be in a queue. */
   SimEvent at(long untilNanos) {
     atNanos = untilNanos;
     return this;

@@ -15,22 +15,22 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The wires between simulated nodes. Delays every message at random, so that messages overtake each
- * other; loses, repeats (much later, at times) and blocks them as it is told. Messages go through
- * their codec when there is one.
+ * The network between simulated nodes. It delays every message at random, which reorders them, and
+ * drops, duplicates (sometimes much later) and blocks messages as configured. Messages pass through
+ * their codec if there is one.
  */
 public final class SimFabric {
   private final SimScheduler scheduler;
   private final RandomStream random;
   private final List<MessageCodec> codecs;
   private final Map<Address, SimNetwork> listeners = new HashMap<>(); // neither is ever iterated
-  private final Set<Way> blocked = new HashSet<>();
+  private final Set<Direction> blocked = new HashSet<>();
   private final MessageWriter writer = new MessageWriter(64 << 10);
   private SimNetworkFaults faults = SimNetworkFaults.NONE;
   private long lost;
   private long repeated;
 
-  private record Way(Address from, Address to) {}
+  private record Direction(Address from, Address to) {}
 
   public SimFabric(SimScheduler scheduler, RandomStream random, List<MessageCodec> codecs) {
     this.scheduler = scheduler;
@@ -38,7 +38,7 @@ public final class SimFabric {
     this.codecs = List.copyOf(codecs);
   }
 
-  /** A node's view; {@code self} names it, whether it listens or not. */
+  /** Creates a node's view. {@code self} identifies the node, whether or not it listens. */
   public SimNetwork network(SimLoop loop, Address self) {
     return new SimNetwork(this, loop, self);
   }
@@ -49,7 +49,7 @@ public final class SimFabric {
 
   /** Blocks messages one way. */
   public void block(Address from, Address to) {
-    blocked.add(new Way(from, to));
+    blocked.add(new Direction(from, to));
   }
 
   public void unblockAll() {
@@ -76,7 +76,7 @@ public final class SimFabric {
     return listeners.get(address);
   }
 
-  /** Carries the message; {@code arrive} runs on the loop found when it arrives. */
+  /** Transmits the message, and calls {@code arrive} for each copy that is delivered. */
   void carry(Address from, Address to, Message message, Consumer<Message> arrive) {
     Message copy = throughCodec(message);
     if (random.chance(faults.loss())) {
@@ -102,7 +102,7 @@ public final class SimFabric {
         .deliverAfter(
             delayNanos,
             () -> {
-              if (!blocked.isEmpty() && blocked.contains(new Way(from, to))) {
+              if (!blocked.isEmpty() && blocked.contains(new Direction(from, to))) {
                 lost++;
               } else {
                 arrive.accept(message);
@@ -126,13 +126,13 @@ public final class SimFabric {
         int type = codec.encode(message, writer);
         Message decoded = codec.decode(type, new MessageReader(writer.array(), 0, writer.length()));
         if (decoded.getClass() != message.getClass()) {
-          throw new MalformedMessageException(message + " came back as " + decoded);
+          throw new MalformedMessageException(message + " was decoded as " + decoded);
         }
         return decoded;
       }
     }
     if (!codecs.isEmpty()) {
-      throw new MalformedMessageException("no codec speaks " + message.getClass());
+      throw new MalformedMessageException("no codec for " + message.getClass());
     }
     return message;
   }

@@ -6,9 +6,9 @@ import io.polarj.platform.loop.Probe;
 import io.polarj.platform.loop.Timer;
 
 /**
- * One life of a simulated node: its event loop and its clock. A crash kills the loop: nothing that
- * was handed to it runs any more; the restarted node gets a new loop. A paused loop does nothing
- * while its clock goes on, like a stopped process.
+ * The event loop and clock of one incarnation of a simulated node. A crash kills the loop and drops
+ * its tasks, and the restarted node gets a new one. A paused loop runs nothing while its clock
+ * advances, like a stopped process.
  */
 public final class SimLoop implements EventLoop {
   private static final long WALL_BASE_MILLIS = 1_700_000_000_000L;
@@ -50,7 +50,7 @@ public final class SimLoop implements EventLoop {
     return clockFromNanos + since + since / 1000 * driftPermille;
   }
 
-  /** From now on the clock runs that much fast (or slow, if negative). */
+  /** Makes the clock run fast by that much, or slow if it is negative. */
   public void drift(int permille) {
     clockFromNanos = clockNanos();
     driftFromNanos = scheduler.nowNanos();
@@ -88,7 +88,7 @@ public final class SimLoop implements EventLoop {
 
   @Override
   public Timer schedule(long delayNanos, Runnable task) {
-    // By its own clock a node never sees a timer come early, whatever becomes of that clock.
+    // A timer never fires early by the node's own clock, even if the drift changes.
     long due = delayNanos <= 0 ? Long.MIN_VALUE : clockNanos() + delayNanos;
     return scheduler.add(this, scheduler.nowNanos() + virtual(delayNanos), due, task);
   }
@@ -102,7 +102,7 @@ public final class SimLoop implements EventLoop {
     scheduler.reached(this, probe);
   }
 
-  /** Runs the task at that distance in virtual time, for devices and the network. */
+  /** Runs the task after a delay in virtual time. For devices and the network. */
   void deliverAfter(long virtualNanos, Runnable task) {
     scheduler.add(this, scheduler.nowNanos() + virtualNanos, task);
   }
@@ -116,12 +116,12 @@ public final class SimLoop implements EventLoop {
     return dead;
   }
 
-  /** Nothing handed to this loop runs any more. */
+  /** Drops all current and future tasks. */
   public void kill() {
     dead = true;
   }
 
-  /** Nothing runs here until that long has passed. */
+  /** Suspends the loop for the given time. */
   public void pause(long nanos) {
     pausedUntilNanos = Math.max(pausedUntilNanos, scheduler.nowNanos() + nanos);
   }

@@ -88,7 +88,7 @@ public final class SimNetwork implements Network {
     }
   }
 
-  /** The way back over a link that somebody opened to us. */
+  /** The reply link of an incoming connection. */
   private record Answer(SimNetwork from, Outgoing link) implements Link {
     @Override
     public Address remote() {

@@ -1,12 +1,12 @@
 package io.polarj.platform.sim;
 
 /**
- * How bad the network is.
+ * The faults of a simulated network.
  *
- * @param loss probability that a message is lost
- * @param duplication probability that it arrives once more
- * @param repeatDelayNanos how much later at most the repetition comes
- * @param spike probability of a delay up to twenty times the usual
+ * @param loss the probability that a message is lost
+ * @param duplication the probability that it is duplicated
+ * @param repeatDelayNanos the maximum extra delay of a duplicate
+ * @param spike the probability of a delay of up to twenty times the normal one
  */
 public record SimNetworkFaults(
     long minDelayNanos,

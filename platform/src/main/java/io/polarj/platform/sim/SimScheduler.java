@@ -49,12 +49,12 @@ public final class SimScheduler {
     return delivered;
   }
 
-  /** The loop that did something last. */
+  /** The loop that ran the latest event. */
   public SimLoop latest() {
     return latest;
   }
 
-  /** Tells of every probe that is reached, while the loop that did so is still at it. */
+  /** Calls the watcher for every probe, synchronously within the task that reaches it. */
   public void watch(BiConsumer<SimLoop, Probe> newWatcher) {
     watcher = newWatcher;
   }
@@ -71,7 +71,7 @@ public final class SimScheduler {
     return counts;
   }
 
-  /** Mixes what happened into the trace, for events whose order alone does not tell them apart. */
+  /** Mixes a value into the trace, for events that their order alone does not distinguish. */
   public void trace(long value) {
     traceHash = Long.rotateLeft(traceHash ^ value, 29) * 0xBF58476D1CE4E5B9L;
   }

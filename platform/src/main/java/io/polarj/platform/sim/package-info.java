@@ -1,5 +1,6 @@
 /**
- * The simulated twins of loops, clocks, network and disk: one thread, virtual time, every choice
- * drawn from a seed. Only tests and the module {@code sim} may import this package.
+ * Simulated loops, clocks, networks and disks. They run on one thread in virtual time, and draw
+ * every choice from a seed. Only tests and the modules {@code sim} and {@code bench} may import
+ * this package.
  */
 package io.polarj.platform.sim;

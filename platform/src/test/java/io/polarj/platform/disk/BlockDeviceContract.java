@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What every {@link BlockDevice} of the real platform owes; each engine runs the whole of it. */
+/** The contract of {@link BlockDevice}, which every real engine must pass. */
 abstract class BlockDeviceContract {
   private static final long SIZE = 8 << 20;
   @TempDir Path directory;
@@ -43,7 +43,7 @@ abstract class BlockDeviceContract {
   }
 
   @Test
-  void sizeIsTheFiles() {
+  void sizeMatchesTheFile() {
     assertThat(device.size()).isEqualTo(SIZE);
   }
 
@@ -61,7 +61,7 @@ abstract class BlockDeviceContract {
   }
 
   @Test
-  void aRangeThatWasAllocatedHasSpaceAndItsContent() throws Exception {
+  void allocateReservesSpaceAndKeepsTheContent() throws Exception {
     write(4096, filled(8192, 7));
     HostSpace before = device.hostSpace();
     assertThat(before.allocatedBytes()).isLessThan(SIZE);
@@ -80,7 +80,7 @@ abstract class BlockDeviceContract {
   }
 
   @Test
-  void aRangeThatWasDiscardedGivesItsSpaceBackAndOthersKeepTheirContent() throws Exception {
+  void discardReleasesSpaceAndKeepsOtherRanges() throws Exception {
     write(0, filled(1 << 20, 7));
     long before = device.hostSpace().allocatedBytes();
     CompletableFuture<IOException> done = new CompletableFuture<>();
@@ -96,7 +96,7 @@ abstract class BlockDeviceContract {
   }
 
   @Test
-  void whatIsAllocatedInFullIsLimitedByNothing() throws Exception {
+  void fullyAllocatedFileHasUnlimitedHostSpace() throws Exception {
     CompletableFuture<IOException> done = new CompletableFuture<>();
     device.allocate(0, SIZE, done::complete);
     assertThat(done.get(60, TimeUnit.SECONDS)).isNull();
@@ -276,7 +276,7 @@ abstract class BlockDeviceContract {
   }
 
   @Test
-  void closeLetsWhatIsUnderWayEndAndRefusesTheRest() throws Exception {
+  void closeCompletesRequestsInFlightAndRefusesLaterOnes() throws Exception {
     int requests = 300;
     List<CompletableFuture<IOException>> outcomes = new ArrayList<>();
     for (int i = 0; i < requests; i++) {
@@ -309,7 +309,7 @@ abstract class BlockDeviceContract {
     return buffer;
   }
 
-  /** The error that the request ended with, or null. */
+  /** The request's error, or null. */
   private IOException outcome(Request request) throws Exception {
     CompletableFuture<IOException> done = new CompletableFuture<>();
     request.start(done::complete);

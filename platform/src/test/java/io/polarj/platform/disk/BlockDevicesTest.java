@@ -26,11 +26,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Which engine is taken, files that cannot be made, and flushes that failed. */
+/** Engine selection, files that cannot be created, and failed flushes. */
 final class BlockDevicesTest {
   @TempDir Path directory;
 
-  /** A loop without a place for a completion ring. */
+  /** A loop that cannot host a completion ring. */
   private record PlainLoop(ThreadLoop inner) implements EventLoop {
     @Override
     public Clock clock() {
@@ -54,7 +54,7 @@ final class BlockDevicesTest {
   }
 
   @Test
-  void withoutUringTheFileEngineIsTakenAndTheLogSaysSo() throws Exception {
+  void fallbackToTheFileEngineIsLogged() throws Exception {
     Logger logger = (Logger) LoggerFactory.getLogger(BlockDevices.class);
     ListAppender<ILoggingEvent> log = new ListAppender<>();
     log.start();
@@ -74,11 +74,11 @@ final class BlockDevicesTest {
     assertThat(log.list)
         .extracting(ILoggingEvent::getFormattedMessage)
         .anyMatch(
-            line -> line.contains(path + ": the file engine carries the I/O, not io_uring: "));
+            line -> line.contains(path + ": io_uring is unavailable; using the file engine: "));
   }
 
   @Test
-  void uringThatIsDemandedAndCannotBeHadIsRefused() {
+  void openFailsIfRequiredUringIsUnavailable() {
     try (ThreadLoop loop = ThreadLoop.start("disk")) {
       assertThatThrownBy(() ->
               BlockDevices.open(
@@ -102,7 +102,7 @@ final class BlockDevicesTest {
   }
 
   @Test
-  void aFileSystemThatAllocatesNothingGetsZerosWhereZerosAre() throws Exception {
+  void fillHolesAllocatesWithoutChangingTheContent() throws Exception {
     Path path = directory.resolve("disk");
     BlockDevices.createSparse(path, 1 << 20);
     byte[] content = new byte[1 << 20];
@@ -119,13 +119,13 @@ final class BlockDevicesTest {
   }
 
   @Test
-  void aFullFileSystemIsToldFromABrokenDisk() throws Exception {
+  void fullFileSystemIsDistinguishedFromAnIoError() throws Exception {
     try (FileChannel full = FileChannel.open(Path.of("/dev/full"), StandardOpenOption.WRITE)) {
       assertThatThrownBy(() -> full.write(ByteBuffer.allocate(1)))
           .isInstanceOfSatisfying(
-              IOException.class, error -> assertThat(DeviceCalls.tellsNoSpace(error)).isTrue());
+              IOException.class, error -> assertThat(DeviceCalls.isNoSpace(error)).isTrue());
     }
-    assertThat(DeviceCalls.tellsNoSpace(new IOException("Input/output error"))).isFalse();
+    assertThat(DeviceCalls.isNoSpace(new IOException("Input/output error"))).isFalse();
   }
 
   @Test
@@ -144,11 +144,11 @@ final class BlockDevicesTest {
     assertThat(outcomes.subList(2, 4))
         .allSatisfy(error ->
             assertThat(error)
-                .hasMessageContaining("a flush failed before")
+                .hasMessageContaining("an earlier flush failed")
                 .hasMessageContaining("Input/output error"));
   }
 
-  /** A device whose flushes end as told. */
+  /** A device whose flushes fail on request. */
   private static final class FailingFlushes implements BlockDevice {
     private IOException next;
 

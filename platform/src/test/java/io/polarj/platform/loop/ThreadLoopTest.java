@@ -68,7 +68,8 @@ final class ThreadLoopTest {
     List<String> order = new ArrayList<>();
     CountDownLatch last = new CountDownLatch(1);
     try (ThreadLoop loop = ThreadLoop.start("test")) {
-      loop.execute(() -> { // far enough apart for a thread that is held up between two calls
+      loop.execute(() -> { // The deadlines are far enough apart even if the thread is delayed
+        // between calls.
         loop.schedule(300_000_000, () -> order.add("c"));
         Timer never = loop.schedule(200_000_000, () -> order.add("never"));
         loop.schedule(100_000_000, () -> order.add("a"));
@@ -95,7 +96,7 @@ final class ThreadLoopTest {
   }
 
   @Test
-  void taskThatThrowsIsCountedAndTheLoopGoesOn() throws Exception {
+  void taskThatThrowsIsCountedAndTheLoopContinues() throws Exception {
     CountDownLatch after = new CountDownLatch(1);
     try (ThreadLoop loop = ThreadLoop.start("test")) {
       loop.execute(() -> {
@@ -113,7 +114,7 @@ final class ThreadLoopTest {
   }
 
   @Test
-  void closeRunsWhatWasHandedInBeforeAndCountsWhatComesLater() {
+  void closeRunsQueuedTasksAndCountsLaterOnes() {
     AtomicInteger ran = new AtomicInteger();
     ThreadLoop loop = ThreadLoop.start("test", IdleMode.BLOCK);
     for (int i = 0; i < 1000; i++) {
@@ -127,9 +128,9 @@ final class ThreadLoopTest {
     assertThat(loop.droppedTasks()).isEqualTo(1);
   }
 
-  /** Its task may have stopped between any two steps: nothing in memory can be trusted then. */
+  /** The task may have stopped at any point, so nothing in memory can be trusted. */
   @Test
-  void taskThatFindsNoMemoryEndsTheProcess() throws Exception {
+  void outOfMemoryHaltsTheProcess() throws Exception {
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -137,7 +138,7 @@ final class ThreadLoopTest {
                 "--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED",
                 "-cp",
                 System.getProperty("java.class.path"),
-                GreedyTask.class.getName())
+                OutOfMemoryTask.class.getName())
             .redirectErrorStream(true)
             .start();
     String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -12,11 +12,11 @@ final class ConnectionChoiceTest {
   private static final int SMALL = 100;
   private static final int LARGE = 16_000;
   private static final int HUGE = 1 << 20;
-  private static final long PATIENCE = 1000;
+  private static final long STALL_NANOS = 1000;
 
   private long now = 1;
 
-  /** Of each connection; what is sent stays outstanding until the test says that it arrived. */
+  /** Per connection. Sent bytes stay outstanding until the test clears them. */
   private final long[] outstanding = new long[4];
 
   private ConnectionChoice choice = choice(4);
@@ -24,7 +24,7 @@ final class ConnectionChoiceTest {
   private ConnectionChoice choice(int connections) {
     List<LongSupplier> each =
         IntStream.range(0, connections).<LongSupplier>mapToObj(i -> () -> outstanding[i]).toList();
-    return new ConnectionChoice(each, PATIENCE);
+    return new ConnectionChoice(each, STALL_NANOS);
   }
 
   private record Note(boolean mayOvertake) implements Message {}
@@ -44,12 +44,12 @@ final class ConnectionChoiceTest {
   }
 
   @Test
-  void smallMessagesKeepToTheFirstConnectionAndLargeOnesGoRoundTheOthers() {
+  void smallMessagesUseTheFirstConnectionAndLargeOnesRotate() {
     for (int i = 0; i < 6; i++) {
       assertThat(send(SMALL)).isZero();
       assertThat(send(LARGE)).isEqualTo(1 + i % 3);
       allArrives();
-      now += 2 * PATIENCE;
+      now += 2 * STALL_NANOS;
     }
   }
 
@@ -62,32 +62,32 @@ final class ConnectionChoiceTest {
   }
 
   @Test
-  void smallMessagesThatMayOvertakeLeaveTheFirstConnectionWhileItIsHeldUp() {
+  void reorderableSmallMessagesBypassAStalledFirstConnection() {
     assertThat(send(SMALL)).isZero();
-    now += PATIENCE;
-    assertThat(send(SMALL)).as("not for longer than usual").isZero();
+    now += STALL_NANOS;
+    assertThat(send(SMALL)).as("not stalled yet").isZero();
     now++;
     assertThat(send(SMALL)).isNotZero();
-    assertThat(send(new Note(false), SMALL)).as("its order counts").isZero();
+    assertThat(send(new Note(false), SMALL)).as("it must stay in order").isZero();
     allArrives();
-    assertThat(send(SMALL)).as("it moves again").isZero();
+    assertThat(send(SMALL)).as("the connection has recovered").isZero();
   }
 
   @Test
-  void busyConnectionIsNotHeldUp() {
+  void busyConnectionIsNotStalled() {
     for (int i = 0; i < 100; i++) {
-      now += PATIENCE / 2;
+      now += STALL_NANOS / 2;
       assertThat(send(SMALL)).isZero();
       outstanding[0] = SMALL; // all but the newest has arrived
     }
   }
 
   @Test
-  void largeMessageBorrowsTheFirstConnectionOnlyWhenAllOthersAreHeldUpAndNothingIsOnIt() {
+  void largeMessageBorrowsAnIdleFirstConnectionOnlyIfAllOthersAreStalled() {
     choice = choice(2);
     assertThat(send(LARGE)).isEqualTo(1);
     assertThat(send(LARGE)).isEqualTo(1);
-    now += 2 * PATIENCE;
+    now += 2 * STALL_NANOS;
     assertThat(send(HUGE)).as("heartbeats would wait for it").isEqualTo(1);
     assertThat(send(LARGE)).isZero();
     assertThat(send(LARGE)).as("one at a time").isEqualTo(1);
@@ -96,13 +96,13 @@ final class ConnectionChoiceTest {
   }
 
   @Test
-  void whenAllAreHeldUpTheOneThatIsForTheLongestIsTaken() {
+  void longestStalledConnectionIsChosenIfAllAreStalled() {
     assertThat(send(SMALL)).isZero();
     for (int i = 1; i <= 3; i++) {
       assertThat(send(LARGE)).isEqualTo(i);
       now += 10;
     }
-    now += 2 * PATIENCE;
+    now += 2 * STALL_NANOS;
     for (int i = 0; i < 5; i++) {
       assertThat(send(LARGE)).isEqualTo(1);
       assertThat(send(SMALL)).isZero();
@@ -115,7 +115,7 @@ final class ConnectionChoiceTest {
     for (int i = 0; i < 5; i++) {
       assertThat(send(HUGE)).isZero();
       assertThat(send(SMALL)).isZero();
-      now += 2 * PATIENCE;
+      now += 2 * STALL_NANOS;
     }
   }
 }

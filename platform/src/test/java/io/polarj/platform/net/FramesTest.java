@@ -14,12 +14,12 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** Frames carry every body through unchanged, and a payload costs one array on the way in. */
+/** Frames preserve every body, and decoding a payload allocates one array. */
 final class FramesTest {
   private final Frames frames = new Frames(new CodecRegistry(new Ping.Codec()));
 
   @Test
-  void bodiesOfAllSizesComeBackWhateverBufferTheyCameIn() {
+  void bodiesOfAllSizesRoundTripInDirectAndHeapBuffers() {
     RandomStream random = new RandomStream(5);
     for (int size : new int[] {0, 1, 1019, 1020, 1023, 1024, 1025, 16_384, 300_000}) {
       byte[] payload = new byte[size];
@@ -70,9 +70,9 @@ final class FramesTest {
     assertThat(bytesEach).isBetween(16_384L, 16_384L + 1_024);
   }
 
-  /** Frames are made from memory that other processes share: what they do must not spoil them. */
+  /** Frames are built from shared memory, whose changes must not invalidate the checksum. */
   @Test
-  void payloadThatChangesMeanwhileStillMakesASoundFrame() throws InterruptedException {
+  void concurrentlyModifiedPayloadStillGivesAValidFrame() throws InterruptedException {
     byte[] payload = new byte[16_384];
     AtomicBoolean over = new AtomicBoolean();
     Thread other =

@@ -18,7 +18,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The contract over TCP alone, and how nodes with and without {@link HostSockets} meet. */
+/**
+ * The contract over TCP only, and connections between nodes with and without {@link HostSockets}.
+ */
 final class HostSocketsTest extends NetworkContract {
   private static final TcpSettings SETTINGS = TcpSettings.forCluster(77);
   private final CodecRegistry codecs = new CodecRegistry(new Ping.Codec());
@@ -40,7 +42,7 @@ final class HostSocketsTest extends NetworkContract {
     return ((TcpNetwork) network).localAddress();
   }
 
-  /** Who a server sees that is called under its address. */
+  /** The address under which a server sees its client. */
   private Address caller(boolean serverUses, boolean clientUses) throws Exception {
     try (TcpNetwork server =
             new TcpNetwork(serverLoop, codecs, SETTINGS.withHostSockets(serverUses));
@@ -59,14 +61,14 @@ final class HostSocketsTest extends NetworkContract {
   }
 
   @Test
-  void whoeverHasNoHostSocketsIsReachedOverTcp() throws Exception {
+  void tcpIsUsedIfEitherSideHasNoHostSockets() throws Exception {
     assertThat(caller(false, true).host()).isEqualTo("127.0.0.1");
     assertThat(caller(true, false).host()).isEqualTo("127.0.0.1");
   }
 
-  /** Else others of this host would call whoever has it. */
+  /** Otherwise local peers would connect to the process that holds the name. */
   @Test
-  void nameThatSomebodyElseHasIsAnErrorThatNamesTheAddress() throws Exception {
+  void socketNameInUseIsAnErrorThatNamesTheAddress() throws Exception {
     MultiThreadIoEventLoopGroup loops =
         new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
     try (TcpNetwork server = new TcpNetwork(serverLoop, codecs, SETTINGS)) {

@@ -26,12 +26,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** One loop that sleeps on its sockets and on more. */
+/** A loop that sleeps on its sockets and on other event sources. */
 final class LoopSocketsTest {
   private static final TcpSettings SETTINGS = TcpSettings.forCluster(77);
   private static final int ROUNDS = 200;
 
-  /** A loop that nothing wakes looks again after a second: that would take 200. */
+  /** A missed wake-up costs a second, so missing all of them would take 200 seconds. */
   private static final long LIMIT_NANOS = 60_000_000_000L;
 
   private final CodecRegistry codecs = new CodecRegistry(new Ping.Codec());
@@ -94,10 +94,10 @@ final class LoopSocketsTest {
     }
   }
 
-  /** A ring that is missed costs a second as well. */
+  /** A missed ring also costs a second. */
   @ParameterizedTest
   @EnumSource(IdleMode.class)
-  void loopThatServesSocketsHearsItsDoorbell(IdleMode mode) throws Exception {
+  void loopThatServesSocketsIsWokenByItsDoorbell(IdleMode mode) throws Exception {
     Semaphore rung = new Semaphore(0);
     AtomicBoolean put = new AtomicBoolean();
     DoorbellPoller.Source source =

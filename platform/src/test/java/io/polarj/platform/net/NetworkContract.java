@@ -14,17 +14,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link Network} of the real platform owes; each transport runs the whole of it. */
+/** The contract of {@link Network}, which every real transport must pass. */
 public abstract class NetworkContract {
   protected ThreadLoop serverLoop;
   protected ThreadLoop clientLoop;
   private final List<Network> networks = new ArrayList<>();
   protected final BlockingQueue<Message> answers = new LinkedBlockingQueue<>();
 
-  /** A network of a node on that loop; all of one test reach each other. */
+  /** Creates a node's network on the loop. All networks of one test can reach each other. */
   protected abstract Network network(ThreadLoop loop);
 
-  /** Listens somewhere free, or at an address that an earlier call gave. */
+  /** Listens on a free address, or on one that an earlier call returned. */
   protected abstract Address listen(Network network, Address again, MessageHandler handler);
 
   @BeforeEach
@@ -138,7 +138,7 @@ public abstract class NetworkContract {
   }
 
   @Test
-  void closedLinkIsSilentAndOthersToItsPeerGoOn() throws Exception {
+  void closedLinkDropsMessagesAndOtherLinksStillWork() throws Exception {
     Address address = listen(open(serverLoop), null, NetworkContract::echo);
     Network client = open(clientLoop);
     Link closed = client.connect(address, (from, message) -> answers.add(message));
@@ -155,7 +155,7 @@ public abstract class NetworkContract {
   }
 
   @Test
-  void messageToNobodyIsDroppedWithoutHarm() throws Exception {
+  void messageWithoutAListenerIsDropped() throws Exception {
     Network gone = open(serverLoop);
     Address address = listen(gone, null, NetworkContract::echo);
     gone.close();
@@ -188,7 +188,7 @@ public abstract class NetworkContract {
 
   protected final Ping answer() throws InterruptedException {
     Message message = answers.poll(60, TimeUnit.SECONDS);
-    assertThat(message).as("an answer within 20 s").isInstanceOf(Ping.class);
+    assertThat(message).as("an answer within 60 s").isInstanceOf(Ping.class);
     return (Ping) message;
   }
 }

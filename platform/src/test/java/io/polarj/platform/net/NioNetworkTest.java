@@ -2,7 +2,7 @@ package io.polarj.platform.net;
 
 import io.polarj.platform.loop.ThreadLoop;
 
-/** The contract where there is no epoll: the sockets have a thread of their own. */
+/** The contract without epoll, where the sockets have their own thread. */
 final class NioNetworkTest extends NetworkContract {
   private final CodecRegistry codecs = new CodecRegistry(new Ping.Codec());
 

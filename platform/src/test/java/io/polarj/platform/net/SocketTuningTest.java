@@ -19,7 +19,7 @@ final class SocketTuningTest {
   private static final TcpSettings SETTINGS = TcpSettings.forCluster(1);
 
   @Test
-  void kernelKeepsWhatItIsTold() throws Exception {
+  void socketOptionsTakeEffect() throws Exception {
     assumeTrue(Epoll.isAvailable(), "no epoll here");
     MultiThreadIoEventLoopGroup loops =
         new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 final class TcpNetworkTest extends NetworkContract {
   private static final long CLUSTER = 77;
   private final CodecRegistry codecs = new CodecRegistry(new Ping.Codec());
-  private final BlockingQueue<Message> heard = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Message> received = new LinkedBlockingQueue<>();
 
   @Override
   protected Network network(ThreadLoop loop) {
@@ -31,22 +31,22 @@ final class TcpNetworkTest extends NetworkContract {
   }
 
   @Test
-  void goodFrameOverARawSocketIsHeard() throws Exception {
+  void validFrameOverARawSocketIsDelivered() throws Exception {
     byte[] answer = talk(hello(CLUSTER), frame());
-    assertThat(heard.poll(60, TimeUnit.SECONDS)).isInstanceOf(Ping.class);
+    assertThat(received.poll(60, TimeUnit.SECONDS)).isInstanceOf(Ping.class);
     assertThat(answer).hasSizeGreaterThanOrEqualTo(Frames.HELLO_BYTES);
   }
 
   @Test
-  void strangerIsRefused() throws Exception {
+  void foreignProtocolIsRefused() throws Exception {
     assertThat(talkUntilClosed("GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes())).isEmpty();
-    assertThat(heard).isEmpty();
+    assertThat(received).isEmpty();
   }
 
   @Test
   void nodeOfAnotherClusterIsRefused() throws Exception {
     assertThat(talkUntilClosed(hello(CLUSTER + 1), frame())).isEmpty();
-    assertThat(heard).isEmpty();
+    assertThat(received).isEmpty();
   }
 
   @Test
@@ -57,7 +57,7 @@ final class TcpNetworkTest extends NetworkContract {
       bad[at] ^= 0x10;
       talkUntilClosed(hello(CLUSTER), bad);
     }
-    assertThat(heard).isEmpty();
+    assertThat(received).isEmpty();
   }
 
   @Test
@@ -67,7 +67,7 @@ final class TcpNetworkTest extends NetworkContract {
     talkUntilClosed(hello(CLUSTER), bad);
     Unpooled.wrappedBuffer(bad).setIntLE(0, -5);
     talkUntilClosed(hello(CLUSTER), bad);
-    assertThat(heard).isEmpty();
+    assertThat(received).isEmpty();
   }
 
   @Test
@@ -118,7 +118,7 @@ final class TcpNetworkTest extends NetworkContract {
 
   private Address server() {
     if (server == null) {
-      server = listen(open(serverLoop), null, (from, message) -> heard.add(message));
+      server = listen(open(serverLoop), null, (from, message) -> received.add(message));
     }
     return server;
   }
@@ -129,7 +129,7 @@ final class TcpNetworkTest extends NetworkContract {
     }
   }
 
-  /** What the server sent before it closed; a read that times out fails the test. */
+  /** Returns what the server sent before it closed. A read timeout fails the test. */
   private byte[] talkUntilClosed(byte[]... parts) throws Exception {
     try (Socket socket = connectRaw(parts)) {
       return socket.getInputStream().readAllBytes();

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 final class SharedMemoryTest {
   @Test
-  void whatOneWritesTheOtherReads() throws IOException {
+  void writesAreVisibleThroughAnotherMapping() throws IOException {
     try (SharedMemory made = SharedMemory.create("test", 8192);
         SharedMemory opened = SharedMemory.open(made.name())) {
       made.segment().set(ValueLayout.JAVA_INT, 4096, 42);
@@ -32,7 +32,7 @@ final class SharedMemoryTest {
   }
 
   @Test
-  void itsOwnerAloneMayOpenItAndNobodyMayCutIt() throws IOException {
+  void onlyTheOwnerCanOpenItAndItCannotBeTruncated() throws IOException {
     try (SharedMemory made = SharedMemory.create("test", 8192)) {
       Path file = Path.of("/proc/self/fd/" + made.name().fd());
       assertThat(Files.getPosixFilePermissions(file))
@@ -54,11 +54,11 @@ final class SharedMemoryTest {
               () -> SharedMemory.open(new SharedMemory.Name(name.pid(), name.fd(), 1 << 20)))
           .hasMessageContaining("8192 bytes");
       assertThatThrownBy(() -> SharedMemory.open(new SharedMemory.Name(name.pid(), 0, 8192)))
-          .hasMessageContaining("no shared memory");
+          .hasMessageContaining("not PolarJ shared memory");
     }
   }
 
-  /** A ring of one place: the number of what was put last. */
+  /** A minimal source: a counter of published items. */
   private static final class Counter implements DoorbellPoller.Source {
     final AtomicInteger put = new AtomicInteger();
     final AtomicInteger taken = new AtomicInteger();
@@ -77,14 +77,14 @@ final class SharedMemoryTest {
     }
   }
 
-  /** A ring that is missed costs a second, the longest sleep: hundreds would take minutes. */
+  /** A missed ring costs the maximum sleep of a second, so hundreds would time out. */
   private static void soon(Runnable rounds) throws Exception {
     CompletableFuture.runAsync(rounds).get(60, TimeUnit.SECONDS);
   }
 
   @ParameterizedTest
   @EnumSource(IdleMode.class)
-  void loopHearsOfEverythingThatIsPutBeforeItsDoorbellRings(IdleMode mode) throws Exception {
+  void loopSeesEverythingPublishedBeforeARing(IdleMode mode) throws Exception {
     Counter counter = new Counter();
     try (ThreadLoop loop = ThreadLoop.start("bell", mode)) {
       CompletableFuture<SharedMemory.Name> name = new CompletableFuture<>();
@@ -101,7 +101,7 @@ final class SharedMemoryTest {
         soon(() -> {
           for (int i = 1; i <= 300; i++) {
             counter.put.incrementAndGet();
-            bell.ring(i % 3); // nobody sleeps at 1 and 2: that is for the loop to hear as well
+            bell.ring(i % 3); // slots 1 and 2 have no sleeper, so the loop is woken
             while (counter.taken.get() < i) {
               Thread.yield();
             }
@@ -116,12 +116,12 @@ final class SharedMemoryTest {
   }
 
   @Test
-  void threadHearsOfEverythingThatIsPutBeforeItIsRungFor() throws Exception {
+  void sleeperSeesEverythingPublishedBeforeARing() throws Exception {
     Counter counter = new Counter();
     Queue<Sleeper> free = new ArrayDeque<>();
     try (Doorbell own = Doorbell.create();
         Doorbell bell = Doorbell.open(own.name())) {
-      Sleeper sleeper = new Sleeper(own, Doorbell.MOST_SLEEPERS, free);
+      Sleeper sleeper = new Sleeper(own, Doorbell.MAX_SLEEPERS, free);
       Thread thread =
           Thread.ofPlatform()
               .daemon()
@@ -146,14 +146,14 @@ final class SharedMemoryTest {
     }
   }
 
-  /** A ring that finds the pipe full is not heard. */
+  /** A ring is lost if the pipe is full. */
   @Test
   void pipeOfLoopThatIsWokenAgainAndAgainNeverFills() throws IOException {
     try (Doorbell own = Doorbell.create();
         Doorbell bell = Doorbell.open(own.name());
         InputStream pipe = new FileInputStream("/proc/self/fd/" + own.descriptor())) {
       for (int i = 0; i < 2_000; i++) {
-        own.say(Doorbell.LOOP, Doorbell.ASLEEP_AT_PIPE);
+        own.setState(Doorbell.LOOP, Doorbell.ASLEEP_AT_PIPE);
         bell.ring();
         own.wokenUp();
         assertThat(pipe.available()).isLessThan(100);

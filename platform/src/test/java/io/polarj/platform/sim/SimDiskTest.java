@@ -60,7 +60,7 @@ class SimDiskTest {
   }
 
   @Test
-  void failingDiskTellsTheCaller() {
+  void failingDiskReportsAnError() {
     SimScheduler scheduler = new SimScheduler(5);
     SimLoop loop = scheduler.newLoop("n", 0);
     SimDiskImage image = new SimDiskImage(4096, new RandomStream(1));

@@ -35,7 +35,7 @@ final class HostCapacity {
    */
   void poll(long dirtyBytes) {
     space = device.hostSpace();
-    long room = space.roomBytes(MARGIN_BYTES + OTHER_MEMBERS * dirtyBytes);
+    long room = space.capacityBytes(MARGIN_BYTES + OTHER_MEMBERS * dirtyBytes);
     long data = Math.max(0, room - geometry.dataOffset());
     blocks = Math.min(geometry.blockCount(), data / DiskGeometry.BLOCK_BYTES);
   }

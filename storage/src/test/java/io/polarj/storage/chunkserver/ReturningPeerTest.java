@@ -12,7 +12,7 @@ final class ReturningPeerTest {
    */
   @Test
   void leadersReconnectBeforeItsElectionTimeout() {
-    assertThat(TcpSettings.forCluster(1).longestBackoffMillis())
+    assertThat(TcpSettings.forCluster(1).maxBackoffMillis())
         .isLessThan(RaftSettings.DEFAULT.electionMinMillis());
   }
 }

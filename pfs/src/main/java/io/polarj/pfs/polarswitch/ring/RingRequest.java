@@ -95,6 +95,6 @@ record RingRequest(
         && timeoutNanos >= 0
         && timeoutNanos <= MOST_TIMEOUT_NANOS
         && sleeper >= 0
-        && sleeper <= Doorbell.MOST_SLEEPERS;
+        && sleeper <= Doorbell.MAX_SLEEPERS;
   }
 }

@@ -181,7 +181,7 @@ class DaemonDeviceTest extends FencedDeviceContract {
 
   @Test
   void moreThreadsThanTheDoorbellHasRoomForWaitWhileDaemonsComeAndGo() throws Exception {
-    int threads = Doorbell.MOST_SLEEPERS + 17;
+    int threads = Doorbell.MAX_SLEEPERS + 17;
     AtomicInteger ended = new AtomicInteger();
     try (FencedDevice device = writer()) {
       DeviceIo io = new DeviceIo(device);

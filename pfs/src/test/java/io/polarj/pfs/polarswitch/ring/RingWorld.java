@@ -355,7 +355,7 @@ final class RingWorld {
                 assertThat(error).isNull();
                 then.run();
               },
-              (int) (offset / RingArea.UNIT % (1 + Doorbell.MOST_SLEEPERS))));
+              (int) (offset / RingArea.UNIT % (1 + Doorbell.MAX_SLEEPERS))));
     }
 
     void check() {

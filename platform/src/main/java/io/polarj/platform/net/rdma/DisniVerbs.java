@@ -33,14 +33,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * {@link Verbs} on DiSNI: the only class that names it, loaded when RDMA was asked for and {@link
- * RdmaProbe} found all it needs.
+ * Implements {@link Verbs} with DiSNI. It is the only class that refers to DiSNI, and is loaded
+ * only if RDMA is configured and {@link RdmaProbe} has found its prerequisites.
  *
- * <p>It uses DiSNI's verbs and connection manager, not its endpoint groups: an endpoint's {@code
- * connect} waits for ever when the peer refuses, a group's maps are shared between threads without
- * a lock, and the completion queue of an endpoint outlives it. DiSNI's event channel keeps its
- * identifiers in a plain map as well, so identifiers are made on the thread that waits for events,
- * a few in advance.
+ * <p>It uses DiSNI's verbs and connection manager, but not its endpoint groups: an endpoint's
+ * {@code connect} hangs if the peer refuses, a group's maps are shared between threads without a
+ * lock, and an endpoint's completion queue leaks. DiSNI's event channel also keeps its identifiers
+ * in an unsynchronized map, so they are created in advance on the thread that waits for events.
  */
 final class DisniVerbs implements Verbs {
   private static final int SPARE_IDS = 16;
@@ -60,12 +59,12 @@ final class DisniVerbs implements Verbs {
     refill();
   }
 
-  /** Every failure to load or to start the library comes out as one exception. */
+  /** Reports every failure to load or initialize the library as one exception type. */
   static Verbs open() {
     try {
       return new DisniVerbs();
     } catch (IOException | LinkageError e) {
-      throw new RdmaUnavailableException("DiSNI does not start: " + e.getMessage(), e);
+      throw new RdmaUnavailableException("cannot initialize DiSNI: " + e.getMessage(), e);
     }
   }
 
@@ -75,18 +74,18 @@ final class DisniVerbs implements Verbs {
     }
   }
 
-  /** Waits for a round of {@link #nextEvent} only when many are asked for at once. */
+  /** Waits for a round of {@link #nextEvent} only if the spare identifiers are used up. */
   @Override
   public Id newId() throws IOException {
     try {
       RdmaCmId id = spareIds.poll(NEW_ID_SECONDS, TimeUnit.SECONDS);
       if (id == null) {
-        throw new IOException("the RDMA connection manager makes no identifiers");
+        throw new IOException("the RDMA connection manager did not create an identifier in time");
       }
       return adopt(id);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while an RDMA identifier was made");
+      throw new InterruptedIOException("interrupted while waiting for an RDMA identifier");
     }
   }
 
@@ -221,7 +220,7 @@ final class DisniVerbs implements Verbs {
       attributes.setRecv_cq(device.queue);
       IbvQP pair = id.createQP(device.domain, attributes);
       if (pair == null) {
-        throw new IOException("the device makes no queue pair of depth " + depth);
+        throw new IOException("the device cannot create a queue pair of depth " + depth);
       }
       return new DisniQueuePair(id, pair);
     }
@@ -272,7 +271,8 @@ final class DisniVerbs implements Verbs {
       queue = context.createCQ(events, completions, 0);
       if (domain == null || events == null || queue == null) {
         throw new IOException(
-            "the RDMA device has no protection domain or completion queue of " + completions);
+            "the RDMA device cannot create a protection domain or a completion queue of size "
+                + completions);
       }
       for (int i = 0; i < polled.length; i++) {
         polled[i] = new IbvWC();
@@ -293,7 +293,7 @@ final class DisniVerbs implements Verbs {
               .free()
               .getMr();
       if (region == null) {
-        throw new IOException("the RDMA device registers no " + memory.byteSize() + " bytes");
+        throw new IOException("the RDMA device cannot register " + memory.byteSize() + " bytes");
       }
       return new DisniRegion(region);
     }

@@ -7,26 +7,26 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * What one SEND carries, little-endian:
+ * The content of one SEND, in little-endian order:
  *
  * <pre>
  * payload length int | credits short | kind byte | 0 byte | payload
- * hello payload: the hello of TCP (16 bytes) | buffer bytes int | depth int
- * data payload:  frames as on TCP; one that is longer than a buffer goes on in the next
+ * hello payload:  the hello of TCP (16 bytes) | buffer bytes int | depth int
+ * data payload:   frames as on TCP; a frame longer than a buffer continues in the next
  * </pre>
  *
- * The credits are how many receive buffers the sender has posted again since it last said so.
+ * <p>The credits are the receive buffers that the sender has reposted since it last reported them.
  */
 record Fragment(int kind, int credits, ByteBuffer payload) {
   static final int HEADER_BYTES = 8;
   static final int HELLO = 1;
   static final int DATA = 2;
   static final int CREDITS = 3;
-  private static final int SMALLEST_SLOT = 1024;
-  private static final int LARGEST_SLOT = 1 << 20;
-  private static final int LARGEST_DEPTH = 1024;
+  private static final int MIN_SLOT_BYTES = 1024;
+  private static final int MAX_SLOT_BYTES = 1 << 20;
+  private static final int MAX_DEPTH = 1024;
 
-  /** What a peer says of itself. */
+  /** The buffer parameters that a peer announces. */
   record Hello(int slotBytes, int depth) {}
 
   static void putHeader(ByteBuffer memory, int at, int payloadBytes, int credits, int kind) {
@@ -37,7 +37,7 @@ record Fragment(int kind, int credits, ByteBuffer payload) {
         .put(at + 7, (byte) 0);
   }
 
-  /** {@code received} is how many bytes the device says came in. */
+  /** {@code received} is the length that the device has reported. */
   static Fragment parse(ByteBuffer raw, int received) {
     raw.order(ByteOrder.LITTLE_ENDIAN);
     if (received < HEADER_BYTES || received > raw.capacity()) {
@@ -47,7 +47,7 @@ record Fragment(int kind, int credits, ByteBuffer payload) {
     int kind = raw.get(6);
     if (length != received - HEADER_BYTES) {
       throw new MalformedMessageException(
-          "a fragment of " + received + " bytes that says it has " + length);
+          "a fragment of " + received + " bytes with a payload length of " + length);
     }
     if (kind < HELLO || kind > CREDITS || raw.get(7) != 0 || (kind == CREDITS && length != 0)) {
       throw new MalformedMessageException("a fragment of kind " + kind);
@@ -70,11 +70,11 @@ record Fragment(int kind, int credits, ByteBuffer payload) {
     }
     Frames.checkHello(payload, clusterId);
     Hello hello = new Hello(payload.readIntLE(), payload.readIntLE());
-    if (hello.slotBytes() < SMALLEST_SLOT
-        || hello.slotBytes() > LARGEST_SLOT
+    if (hello.slotBytes() < MIN_SLOT_BYTES
+        || hello.slotBytes() > MAX_SLOT_BYTES
         || hello.depth() < 4
-        || hello.depth() > LARGEST_DEPTH) {
-      throw new MalformedMessageException("the peer says of itself " + hello);
+        || hello.depth() > MAX_DEPTH) {
+      throw new MalformedMessageException("the peer announced invalid buffer parameters: " + hello);
     }
     return hello;
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The listening side's link: one accepted connection; after its end messages are dropped. */
+/** The listening side's link: one accepted connection. Drops messages once that has closed. */
 final class RdmaAnswerLink implements Link, RdmaConnection.Owner {
   private static final Logger LOG = LoggerFactory.getLogger(RdmaAnswerLink.class);
   private final RdmaNetwork network;

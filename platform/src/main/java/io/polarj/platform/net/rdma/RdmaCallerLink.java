@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connecting side's link. Connects when the first message is sent, and again after a break; a
- * failed attempt drops what waited and puts the next one off, twice as long every time. All but
- * {@link #send} runs on the transport's loop.
+ * The connecting side's link. It connects on the first message, and reconnects after a failure. A
+ * failed attempt drops the queued messages and delays the next with exponential back-off.
+ * Everything except {@link #send} runs on the transport's loop.
  */
 final class RdmaCallerLink implements Link, RdmaConnection.Owner {
   private static final Logger LOG = LoggerFactory.getLogger(RdmaCallerLink.class);
@@ -24,7 +24,7 @@ final class RdmaCallerLink implements Link, RdmaConnection.Owner {
   private final SendQueue queue;
   private final Frames frames;
   private RdmaConnection connection;
-  private boolean abandoned;
+  private boolean linkClosed;
   private int failures;
   private long nextAttemptNanos = Long.MIN_VALUE;
 
@@ -52,7 +52,7 @@ final class RdmaCallerLink implements Link, RdmaConnection.Owner {
         .engine()
         .loop()
         .execute(() -> {
-          abandoned = true;
+          linkClosed = true;
           if (connection != null) {
             connection.close("the link was closed");
           }
@@ -62,7 +62,7 @@ final class RdmaCallerLink implements Link, RdmaConnection.Owner {
   private void drain() {
     if (connection != null) {
       connection.pump();
-    } else if (abandoned || network.closed() || tooEarly()) {
+    } else if (linkClosed || network.closed() || tooEarly()) {
       queue.dropAll();
     } else {
       connect();
@@ -115,12 +115,12 @@ final class RdmaCallerLink implements Link, RdmaConnection.Owner {
     long backoffMillis =
         Math.min(
             (long) network.settings().firstBackoffMillis() << doublings,
-            network.settings().longestBackoffMillis());
+            network.settings().maxBackoffMillis());
     nextAttemptNanos = System.nanoTime() + backoffMillis * 1_000_000;
     if (failures == 1 && !network.closed()) {
-      LOG.warn("no RDMA connection to {}: {}; it is tried again when there is need", peer, reason);
+      LOG.warn("cannot connect to {} over RDMA: {}; retrying with the next message", peer, reason);
     } else {
-      LOG.debug("no RDMA connection to {} in attempt {}: {}", peer, failures, reason);
+      LOG.debug("cannot connect to {} over RDMA in attempt {}: {}", peer, failures, reason);
     }
   }
 }

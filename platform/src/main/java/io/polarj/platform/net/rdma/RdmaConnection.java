@@ -18,21 +18,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One reliable connection: a queue pair with its buffers, all on the transport's loop.
+ * One reliable connection: a queue pair and its buffers. Confined to the transport's loop. Its
+ * invariants are:
  *
- * <p>Invariants. Every receive buffer is posted before the connection is, and posted again once
- * what came into it was taken in. A credit stands for a posted receive buffer of the peer: nothing
- * is sent without one, the last one only to give credits back, so that two full sides never wait
- * for each other. Nothing of the peer is trusted before it was checked: the length of a fragment
- * against what the device received, the credits against how many there can be, the frames as on
- * TCP.
+ * <ul>
+ *   <li>Every receive buffer is posted before the connection is established, and reposted once its
+ *       content has been consumed.
+ *   <li>A credit represents a posted receive buffer of the peer. Every send needs one. The last
+ *       credit is used only to return credits, so that two busy sides cannot deadlock.
+ *   <li>All input is validated: a fragment's length against the received length, its credits
+ *       against the peer's depth, and frames as on TCP.
+ * </ul>
  */
 final class RdmaConnection {
   private static final Logger LOG = LoggerFactory.getLogger(RdmaConnection.class);
 
-  /** What the connection tells its link. */
+  /** Receives the connection's events. */
   interface Owner {
-    /** The peer's hello is here. */
+    /** Called when the peer's hello has arrived. */
     void opened();
 
     void received(List<Message> messages);
@@ -73,7 +76,7 @@ final class RdmaConnection {
   private List<Message> messages = new ArrayList<>();
   private boolean touched;
 
-  /** Begins to connect. */
+  /** Starts an outgoing connection. */
   RdmaConnection(
       VerbsLoop engine,
       RdmaSettings settings,
@@ -94,7 +97,7 @@ final class RdmaConnection {
     attempt(() -> id.resolveAddress(peer, settings.connectTimeoutMillis()));
   }
 
-  /** Answers a request. */
+  /** Accepts an incoming connection. */
   RdmaConnection(
       VerbsLoop engine,
       RdmaSettings settings,
@@ -127,7 +130,7 @@ final class RdmaConnection {
         .loop()
         .schedule(
             settings.connectTimeoutMillis() * 1_000_000L,
-            () -> close("no connection and hello in time"));
+            () -> close("timed out waiting for the connection and the peer's hello"));
   }
 
   private interface Step {
@@ -160,7 +163,7 @@ final class RdmaConnection {
     }
   }
 
-  /** Queue pair, buffers, posted receives: before the peer can send anything. */
+  /** Creates the queue pair and buffers, and posts the receives before the peer can send. */
   private void prepare() throws IOException {
     memory = engine.memory().take(engine.device(id));
     pair = id.createQueuePair(settings.depth());
@@ -221,7 +224,7 @@ final class RdmaConnection {
     return state == State.CLOSED;
   }
 
-  /** Whether this is the first time since {@link #afterCompletions}. */
+  /** Returns true for the first call since {@link #afterCompletions}. */
   boolean touch() {
     boolean first = !touched;
     touched = true;
@@ -298,7 +301,7 @@ final class RdmaConnection {
     }
   }
 
-  /** Once per poll: what it brought goes out as one, and what it made possible is sent. */
+  /** Runs once per poll: delivers the received messages as a batch, and resumes sending. */
   void afterCompletions() {
     touched = false;
     deliver();
@@ -310,7 +313,7 @@ final class RdmaConnection {
     returnCredits();
   }
 
-  /** By themselves only when half of them are gone and no data carried them. */
+  /** Sends credits alone only if half of them are owed and no data has carried them. */
   private void returnCredits() {
     if (state == State.OPEN
         && owed >= settings.depth() / 2
@@ -328,7 +331,7 @@ final class RdmaConnection {
     }
   }
 
-  /** Sends what waits, as far as buffers and credits go; the last credit is not for data. */
+  /** Sends queued frames while there are buffers and credits. The last credit is not for data. */
   void pump() {
     while (state == State.OPEN && credits > 1 && !freeSends.isEmpty() && nextFrame()) {
       int slot = freeSends.popInt();
@@ -346,7 +349,7 @@ final class RdmaConnection {
     return current != null;
   }
 
-  /** As many frames as fit whole; one that does not fit begins a buffer of its own. */
+  /** Packs as many whole frames as fit. A frame that does not fit starts a new buffer. */
   private void fill(ByteBuffer target) {
     int start = target.position();
     while (nextFrame()) {
@@ -382,7 +385,7 @@ final class RdmaConnection {
     attempt(() -> sends[slot].post(bytes));
   }
 
-  /** Ends the connection and gives everything back; the link hears of it. */
+  /** Closes the connection, releases its resources and notifies the link. */
   void close(String reason) {
     if (state == State.CLOSED) {
       return;
@@ -403,7 +406,7 @@ final class RdmaConnection {
     free(sends);
     engine.destroy(id);
     if (memory != null) {
-      engine.memory().giveBack(memory);
+      engine.memory().release(memory);
     }
     reassembly.release();
     if (current != null) {
@@ -421,7 +424,7 @@ final class RdmaConnection {
     }
   }
 
-  /** Of a connection that is broken already, these may fail. */
+  /** Ignores failures, which are expected if the connection is already broken. */
   private static void quietly(Step step) {
     try {
       step.run();
@@ -438,7 +441,7 @@ final class RdmaConnection {
     }
   }
 
-  /** The rest of a frame that came in more than one fragment. */
+  /** Reassembles a frame that spans several fragments. */
   private static final class Reassembly {
     private ByteBuf partial;
 

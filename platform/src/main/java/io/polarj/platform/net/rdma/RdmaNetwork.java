@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One node's network over RDMA. Messages are encoded on the node's loop, copied into registered
- * buffers, received and decoded on the transport's own ({@link VerbsLoop}); both hand over in
- * batches.
+ * One node's network over RDMA. Messages are encoded on the node's loop. The transport's own loop
+ * ({@link VerbsLoop}) copies them into registered buffers, and receives and decodes. The two loops
+ * exchange messages in batches.
  */
 public final class RdmaNetwork implements Network {
   private static final Logger LOG = LoggerFactory.getLogger(RdmaNetwork.class);
@@ -49,9 +49,9 @@ public final class RdmaNetwork implements Network {
   }
 
   /**
-   * A network on the RDMA devices of this machine.
+   * Opens a network on this machine's RDMA devices.
    *
-   * @throws RdmaUnavailableException naming what is missing
+   * @throws RdmaUnavailableException if a prerequisite is missing
    */
   public static RdmaNetwork open(
       EventLoop loop, CodecRegistry codecs, RdmaSettings settings, IdleMode idle) {
@@ -104,17 +104,17 @@ public final class RdmaNetwork implements Network {
         from = new Address(remote.getHostString(), remote.getPort());
       }
     } catch (IOException e) {
-      LOG.debug("an RDMA peer without a name: {}", e.getMessage());
+      LOG.debug("cannot get the address of an RDMA peer: {}", e.getMessage());
     }
     new RdmaAnswerLink(this, id, from, handler);
   }
 
-  /** Where the last {@link #listen} ended up: the port that port 0 became. */
+  /** The address of the last {@link #listen}, with the port that was assigned for port 0. */
   public Address localAddress() {
     return bound;
   }
 
-  /** Messages dropped for want of a connection or because a peer does not read. */
+  /** The number of messages dropped because there was no connection or the peer did not read. */
   public long droppedMessages() {
     return dropped.get();
   }
@@ -149,7 +149,7 @@ public final class RdmaNetwork implements Network {
     return engine;
   }
 
-  /** For one connection's decoding. */
+  /** Creates the decoder of one connection. */
   Frames newFrames() {
     return new Frames(codecs);
   }

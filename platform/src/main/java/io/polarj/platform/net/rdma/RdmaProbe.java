@@ -12,9 +12,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Whether this machine can speak RDMA, found out through {@code java.lang.foreign} alone, before
- * any class of the RDMA library is touched: a failed load of those cannot be tried again in the
- * same JVM.
+ * Checks whether this machine supports RDMA. It uses only {@code java.lang.foreign}, before any
+ * class of the RDMA library is loaded, because a failed class load cannot be retried in the same
+ * JVM.
  */
 public final class RdmaProbe {
   private static final String VERBS = "libibverbs.so.1";
@@ -23,7 +23,7 @@ public final class RdmaProbe {
 
   private RdmaProbe() {}
 
-  /** What is missing, in the order in which an operator would put it right, or nothing. */
+  /** Returns the first missing prerequisite, in installation order. */
   public static Optional<String> missing() {
     try (Arena arena = Arena.ofConfined()) {
       SymbolLookup verbs = library(VERBS, arena);
@@ -34,7 +34,7 @@ public final class RdmaProbe {
         return Optional.of("the library " + CONNECTIONS + " (package librdmacm1, or rdma-core)");
       }
       if (countDevices(verbs, arena) == 0) {
-        return Optional.of("an RDMA device (`ibv_devices` lists what there is)");
+        return Optional.of("an RDMA device (`ibv_devices` lists them)");
       }
       return bridgeMissing(System.getProperty("java.library.path", ""));
     }
@@ -48,7 +48,7 @@ public final class RdmaProbe {
     }
   }
 
-  /** A kernel without RDMA gives no list at all. */
+  /** A kernel without RDMA returns a null list. */
   private static int countDevices(SymbolLookup verbs, Arena arena) {
     Linker linker = Linker.nativeLinker();
     try {
@@ -81,7 +81,7 @@ public final class RdmaProbe {
       if (Files.isRegularFile(candidate)) {
         return loads(candidate)
             ? Optional.empty()
-            : Optional.of("a loadable " + candidate + " (`ldd` tells why it is not)");
+            : Optional.of("a loadable " + candidate + " (`ldd` shows why it does not load)");
       }
     }
     return Optional.of(

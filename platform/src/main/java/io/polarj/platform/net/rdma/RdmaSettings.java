@@ -1,14 +1,14 @@
 package io.polarj.platform.net.rdma;
 
 /**
- * How an {@link RdmaNetwork} behaves. A connection has {@code depth} buffers of {@code slotBytes}
- * each way, registered with the device; {@code maxConnections} bounds how many there are.
+ * The settings of an {@link RdmaNetwork}. Each connection has {@code depth} registered buffers of
+ * {@code slotBytes} in each direction, and there are at most {@code maxConnections} connections.
  */
 public record RdmaSettings(
     long clusterId,
     int connectTimeoutMillis,
     int firstBackoffMillis,
-    int longestBackoffMillis,
+    int maxBackoffMillis,
     int maxQueuedBytes,
     int slotBytes,
     int depth,
@@ -17,7 +17,7 @@ public record RdmaSettings(
   public RdmaSettings {
     if (connectTimeoutMillis <= 0
         || firstBackoffMillis <= 0
-        || longestBackoffMillis < firstBackoffMillis
+        || maxBackoffMillis < firstBackoffMillis
         || maxQueuedBytes < 8 << 20
         || slotBytes < 1024
         || slotBytes > 1 << 20
@@ -29,7 +29,7 @@ public record RdmaSettings(
     }
   }
 
-  /** 32 buffers of 32 KiB each way: 2 MiB per connection, and a page fits into one of them. */
+  /** Uses 32 buffers of 32 KiB in each direction, or 2 MiB per connection. A page fits in one. */
   public static RdmaSettings forCluster(long clusterId) {
     return new RdmaSettings(clusterId, 2_000, 10, 1_000, 64 << 20, 32 << 10, 32, 128);
   }
@@ -38,7 +38,9 @@ public record RdmaSettings(
     return 2L * depth * slotBytes;
   }
 
-  /** Room for every completion that can be outstanding: the queue must never overflow. */
+  /**
+   * The completion queue's size, which covers every possible request so that it cannot overflow.
+   */
   int completions() {
     return 2 * depth * maxConnections;
   }

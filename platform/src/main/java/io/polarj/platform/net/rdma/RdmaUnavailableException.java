@@ -1,11 +1,11 @@
 package io.polarj.platform.net.rdma;
 
-/** RDMA was asked for and cannot be had here; the message names what is missing, in one line. */
+/** RDMA is configured but unavailable. The message names the missing prerequisite in one line. */
 public final class RdmaUnavailableException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   public RdmaUnavailableException(String missing) {
-    super("net.transport = rdma cannot be used here: missing is " + missing);
+    super("net.transport = rdma cannot be used here: it requires " + missing);
   }
 
   RdmaUnavailableException(String failure, Throwable cause) {

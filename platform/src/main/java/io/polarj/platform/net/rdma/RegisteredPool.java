@@ -14,9 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Memory registered with devices, in pieces of one connection each: a piece goes back when its
- * connection has ended and serves the next one, and there are never more than the limit. On the
- * transport's loop.
+ * A bounded pool of memory registered with devices, in pieces for one connection each. A closed
+ * connection's piece is reused. Confined to the transport's loop.
  */
 final class RegisteredPool {
   private static final Logger LOG = LoggerFactory.getLogger(RegisteredPool.class);
@@ -41,7 +40,7 @@ final class RegisteredPool {
       return used;
     }
     if (all.size() >= limit) {
-      throw new IOException("all " + limit + " connections that may be are in use");
+      throw new IOException("all " + limit + " allowed connections are in use");
     }
     MemorySegment memory = arena.allocate(pieceBytes, PAGE_BYTES);
     Piece made =
@@ -54,7 +53,7 @@ final class RegisteredPool {
     return made;
   }
 
-  void giveBack(Piece piece) {
+  void release(Piece piece) {
     free.get(piece.device()).add(piece);
   }
 
@@ -62,7 +61,7 @@ final class RegisteredPool {
     return all.size() - free.values().stream().mapToInt(ArrayDeque::size).sum();
   }
 
-  /** After every connection has ended. */
+  /** Call after all connections have closed. */
   void close() {
     for (Piece piece : all) {
       try {

@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Frames on their way from a node's loop to the transport's. What waits for a peer's credits waits
- * here, up to a limit; beyond it messages are dropped and counted. {@link #offer} is for any
- * thread, the rest for the transport's loop.
+ * The frames queued by a node's loop for the transport's loop. They wait here for the peer's
+ * credits, and messages beyond the limit are dropped and counted. {@link #offer} is thread-safe;
+ * the other methods are confined to the transport's loop.
  */
 final class SendQueue {
   private final ThreadLoop transport;
@@ -49,7 +49,7 @@ final class SendQueue {
     drain.run();
   }
 
-  /** The next frame, now the caller's to release, or null. */
+  /** Returns the next frame, which the caller must release, or null. */
   ByteBuf poll() {
     ByteBuf frame = queue.poll();
     if (frame != null) {

@@ -5,21 +5,21 @@ import java.lang.foreign.MemorySegment;
 import java.net.InetSocketAddress;
 
 /**
- * What the transport needs of an RDMA library, in the terms of verbs and of its connection manager.
- * {@link #nextEvent} and {@link Device#awaitEvent} block and have a thread each; all the rest is
+ * The verbs and connection manager operations that the transport needs from an RDMA library. {@link
+ * #nextEvent} and {@link Device#awaitEvent} block and have a thread each. All other methods are
  * called on the transport's loop.
  */
 interface Verbs {
-  /** A new identifier: one end of a connection to be, or a listener. */
+  /** Creates an identifier for a connection or a listener. */
   Id newId() throws IOException;
 
   /** The next event of the connection manager, or null when none came in time. */
   Event nextEvent(int timeoutMillis) throws IOException;
 
-  /** After everything made here was closed, and after the last {@link #nextEvent}. */
+  /** Call after all resources are closed and the last {@link #nextEvent} has returned. */
   void close() throws IOException;
 
-  /** What the connection manager says. */
+  /** The events of the connection manager. */
   enum EventKind {
     ADDRESS_RESOLVED,
     ROUTE_RESOLVED,
@@ -30,7 +30,9 @@ interface Verbs {
     OTHER
   }
 
-  /** {@code listener} is set for a request alone; {@code name} is the library's. */
+  /**
+   * {@code listener} is set only for a connect request. {@code name} is the library's event name.
+   */
   record Event(EventKind kind, Id listener, Id id, String name) {}
 
   /** An end of a connection, or a listener. */
@@ -48,12 +50,10 @@ interface Verbs {
 
     void resolveRoute(int timeoutMillis) throws IOException;
 
-    /**
-     * The device that the resolved or requested connection goes over, opened when it was not yet.
-     */
+    /** The device of the resolved or requested connection, which is opened on first use. */
     Device device(int completions) throws IOException;
 
-    /** A queue pair on the device, with room for {@code depth} requests each way. */
+    /** Creates a queue pair for {@code depth} requests in each direction. */
     QueuePair createQueuePair(int depth) throws IOException;
 
     void connect() throws IOException;
@@ -62,19 +62,19 @@ interface Verbs {
 
     void disconnect() throws IOException;
 
-    /** Also turns a request down that was not accepted. */
+    /** Also rejects a connect request that has not been accepted. */
     void destroy() throws IOException;
   }
 
   /** An opened device with one completion queue for all of its connections. */
   interface Device {
-    /** Lets the device read and write that memory for us, and no peer address it. */
+    /** Registers memory for local access by the device. Peers cannot address it. */
     Region register(MemorySegment memory) throws IOException;
 
-    /** Hands completions to the sink; returns how many there were. */
+    /** Passes completions to the sink, and returns their number. */
     int poll(Completions sink) throws IOException;
 
-    /** Asks for an event at the next completion; those that came before it need another poll. */
+    /** Requests an event for the next completion. Earlier ones need another poll. */
     void arm() throws IOException;
 
     /** Whether an event came in time. */
@@ -83,13 +83,13 @@ interface Verbs {
     void close() throws IOException;
   }
 
-  /** Told of the end of a request. */
+  /** Receives the completions of requests. */
   interface Completions {
-    /** {@code failure} is null when it went well; {@code bytes} is the length of what came in. */
+    /** {@code failure} is null on success, and {@code bytes} is the received length. */
     void completed(long requestId, int bytes, String failure);
   }
 
-  /** Memory known to a device. */
+  /** Memory registered with a device. */
   interface Region {
     int key();
 
@@ -102,7 +102,7 @@ interface Verbs {
 
     Request prepareReceive(long requestId, long address, int length, int key) throws IOException;
 
-    /** Ends what is posted; nothing of it touches memory afterwards. */
+    /** Cancels the posted requests, which no longer access memory afterwards. */
     void destroy() throws IOException;
   }
 

@@ -17,10 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread of one {@link RdmaNetwork}: a {@link ThreadLoop} in whose place of sleep the
- * completion queues are polled. In the hybrid mode it polls while there is work and a little
- * longer, then asks the devices for an event and sleeps; one thread per device waits for those
- * events and one for the connection manager's, and do nothing but wake the loop or hand over.
+ * The thread of one {@link RdmaNetwork}: a {@link ThreadLoop} that polls the completion queues. In
+ * hybrid mode it polls while there is work and briefly after, then arms the devices and sleeps. One
+ * thread per device waits for completion events, and one for the connection manager's. They only
+ * wake the loop or pass events to it.
  */
 final class VerbsLoop implements LoopPoller {
   private static final Logger LOG = LoggerFactory.getLogger(VerbsLoop.class);
@@ -101,7 +101,7 @@ final class VerbsLoop implements LoopPoller {
     }
   }
 
-  /** The number that the connection's request ids carry. */
+  /** Adds a connection, and returns the number that its request IDs carry. */
   int add(RdmaConnection connection) {
     do {
       lastNumber = lastNumber == Integer.MAX_VALUE ? 1 : lastNumber + 1;
@@ -155,7 +155,7 @@ final class VerbsLoop implements LoopPoller {
     long rest = requestId >>> SLOT_BITS;
     RdmaConnection connection = connections.get((int) (rest >>> KIND_BITS));
     if (connection == null) {
-      return; // of a connection that has ended
+      return; // its connection has closed
     }
     connection.completed((rest & 1) != 0, slot, bytes, failure);
     if (connection.touch()) {
@@ -163,7 +163,7 @@ final class VerbsLoop implements LoopPoller {
     }
   }
 
-  /** What completed before the queue was armed makes no event, so it is looked for once more. */
+  /** Completions from before the queue was armed raise no event, so it is polled once more. */
   @Override
   public void await(long timeoutNanos) {
     for (WatchedDevice watched : devices) {
@@ -180,7 +180,7 @@ final class VerbsLoop implements LoopPoller {
   }
 
   @Override
-  public boolean underWay() {
+  public boolean hasRequestsInFlight() {
     return false;
   }
 
@@ -206,7 +206,7 @@ final class VerbsLoop implements LoopPoller {
     }
   }
 
-  /** What came in before a disconnect is delivered before it. */
+  /** Messages received before a disconnect are delivered first. */
   private void dispatch(Verbs.Event event) {
     if (event.kind() == Verbs.EventKind.DISCONNECTED) {
       poll();
@@ -222,7 +222,7 @@ final class VerbsLoop implements LoopPoller {
   }
 
   private void fail(String reason) {
-    LOG.error("RDMA ends until the process is started again: {}", reason);
+    LOG.error("RDMA is disabled until the process restarts: {}", reason);
     broken = reason;
     devices.forEach(WatchedDevice::stop);
     closeConnections(reason);
@@ -234,10 +234,10 @@ final class VerbsLoop implements LoopPoller {
     }
   }
 
-  /** Ends all connections, waits for the threads and closes the devices; not on the loop. */
+  /** Closes all connections and devices, and waits for the threads. Do not call on the loop. */
   void shutDown() {
     call(() -> {
-      closeConnections("this node closes its network");
+      closeConnections("this node is closing its network");
       for (Verbs.Id id : List.copyOf(ids.keySet())) {
         destroy(id);
       }
@@ -303,7 +303,8 @@ final class VerbsLoop implements LoopPoller {
             wakeup();
           }
         } catch (IOException | RuntimeException e) {
-          loop.execute(() -> fail("an RDMA device gives no events: " + e.getMessage()));
+          loop.execute(
+              () -> fail("cannot wait for the events of an RDMA device: " + e.getMessage()));
           return;
         }
       }

@@ -1,4 +1,4 @@
 /**
- * Messages over RDMA: reliable connections, SEND and RECV with credits, the frames of TCP inside.
+ * Messages over RDMA: reliable connections, SEND and RECV with credits, and the same frames as TCP.
  */
 package io.polarj.platform.net.rdma;

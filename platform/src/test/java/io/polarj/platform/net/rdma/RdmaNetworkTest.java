@@ -31,8 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The transport on DiSNI's own classes over a software device: the contract of all networks, and
- * what RDMA adds: credits, fragments, errors of the device, and that nothing stays behind.
+ * Tests the transport on DiSNI's classes over a software device: the contract of all networks, and
+ * credits, fragments, device errors and resource leaks.
  */
 final class RdmaNetworkTest extends NetworkContract {
   private static final long CLUSTER = 77;
@@ -47,9 +47,9 @@ final class RdmaNetworkTest extends NetworkContract {
     fabric = SoftFabric.install();
   }
 
-  /** Runs before the contract closes its networks; closing twice does no harm. */
+  /** Runs before the contract closes its networks. Closing twice is harmless. */
   @AfterEach
-  void nothingStaysBehind() {
+  void noResourceLeaks() {
     opened.forEach(RdmaNetwork::close);
     assertThat(fabric.registeredRegions()).as("registered regions").isZero();
     assertThat(fabric.openPairs).as("queue pairs").isZero();
@@ -171,7 +171,7 @@ final class RdmaNetworkTest extends NetworkContract {
   }
 
   @Test
-  void brokenConnectionsAreMadeAnew() throws Exception {
+  void brokenConnectionsAreReestablished() throws Exception {
     Link link = connect(echoServer());
     for (int round = 0; round < 20; round++) {
       answersAgain(link, round);
@@ -197,7 +197,7 @@ final class RdmaNetworkTest extends NetworkContract {
   }
 
   @Test
-  void peerThatNeverAnswersIsGivenUp() {
+  void connectionAttemptTimesOutIfThePeerNeverAnswers() {
     settings = new RdmaSettings(CLUSTER, 50, 10, 1_000, 64 << 20, 1024, 4, 16);
     Address address = echoServer();
     fabric.silenceListeners();
@@ -210,27 +210,27 @@ final class RdmaNetworkTest extends NetworkContract {
 
   @Test
   void nodeOfAnotherClusterIsRefused() {
-    BlockingQueue<Message> heard = new LinkedBlockingQueue<>();
-    Address address = listen(open(serverLoop), null, (from, message) -> heard.add(message));
+    BlockingQueue<Message> received = new LinkedBlockingQueue<>();
+    Address address = listen(open(serverLoop), null, (from, message) -> received.add(message));
     settings = RdmaSettings.forCluster(CLUSTER + 1);
     RdmaNetwork client = (RdmaNetwork) open(clientLoop);
     Link link = client.connect(address, (from, message) -> answers.add(message));
     send(link, new Ping(1, new byte[0]));
     Awaitility.await().until(() -> client.droppedMessages() == 1);
-    assertThat(heard).isEmpty();
+    assertThat(received).isEmpty();
   }
 
   @Test
   void peerThatDoesNotReadCostsNoMoreThanTheLimit() throws Exception {
     smallBuffers(4);
     settings = new RdmaSettings(CLUSTER, 2_000, 10, 1_000, 8 << 20, 1024, 4, 16);
-    BlockingQueue<Message> heard = new LinkedBlockingQueue<>();
+    BlockingQueue<Message> received = new LinkedBlockingQueue<>();
     Address address =
         listen(
             open(serverLoop),
             null,
             (from, message) -> {
-              heard.add(message);
+              received.add(message);
               from.send(message);
             });
     RdmaNetwork client = (RdmaNetwork) open(clientLoop);
@@ -281,7 +281,7 @@ final class RdmaNetworkTest extends NetworkContract {
         .hasMessageContaining("cannot listen on " + address);
   }
 
-  /** Sends until an answer of that number is there; what else comes is older. */
+  /** Sends until the reply with that number arrives. Any other replies are older. */
   private void answersAgain(Link link, int number) {
     Awaitility.await()
         .pollDelay(Duration.ZERO)

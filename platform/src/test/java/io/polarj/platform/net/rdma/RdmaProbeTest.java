@@ -17,7 +17,7 @@ final class RdmaProbeTest {
   @TempDir Path directory;
 
   @Test
-  void whatIsMissingIsNamedInOneLineAndTheStartIsRefused() {
+  void missingPrerequisiteIsNamedInOneLineAndTheStartIsRefused() {
     Optional<String> missing = RdmaProbe.missing();
     Assumptions.assumeTrue(missing.isPresent(), "this machine has all that RDMA needs");
     assertThat(missing.get())
@@ -28,12 +28,12 @@ final class RdmaProbeTest {
               RdmaNetwork.open(
                   loop, new CodecRegistry(), RdmaSettings.forCluster(1), IdleMode.HYBRID))
           .isInstanceOf(RdmaUnavailableException.class)
-          .hasMessage("net.transport = rdma cannot be used here: missing is " + missing.get());
+          .hasMessage("net.transport = rdma cannot be used here: it requires " + missing.get());
     }
   }
 
   @Test
-  void bridgeIsLookedForInTheLibraryPathAndTriedBeforeItIsTrusted() throws Exception {
+  void bridgeIsSearchedInTheLibraryPathAndTestLoaded() throws Exception {
     assertThat(RdmaProbe.bridgeMissing(directory.toString()).orElseThrow())
         .contains(System.mapLibraryName("disni"), directory.toString());
     Files.writeString(directory.resolve(System.mapLibraryName("disni")), "not a library");

@@ -49,7 +49,7 @@ final class SoftCm extends RdmaCm {
       this.channel = channel;
     }
 
-    void say(EventType type, Id listener) throws IOException {
+    void raise(EventType type, Id listener) throws IOException {
       if (!destroyed) {
         channel.events.add(new RdmaCmEvent(type.ordinal(), listener, this));
       }
@@ -91,7 +91,7 @@ final class SoftCm extends RdmaCm {
 
   @Override
   public void resolveRoute(RdmaCmId id, int timeoutMillis) throws IOException {
-    ((Id) id).say(EventType.RDMA_CM_EVENT_ROUTE_RESOLVED, null);
+    ((Id) id).raise(EventType.RDMA_CM_EVENT_ROUTE_RESOLVED, null);
   }
 
   @Override

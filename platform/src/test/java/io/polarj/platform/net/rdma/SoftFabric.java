@@ -25,10 +25,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A software RDMA device and the wire between its ends, all in this process: what DiSNI's provider
- * calls, carried out on the real memory that was registered. As strict as hardware: keys and bounds
- * are checked, a SEND without a posted RECV breaks the connection, queues are bounded, and an error
- * flushes what is posted. One lock; any thread may call.
+ * An in-process software RDMA device and its wire. It implements DiSNI's provider calls on the real
+ * registered memory, and is as strict as hardware: it checks keys and bounds, breaks the connection
+ * on a SEND without a posted RECV, bounds its queues, and flushes posted requests after an error.
+ * Thread-safe, with one lock.
  */
 final class SoftFabric extends RdmaProvider {
   private static final int FIRST_PORT = 40_000;
@@ -55,7 +55,7 @@ final class SoftFabric extends RdmaProvider {
     domains += change;
   }
 
-  /** Takes the place of DiSNI's native provider. */
+  /** Replaces DiSNI's native provider. */
   static SoftFabric install() throws ReflectiveOperationException {
     SoftFabric fabric = new SoftFabric();
     Field field = RdmaProvider.class.getDeclaredField("provider");
@@ -130,12 +130,12 @@ final class SoftFabric extends RdmaProvider {
     refuseNext = how;
   }
 
-  /** Requests to connect get no answer. */
+  /** Makes listeners ignore connect requests. */
   synchronized void silenceListeners() {
     silentListeners = true;
   }
 
-  /** What is sent stays on the wire until {@link #release}. */
+  /** Holds back sent messages until {@link #release}. */
   synchronized void hold() {
     held = true;
   }
@@ -149,7 +149,7 @@ final class SoftFabric extends RdmaProvider {
     }
   }
 
-  /** Every connection breaks, as with a port that goes down. */
+  /** Breaks every connection, as when a port goes down. */
   synchronized void breakAll() throws IOException {
     for (SoftCm.Id id : List.copyOf(connected)) {
       disconnect(id);
@@ -180,7 +180,7 @@ final class SoftFabric extends RdmaProvider {
     id.remote = to;
     id.local = new InetSocketAddress(to.getAddress(), ++lastPort);
     id.found();
-    id.say(EventType.RDMA_CM_EVENT_ADDR_RESOLVED, null);
+    id.raise(EventType.RDMA_CM_EVENT_ADDR_RESOLVED, null);
   }
 
   synchronized void connect(SoftCm.Id id) throws IOException {
@@ -189,7 +189,7 @@ final class SoftFabric extends RdmaProvider {
     }
     SoftCm.Id listener = listeners.get(id.remote.getPort());
     if (refuseNext != null || listener == null) {
-      id.say(refuseNext == null ? EventType.RDMA_CM_EVENT_REJECTED : refuseNext, null);
+      id.raise(refuseNext == null ? EventType.RDMA_CM_EVENT_REJECTED : refuseNext, null);
       refuseNext = null;
     } else if (!silentListeners) {
       SoftCm.Id other = newId(listener.channel);
@@ -198,7 +198,7 @@ final class SoftFabric extends RdmaProvider {
       other.remote = id.local;
       other.peer = id;
       id.peer = other;
-      other.say(EventType.RDMA_CM_EVENT_CONNECT_REQUEST, listener);
+      other.raise(EventType.RDMA_CM_EVENT_CONNECT_REQUEST, listener);
     }
   }
 
@@ -208,7 +208,7 @@ final class SoftFabric extends RdmaProvider {
     }
     SoftCm.Id other = id.peer;
     if (other.destroyed) {
-      id.say(EventType.RDMA_CM_EVENT_UNREACHABLE, null);
+      id.raise(EventType.RDMA_CM_EVENT_UNREACHABLE, null);
       return;
     }
     id.accepted = true;
@@ -217,8 +217,8 @@ final class SoftFabric extends RdmaProvider {
     other.connected = true;
     connected.add(id);
     connected.add(other);
-    other.say(EventType.RDMA_CM_EVENT_ESTABLISHED, null);
-    id.say(EventType.RDMA_CM_EVENT_ESTABLISHED, null);
+    other.raise(EventType.RDMA_CM_EVENT_ESTABLISHED, null);
+    id.raise(EventType.RDMA_CM_EVENT_ESTABLISHED, null);
   }
 
   synchronized void disconnect(SoftCm.Id id) throws IOException {
@@ -230,7 +230,7 @@ final class SoftFabric extends RdmaProvider {
         if (end.pair != null) {
           flush(end.pair);
         }
-        end.say(EventType.RDMA_CM_EVENT_DISCONNECTED, null);
+        end.raise(EventType.RDMA_CM_EVENT_DISCONNECTED, null);
       }
     }
   }
@@ -241,7 +241,7 @@ final class SoftFabric extends RdmaProvider {
       throw new IOException("destroyed twice");
     }
     if (id.peer != null && !id.peer.destroyed && !id.accepted) {
-      id.peer.say(EventType.RDMA_CM_EVENT_REJECTED, null);
+      id.peer.raise(EventType.RDMA_CM_EVENT_REJECTED, null);
     }
     id.destroyed = true;
     openIds--;

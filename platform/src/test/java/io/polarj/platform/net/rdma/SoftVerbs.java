@@ -29,14 +29,14 @@ final class SoftVerbs extends RdmaVerbs {
     this.fabric = fabric;
   }
 
-  /** The only device there is. */
+  /** The only device. */
   static final class Context extends IbvContext {
     Context() throws IOException {
       super(3, 1);
     }
   }
 
-  /** Where completions announce themselves. */
+  /** A completion event channel. */
   static final class Channel extends IbvCompChannel {
     int events;
 

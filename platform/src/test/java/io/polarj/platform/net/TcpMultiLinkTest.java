@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** The contract over links of several connections, and what those are for. */
-final class TcpSpreadNetworkTest extends NetworkContract {
+/** The contract over links with several connections, and how they bypass stalled ones. */
+final class TcpMultiLinkTest extends NetworkContract {
   private static final int CONNECTIONS = 4;
   private static final int BULK_BYTES = 4 << 20;
   private final CodecRegistry codecs = new CodecRegistry(new Ping.Codec());
@@ -48,7 +48,7 @@ final class TcpSpreadNetworkTest extends NetworkContract {
     assertThat(answers).isEmpty();
   }
 
-  /** Every connection but the first, with more on it than the peer's kernel takes; none is read. */
+  /** Stalls every connection but the first, with more data than the peer's kernel accepts. */
   private List<Socket> stuck(ServerSocket peer, Link link) throws IOException {
     List<Socket> stuck = new ArrayList<>();
     for (int i = 1; i < CONNECTIONS; i++) {
@@ -58,7 +58,7 @@ final class TcpSpreadNetworkTest extends NetworkContract {
     return stuck;
   }
 
-  /** Of the first frame. */
+  /** The length of the first frame. */
   private static int length(Socket connection) throws IOException {
     connection.setSoTimeout(20_000);
     DataInputStream in = new DataInputStream(connection.getInputStream());
@@ -83,7 +83,7 @@ final class TcpSpreadNetworkTest extends NetworkContract {
       try (Socket first = peer.accept()) {
         assertThat(length(first)).isLessThan(100);
       }
-      assertThat(client.droppedMessages()).as("172 MiB do not wait").isPositive();
+      assertThat(client.droppedMessages()).as("172 MiB exceed the queue limit").isPositive();
       for (Socket socket : stuck) {
         socket.close();
       }
@@ -91,7 +91,7 @@ final class TcpSpreadNetworkTest extends NetworkContract {
   }
 
   @Test
-  void largeMessageGoesPastConnectionsThatAreHeldUp() throws Exception {
+  void largeMessageBypassesStalledConnections() throws Exception {
     try (ServerSocket peer = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       peer.setSoTimeout(20_000);
       Link link =
@@ -104,11 +104,11 @@ final class TcpSpreadNetworkTest extends NetworkContract {
         send(link, new Ping(tries, new byte[20_000]));
         try {
           first = peer.accept();
-        } catch (SocketTimeoutException notHeldUpForLongEnough) {
+        } catch (SocketTimeoutException notStalledYet) {
           assertThat(first).isNull();
         }
       }
-      assertThat(first).as("the connection that moves").isNotNull();
+      assertThat(first).as("the connection that is not stalled").isNotNull();
       assertThat(length(first)).isGreaterThan(20_000);
       first.close();
       for (Socket socket : stuck) {

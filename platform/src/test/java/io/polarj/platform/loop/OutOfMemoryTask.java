@@ -4,12 +4,12 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** A process whose loop has a task that needs more memory than there is. Ends by itself. */
-final class GreedyTask {
-  private GreedyTask() {}
+/** A process whose loop runs a task that exhausts the heap. It always exits. */
+final class OutOfMemoryTask {
+  private OutOfMemoryTask() {}
 
-  /** Exit code when nothing ended the process. */
-  static final int STILL_THERE = 42;
+  /** The exit code if the loop did not halt the process. */
+  static final int NOT_HALTED = 42;
 
   public static void main(String[] arguments) throws InterruptedException {
     CountDownLatch after = new CountDownLatch(1);
@@ -17,6 +17,6 @@ final class GreedyTask {
     loop.execute(() -> ByteBuffer.allocate(1 << 30));
     loop.execute(after::countDown);
     after.await(20, TimeUnit.SECONDS);
-    Runtime.getRuntime().halt(STILL_THERE);
+    Runtime.getRuntime().halt(NOT_HALTED);
   }
 }

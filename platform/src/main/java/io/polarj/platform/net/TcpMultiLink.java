@@ -7,22 +7,22 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * The connecting side's link over several connections: which one a message goes over is up to
- * {@link ConnectionChoice}. On the owner's loop.
+ * The connecting side's link over several connections, among which {@link ConnectionChoice}
+ * chooses. Confined to the owner's loop.
  */
-final class TcpSpreadLink implements Link {
+final class TcpMultiLink implements Link {
   /**
-   * Much longer than a round trip between nodes, for a busy peer may be late to read; much shorter
-   * than what a lost packet costs, which is 12 ms or more.
+   * Much longer than a round trip between nodes, since a busy peer may read late, and much shorter
+   * than the 12 ms or more that a lost packet costs.
    */
-  private static final long PATIENCE_NANOS = 1_000_000;
+  private static final long STALL_NANOS = 1_000_000;
 
   private final TcpNetwork network;
   private final Address peer;
   private final List<TcpCallerLink> connections;
   private final ConnectionChoice choice;
 
-  TcpSpreadLink(
+  TcpMultiLink(
       TcpNetwork network, Address peer, int count, MessageHandler answers, EventLoopGroup sockets) {
     this.network = network;
     this.peer = peer;
@@ -33,7 +33,7 @@ final class TcpSpreadLink implements Link {
     this.choice =
         new ConnectionChoice(
             connections.stream().<LongSupplier>map(each -> each::outstandingBytes).toList(),
-            PATIENCE_NANOS);
+            STALL_NANOS);
   }
 
   @Override
