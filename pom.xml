@@ -45,6 +45,7 @@
     <chartjs.version>4.4.1</chartjs.version>
     <selenium.version>4.35.0</selenium.version>
     <h2.version>2.3.232</h2.version>
+    <ratis.version>3.3.0</ratis.version>
     <caffeine.version>3.3.1</caffeine.version>
     <json-schema.version>2.0.8</json-schema.version>
     <fmpp.version>0.9.16</fmpp.version>
@@ -140,6 +141,8 @@
       <dependency><groupId>org.webjars.npm</groupId><artifactId>chart.js</artifactId><version>${chartjs.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version></dependency>
+      <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
+      <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema.version}</version></dependency>
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikaricp.version}</version></dependency>

@@ -5,6 +5,7 @@
     <encoder><pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{24} - %msg%n</pattern></encoder>
   </appender>
   <logger name="org.apache.calcite" level="ERROR"/>
+  <logger name="org.apache.ratis" level="ERROR"/>
   <logger name="io.netty" level="WARN"/>
   <root level="${POLARJ_LOG_LEVEL:-WARN}"><appender-ref ref="STDERR"/></root>
 </configuration>

@@ -45,6 +45,7 @@ public final class AdminServer implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final PolarCtrlServer ctrl;
+  private final StoreRoutes store;
   private final HttpServer http;
   private final SameOrigin sameOrigin;
   private final TokenPolicy tokens;
@@ -61,6 +62,7 @@ public final class AdminServer implements AutoCloseable {
       TokenPolicy tokens,
       AdminExtension extension) {
     this.ctrl = ctrl;
+    this.store = new StoreRoutes(ctrl);
     this.http = http;
     this.sameOrigin = sameOrigin;
     this.tokens = tokens;
@@ -156,7 +158,11 @@ public final class AdminServer implements AutoCloseable {
     if (refusal.isPresent()) {
       return error(403, CtrlStatus.INVALID, refusal.get());
     }
-    if (!ctrl.active()) {
+    // Without an active instance, the state of the store is what an operator needs to see.
+    boolean diagnosis =
+        ctrl.activeHost().isEmpty()
+            && exchange.getRequestURI().getRawPath().equals(StoreRoutes.PATH);
+    if (!ctrl.active() && !diagnosis) {
       return standBy(exchange);
     }
     AdminExtension.Route route =
@@ -187,7 +193,7 @@ public final class AdminServer implements AutoCloseable {
       return error(
           503,
           CtrlStatus.ERROR,
-          "this PolarCtrl instance is not active and knows no active one; retry, or check ctrl.database");
+          "this PolarCtrl instance is not active and knows no active one; retry, or see `polarj ctl store`");
     }
     URI request = exchange.getRequestURI();
     String query = request.getRawQuery() == null ? "" : "?" + request.getRawQuery();
@@ -233,6 +239,7 @@ public final class AdminServer implements AutoCloseable {
         yield json(operator -> operator.plans(all));
       }
       case "recovery" -> json(operator -> operator.recover(false, Map.of()));
+      case "store" -> Answer.json(200, store.view());
       case "metrics" ->
           new Answer(
               200,
@@ -244,6 +251,9 @@ public final class AdminServer implements AutoCloseable {
 
   private Answer post(String[] path, JsonNode body) throws IOException {
     String what = path.length > 1 && path[0].equals("v1") ? path[1] : "";
+    if (what.equals("store") && path.length == 3) {
+      return Answer.json(200, store.post(path[2], body));
+    }
     if (what.equals("nodes") && path.length == 4) {
       int node = intNumber(path[2]);
       boolean force = body.path("force").asBoolean(false);
@@ -378,7 +388,8 @@ public final class AdminServer implements AutoCloseable {
                 operator.nodes(),
                 operator.volumes(),
                 operator.plans(false),
-                operator.storeFailing()));
+                operator.storeFailing(),
+                store.view()));
     scraping.lock();
     try {
       return metrics.scrape(now);

@@ -10,6 +10,7 @@ import io.polarj.polarctrl.view.IoView;
 import io.polarj.polarctrl.view.NodeState;
 import io.polarj.polarctrl.view.NodeView;
 import io.polarj.polarctrl.view.PlanView;
+import io.polarj.polarctrl.view.StoreView;
 import io.polarj.polarctrl.view.VolumeView;
 import io.polarj.storage.protocol.DiskState;
 import java.util.ArrayList;
@@ -31,7 +32,8 @@ final class CtrlMetrics implements AutoCloseable {
       List<NodeView> nodes,
       List<VolumeView> volumes,
       List<PlanView> plans,
-      boolean storeFailing) {}
+      boolean storeFailing,
+      StoreView store) {}
 
   /**
    * The sums that only grow until a server restarts. Micrometer would append {@code _total} to the
@@ -54,7 +56,19 @@ final class CtrlMetrics implements AutoCloseable {
         "polarj.ctrl.store.failing",
         "1 while PolarCtrl cannot write to its database",
         List.of(Row.of(Tags.empty(), now.storeFailing() ? 1 : 0)));
+    members(now.store());
     return COUNTER_TYPE.matcher(registry.scrape()).replaceAll("$1 counter");
+  }
+
+  private void members(StoreView store) {
+    List<Row<?>> members = new ArrayList<>();
+    for (StoreView.Instance instance : store.instances()) {
+      if (store.kind() == StoreView.Kind.BUILT_IN && instance.member()) {
+        members.add(Row.of(Tags.of("host", instance.host()), instance.replicating() ? 1 : 0));
+      }
+    }
+    register(
+        "polarj.ctrl.store.member.up", "1 while the member replicates the built-in store", members);
   }
 
   private void cluster(ClusterView cluster) {

@@ -23,6 +23,9 @@ final class CtrlSchema {
 
   private static final Set<String> NEED_CHARACTER_SET = Set.of("MariaDB", "MySQL");
 
+  /** The version of a database whose state was migrated. Older releases refuse it as too new. */
+  private static final int MIGRATED = 1000;
+
   private static final List<List<String>> VERSIONS =
       List.of(
           List.of(
@@ -85,12 +88,25 @@ final class CtrlSchema {
   /** Makes or updates the tables, for the one PolarCtrl that may write them. */
   static void prepare(Connection connection, long clusterId) throws SQLException {
     int found = requireCluster(connection, clusterId);
+    if (found == MIGRATED) {
+      throw new StoreMigratedException();
+    }
     for (int version = found + 1; version <= VERSIONS.size(); version++) {
       for (String sql : VERSIONS.get(version - 1)) {
         step(connection, sql);
       }
     }
     write(connection, clusterId, found);
+  }
+
+  static boolean migrated(Connection connection, long clusterId) throws SQLException {
+    return version(connection, clusterId) == MIGRATED;
+  }
+
+  static void markMigrated(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.executeUpdate("UPDATE cluster SET schema_version = " + MIGRATED);
+    }
   }
 
   /**
@@ -160,7 +176,7 @@ final class CtrlSchema {
       }
       long foundCluster = rows.getLong(1);
       int found = rows.getInt(2);
-      if (foundCluster != clusterId || found > VERSIONS.size()) {
+      if (foundCluster != clusterId || (found > VERSIONS.size() && found != MIGRATED)) {
         throw new IllegalStateException(
             "PolarCtrl's database is of cluster "
                 + foundCluster

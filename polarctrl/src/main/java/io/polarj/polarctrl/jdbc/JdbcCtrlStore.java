@@ -18,6 +18,7 @@ import io.polarj.polarctrl.state.StoredState;
 import io.polarj.polarctrl.state.VolumeOrder;
 import io.polarj.polarctrl.topology.Topology;
 import io.polarj.storage.protocol.ChunkId;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +42,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class JdbcCtrlStore implements CtrlStore {
   private static final Logger LOG = LoggerFactory.getLogger(JdbcCtrlStore.class);
-  private static final int MAX_OUTCOME = 1000;
   private static final int VALID_SECONDS = 5;
 
   /** Stands for a chunk of which nobody knows where it is. */
@@ -70,12 +71,20 @@ public final class JdbcCtrlStore implements CtrlStore {
 
   /** The H2 database {@code polarctrl.mv.db} in that directory, made when there is none. */
   public static JdbcCtrlStore openDirectory(Path directory, long clusterId) {
-    String url =
-        "jdbc:h2:file:"
-            + directory.toAbsolutePath().resolve("polarctrl")
-            + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE";
     // H2 locks the file, and the lock ends with the process.
-    return open(new StoreConnector(url, false), clusterId, Takeover::exclusive);
+    return open(new StoreConnector(fileUrl(directory), false), clusterId, Takeover::exclusive);
+  }
+
+  /** The URL of the database that {@link #openDirectory} has created there, if it has. */
+  public static Optional<String> existingFile(Path directory) {
+    return Optional.of(fileUrl(directory))
+        .filter(_ -> Files.exists(directory.resolve("polarctrl.mv.db")));
+  }
+
+  private static String fileUrl(Path directory) {
+    return "jdbc:h2:file:"
+        + directory.toAbsolutePath().resolve("polarctrl")
+        + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE";
   }
 
   /** Any database; refuses one that belongs to another cluster or that another PolarCtrl uses. */
@@ -91,6 +100,28 @@ public final class JdbcCtrlStore implements CtrlStore {
   /** Refuses a wrong URL, account or cluster. Tolerates a server that is down or starting. */
   public static void checkAccess(String url, long clusterId) {
     new StoreConnector(url, true).checkAccess(clusterId);
+  }
+
+  /** Lets {@code reader} load the final state of a database after {@link #markMigrated}. */
+  public static void readMigrated(String url, long clusterId, Consumer<CtrlStore> reader) {
+    StoreConnector connector = new StoreConnector(url, true);
+    try (JdbcCtrlStore store = new JdbcCtrlStore(connector)) {
+      store.connection.setAutoCommit(false);
+      if (!CtrlSchema.migrated(store.connection, clusterId)) {
+        throw new StoreException("PolarCtrl's database " + connector + " was not migrated", null);
+      }
+      reader.accept(store);
+    } catch (SQLException e) {
+      throw connector.cannotOpen(e);
+    }
+  }
+
+  /**
+   * Freezes the database for a migration to the built-in store. From then on, opening it throws
+   * {@link StoreMigratedException}. The caller must save nothing more.
+   */
+  public void markMigrated() {
+    transaction("the migration", () -> CtrlSchema.markMigrated(connection));
   }
 
   private static JdbcCtrlStore open(StoreConnector connector, long clusterId, Taking taking) {
@@ -428,9 +459,7 @@ public final class JdbcCtrlStore implements CtrlStore {
       query.setLong(1, volume);
       try (ResultSet rows = query.executeQuery()) {
         if (rows.next() && rows.getString(1).equals(VolumeOrder.Kind.DELETED.name())) {
-          throw new StoreException(
-              "volume number " + volume + " was deleted; delete it again if it is still listed",
-              null);
+          throw StoreException.volumeDeleted(volume);
         }
       }
     }
@@ -611,9 +640,7 @@ public final class JdbcCtrlStore implements CtrlStore {
       insert.setInt(8, plan.cancelled() ? 1 : 0);
       insert.setLong(9, plan.createdMillis());
       insert.setLong(10, plan.endedMillis());
-      String outcome = plan.outcome();
-      insert.setString(
-          11, outcome.length() > MAX_OUTCOME ? outcome.substring(0, MAX_OUTCOME) : outcome);
+      insert.setString(11, plan.truncated().outcome());
       insert.executeUpdate();
     }
   }

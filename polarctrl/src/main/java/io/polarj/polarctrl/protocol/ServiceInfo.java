@@ -31,6 +31,9 @@ public record ServiceInfo(
     long epoch,
     String state,
     Map<String, String> details) {
+  /** The detail in which a volume's writer reports the code of its database's format level. */
+  public static final String FORMAT_LEVEL = "format_level";
+
   public ServiceInfo {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(kind, "kind");

@@ -1,5 +1,6 @@
 package io.polarj.polarctrl.server;
 
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.loop.Timer;
 import io.polarj.platform.net.Address;
@@ -50,6 +51,7 @@ public final class PolarCtrlServer implements AutoCloseable {
   private final TreeMap<Address, Link> nodes = new TreeMap<>();
   private final Map<String, Long> hostsHeardTick = new ConcurrentHashMap<>();
   private volatile Term term;
+  private volatile CtrlInstance instance;
   private volatile String activeHost = "";
   private final AtomicLong ticks = new AtomicLong();
   private Timer ticking;
@@ -85,6 +87,20 @@ public final class PolarCtrlServer implements AutoCloseable {
   /** Makes a standby active. The future completes once the server has stopped using the store. */
   CompletableFuture<Void> serve(CtrlStore store) {
     return onLoop(() -> begin(store)).thenCompose(Term::ended);
+  }
+
+  /** Makes an active server a standby again. */
+  void standDown() {
+    loop.execute(this::endTerm);
+  }
+
+  void managedBy(CtrlInstance manager) {
+    instance = manager;
+  }
+
+  /** Empty for the only PolarCtrl of a cluster. Thread-safe. */
+  public Optional<CtrlInstance> instance() {
+    return Optional.ofNullable(instance);
   }
 
   private Term begin(CtrlStore store) {
@@ -131,11 +147,20 @@ public final class PolarCtrlServer implements AutoCloseable {
    * RefusedException}, or with whatever else went wrong. Any thread may call.
    */
   public <T> CompletableFuture<T> ask(Function<Operator, T> question) {
+    return askPlane(plane -> question.apply(plane.operator()));
+  }
+
+  /** The level of the database on that volume, if a running node reports one. Thread-safe. */
+  public CompletableFuture<Optional<FormatLevel>> formatLevel(String volume) {
+    return askPlane(plane -> plane.formatLevel(volume));
+  }
+
+  private <T> CompletableFuture<T> askPlane(Function<ControlPlane, T> question) {
     return onLoop(() -> {
       if (!active()) {
         throw new IllegalStateException("this PolarCtrl instance is not active");
       }
-      return question.apply(term.plane().operator());
+      return question.apply(term.plane());
     });
   }
 
@@ -202,15 +227,15 @@ public final class PolarCtrlServer implements AutoCloseable {
         LOG.warn(
             "this PolarCtrl no longer answers: {}",
             successor == null
-                ? "it cannot save its state"
-                : "its database was taken over by " + successor);
+                ? "it has given up its store"
+                : "its store was taken over by " + successor);
         endTerm();
       }
       if (active()) {
         term.plane().tick();
       }
     } catch (StoreException e) {
-      LOG.error("work is put off until the database takes it", e);
+      LOG.error("background work is postponed until the store accepts it", e);
     } finally {
       ticking = loop.schedule(TICK_NANOS, this::tick);
     }

@@ -1,5 +1,6 @@
 package io.polarj.polarctrl.state;
 
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.clock.Clock;
 import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.protocol.AcquireWriter;
@@ -31,7 +32,9 @@ import io.polarj.storage.protocol.NodeHeartbeat;
 import io.polarj.storage.protocol.NodeHeartbeatReply;
 import io.polarj.storage.protocol.StorageMessage;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -165,6 +168,18 @@ public final class ControlPlane {
   /** What operators see and ask for; on the control plane's loop. */
   public Operator operator() {
     return operator;
+  }
+
+  /** The level of the database on that volume, if a running node reports one. */
+  public Optional<FormatLevel> formatLevel(String volumeName) {
+    Volume volume = volumes.find(volumeName);
+    return services.status(clock.nanoTime()).stream()
+        .filter(ServiceStatus::live)
+        .map(ServiceStatus::service)
+        .filter(service -> volume != null && service.volume() == volume.info.id())
+        .flatMap(service -> Stream.ofNullable(service.details().get(ServiceInfo.FORMAT_LEVEL)))
+        .map(code -> FormatLevel.ofCode(Integer.parseInt(code)).orElse(FormatLevel.NEWEST))
+        .max(Comparator.naturalOrder());
   }
 
   private void loseTheSilent(long nowNanos) {

@@ -15,6 +15,9 @@ public interface CtrlStore extends AutoCloseable {
   /** Plans that have ended, as many as are kept for looking at. */
   int KEPT_PLANS = 500;
 
+  /** A longer outcome of a plan is truncated. */
+  int MAX_OUTCOME_CHARS = 1000;
+
   /** Everything, in ascending order of ids. */
   StoredState load();
 

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** A store that lives as long as its object: for simulations, where it plays the surviving disk. */
+/**
+ * A store in memory: the state of the built-in store, and the surviving disk in simulations. It is
+ * deterministic, and validates a change before it applies any part of it.
+ */
 public final class MemoryCtrlStore implements CtrlStore {
   private final TreeMap<Integer, StoredNode> nodes = new TreeMap<>();
   private final TreeMap<Long, VolumeInfo> volumes = new TreeMap<>();
@@ -42,7 +45,7 @@ public final class MemoryCtrlStore implements CtrlStore {
 
   @Override
   public void saveVolume(VolumeInfo volume) {
-    volumes.put(volume.id(), volume);
+    save(new StoreChange().volume(volume));
   }
 
   @Override
@@ -53,16 +56,31 @@ public final class MemoryCtrlStore implements CtrlStore {
 
   @Override
   public void saveVolume(VolumeInfo volume, List<StoredChunk> newChunks) {
+    if (newChunks.stream().map(StoredChunk::chunk).distinct().count() < newChunks.size()) {
+      throw new StoreException("a new chunk of volume " + volume.name() + " is listed twice", null);
+    }
     saveVolume(volume);
+    if (!newChunks.isEmpty()) {
+      // An earlier attempt with an unknown outcome may have added more chunks.
+      ChunkId first = newChunks.getFirst().chunk();
+      chunks.tailMap(first).keySet().removeIf(chunk -> chunk.volume() == first.volume());
+    }
     newChunks.forEach(chunk -> chunks.put(chunk.chunk(), chunk));
   }
 
   @Override
   public void save(StoreChange change) {
+    validate(change);
     change.nodes().forEach(this::saveNode);
-    change.volumes().forEach(this::saveVolume);
+    change.volumes().forEach(volume -> volumes.put(volume.id(), volume));
     change.placements().forEach(chunk -> chunks.put(chunk.chunk(), chunk));
-    change.plans().forEach(plan -> plans.put(plan.id(), plan));
+    change.plans().forEach(plan -> plans.put(plan.id(), plan.truncated()));
+    if (!change.plans().isEmpty()) {
+      plans
+          .headMap(plans.lastKey() - KEPT_PLANS)
+          .values()
+          .removeIf(plan -> plan.state() != PlanState.OPEN);
+    }
     change.snapshots().forEach(snapshot -> snapshots.put(key(snapshot), snapshot));
     change.removedSnapshots().forEach(snapshot -> snapshots.remove(key(snapshot)));
     for (long volume : change.deletedVolumes()) {
@@ -83,7 +101,28 @@ public final class MemoryCtrlStore implements CtrlStore {
       TreeMap<Integer, Leftover> ofChunk = leftovers.get(leftover.chunk());
       if (ofChunk != null) {
         ofChunk.remove(leftover.node());
+        if (ofChunk.isEmpty()) {
+          leftovers.remove(leftover.chunk());
+        }
       }
+    }
+  }
+
+  private void validate(StoreChange change) {
+    change.volumes().forEach(volume -> requireNotDeleted(volume.id()));
+    change.placements().forEach(chunk -> requireNotDeleted(chunk.chunk().volume()));
+    change.plans().stream()
+        .filter(plan -> plan.state() == PlanState.OPEN)
+        .forEach(plan -> requireNotDeleted(plan.chunk().volume()));
+    change.orders().stream()
+        .filter(order -> order.kind() != VolumeOrder.Kind.DELETED)
+        .forEach(order -> requireNotDeleted(order.volume()));
+  }
+
+  private void requireNotDeleted(long volume) {
+    VolumeOrder order = orders.get(volume);
+    if (order != null && order.kind() == VolumeOrder.Kind.DELETED) {
+      throw StoreException.volumeDeleted(volume);
     }
   }
 

@@ -46,6 +46,13 @@ public record StoredPlan(
         id, chunk, kind, source, target, state, false, createdMillis, endedMillis, "");
   }
 
+  /** The plan with an outcome that fits into the store. */
+  public StoredPlan truncated() {
+    return outcome.length() <= CtrlStore.MAX_OUTCOME_CHARS
+        ? this
+        : ended(state, endedMillis, outcome.substring(0, CtrlStore.MAX_OUTCOME_CHARS));
+  }
+
   public StoredPlan ended(PlanState end, long nowMillis, String how) {
     return new StoredPlan(
         id, chunk, kind, source, target, end, cancelled, createdMillis, nowMillis, how);

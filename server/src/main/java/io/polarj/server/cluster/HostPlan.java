@@ -57,6 +57,9 @@ record HostPlan(Path data, ClusterIdentity cluster, Settings settings, Ports por
     List<Integer> internal = new ArrayList<>();
     if (runs(Host.Role.POLARCTRL)) {
       internal.add(cluster.localPolarCtrl().port());
+      if (cluster.polarCtrlInstances().size() > 1) {
+        internal.add(cluster.ctrlStorePort());
+      }
       if (settings.adminApi()) {
         Ports.checkFree(settings.get(Keys.CTRL_HTTP_HOST), cluster.adminPort(), internalRemedy);
       }

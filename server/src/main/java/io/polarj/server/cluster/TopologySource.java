@@ -147,8 +147,8 @@ public abstract sealed class TopologySource {
       } else if (cluster.hosts().self().runs(Host.Role.POLARCTRL)
           && isLocal(settings.get(Keys.CTRL_DATABASE))) {
         throw new StartException(
-            "several hosts with the role polarctrl need one PostgreSQL or MariaDB database: set"
-                + " ctrl.database, or give the role to one host only");
+            "several hosts with the role polarctrl cannot share an H2 file: remove ctrl.database"
+                + " to use the built-in store, or name a PostgreSQL or MariaDB database");
       }
       return new HostPlan(
           data,
@@ -159,7 +159,7 @@ public abstract sealed class TopologySource {
 
     /** Whether each instance would get a database of its own, and so become active. */
     private static boolean isLocal(String url) {
-      return url.isEmpty() || url.matches("(?i)jdbc:h2:(?!tcp:|ssl:).*");
+      return url.matches("(?i)jdbc:h2:(?!tcp:|ssl:).*");
     }
 
     @Override

@@ -10,8 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.Collectors;
 
 /**
  * What stays the same for a cluster's life, in {@code DIR/cluster.properties}: its number, and the
@@ -192,6 +194,18 @@ public record ClusterIdentity(long clusterId, int basePort, String volume, Hosts
   /** The address of this host's PolarCtrl instance. */
   public Address localPolarCtrl() {
     return new Address(host(), basePort);
+  }
+
+  /** The port on which PolarCtrl's instances replicate their built-in store. */
+  public int ctrlStorePort() {
+    return basePort + 79;
+  }
+
+  /** The addresses of the built-in store's instances, by host name. */
+  public Map<String, Address> ctrlStores() {
+    return hosts.running(Host.Role.POLARCTRL).stream()
+        .collect(
+            Collectors.toMap(Host::name, host -> new Address(host.address(), ctrlStorePort())));
   }
 
   /** The numbers of this host's ChunkServers. */

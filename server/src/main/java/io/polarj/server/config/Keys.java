@@ -468,8 +468,8 @@ public final class Keys {
           "ctrl.database",
           jdbcUrl(),
           "",
-          "Database for PolarCtrl's state. If empty, PolarCtrl uses H2 in the data"
-              + " directory.");
+          "Database for PolarCtrl's state. If empty, one PolarCtrl uses H2 in the data"
+              + " directory, and several use the built-in store.");
   public static final Setting<String> CTRL_HTTP_HOST =
       declare("ctrl.http.host", hostOrOff(), "127.0.0.1", "Address that the admin API binds to.");
   public static final Setting<List<String>> CTRL_HTTP_NAMES =

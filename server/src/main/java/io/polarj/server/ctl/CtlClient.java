@@ -23,6 +23,7 @@ public final class CtlClient implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(15);
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
   private static final int REDIRECT = 307;
+  private static final int NOT_FOUND = 404;
   private static final int NOT_ACTIVE = 503;
   private static final long RETRY_MILLIS = 200;
   static final String UNREACHABLE_ADVICE =
@@ -68,7 +69,15 @@ public final class CtlClient implements AutoCloseable {
   }
 
   public JsonNode get(String path) {
-    return json(path, HttpRequest.newBuilder().GET());
+    return json(send(path, HttpRequest.newBuilder().GET()));
+  }
+
+  /** Empty if the server has no such route. */
+  Optional<JsonNode> find(String path) {
+    HttpResponse<String> response = exchange(path, HttpRequest.newBuilder().GET());
+    return response.statusCode() == NOT_FOUND
+        ? Optional.empty()
+        : Optional.of(json(requireSuccess(response)));
   }
 
   String text(String path) {
@@ -79,10 +88,11 @@ public final class CtlClient implements AutoCloseable {
     try {
       String text = JSON.writeValueAsString(body);
       return json(
-          path,
-          HttpRequest.newBuilder()
-              .header("Content-Type", "application/json")
-              .POST(HttpRequest.BodyPublishers.ofString(text)));
+          send(
+              path,
+              HttpRequest.newBuilder()
+                  .header("Content-Type", "application/json")
+                  .POST(HttpRequest.BodyPublishers.ofString(text))));
     } catch (IOException e) {
       throw new StartException("can't write the request: " + e.getMessage(), e);
     }
@@ -96,8 +106,7 @@ public final class CtlClient implements AutoCloseable {
     }
   }
 
-  private JsonNode json(String path, HttpRequest.Builder request) {
-    HttpResponse<String> response = send(path, request);
+  private JsonNode json(HttpResponse<String> response) {
     try {
       return JSON.readTree(response.body());
     } catch (IOException e) {
@@ -106,12 +115,15 @@ public final class CtlClient implements AutoCloseable {
   }
 
   private HttpResponse<String> send(String path, HttpRequest.Builder request) {
+    return requireSuccess(exchange(path, request));
+  }
+
+  private HttpResponse<String> exchange(String path, HttpRequest.Builder request) {
     if (!token.isEmpty()) {
       request.header("Authorization", "Bearer " + token);
     }
-    HttpResponse<String> response;
     try {
-      response = sendToActive(path, request.timeout(PATIENCE));
+      return sendToActive(path, request.timeout(PATIENCE));
     } catch (SSLException e) {
       throw new StartException(
           "no TLS connection to %s (%s); see docs/SECURITY.md".formatted(base, e.getMessage()), e);
@@ -128,6 +140,9 @@ public final class CtlClient implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new StartException("interrupted", e);
     }
+  }
+
+  private HttpResponse<String> requireSuccess(HttpResponse<String> response) {
     if (response.statusCode() != 200) {
       throw new StartException(error(response));
     }

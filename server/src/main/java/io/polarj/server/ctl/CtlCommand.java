@@ -34,6 +34,7 @@ import picocli.CommandLine.Parameters;
       CtlScrub.class,
       CtlVolume.class,
       CtlSnapshot.class,
+      CtlStore.class,
       CtlCommand.Metrics.class
     })
 public final class CtlCommand {

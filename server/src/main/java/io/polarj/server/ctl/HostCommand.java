@@ -8,6 +8,7 @@ import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.polarctrl.view.ClusterView;
 import io.polarj.polarctrl.view.NodeState;
 import io.polarj.polarctrl.view.NodeView;
+import io.polarj.polarctrl.view.StoreView;
 import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.command.DataOption;
 import io.polarj.server.command.RemoteCtrl;
@@ -77,7 +78,7 @@ public final class HostCommand {
     ClusterView summary = storage.summary();
     int unhealthy = summary.chunks() - summary.healthy();
     return unhealthy == 0
-        ? ""
+        ? storage.store().map(CtlStore::problem).orElse("")
         : unhealthy + " of " + summary.chunks() + " chunks lack a current copy";
   }
 
@@ -126,7 +127,20 @@ public final class HostCommand {
           },
           1,
           seconds);
+      leaveStore(name, storage);
       System.out.printf("%s is drained; stop it, and remove it from the topology%n", name);
+    }
+  }
+
+  /** A member that is gone would still count towards the majority. */
+  private static void leaveStore(String host, StorageAdmin storage) {
+    boolean member =
+        storage.store().filter(store -> store.kind() == StoreView.Kind.BUILT_IN).stream()
+            .flatMap(store -> store.instances().stream())
+            .anyMatch(instance -> instance.member() && instance.host().equals(host));
+    if (member) {
+      storage.removeStoreMember(host);
+      System.out.println("removed " + host + " from PolarCtrl's store");
     }
   }
 

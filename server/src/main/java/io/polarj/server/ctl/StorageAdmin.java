@@ -2,9 +2,11 @@ package io.polarj.server.ctl;
 
 import io.polarj.polarctrl.view.ClusterView;
 import io.polarj.polarctrl.view.NodeView;
+import io.polarj.polarctrl.view.StoreView;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The ChunkServers of the cluster in a data directory, through the admin API. */
 final class StorageAdmin implements AutoCloseable {
@@ -20,6 +22,15 @@ final class StorageAdmin implements AutoCloseable {
 
   List<NodeView> nodes() {
     return List.of(CtlClient.JSON.convertValue(ctrl.get("/v1/nodes"), NodeView[].class));
+  }
+
+  /** Empty while the active PolarCtrl is of a release without the built-in store. */
+  Optional<StoreView> store() {
+    return ctrl.find(CtlStore.PATH).map(CtlStore::view);
+  }
+
+  void removeStoreMember(String host) {
+    ctrl.post(CtlStore.PATH + "/remove", Map.of("host", host));
   }
 
   void decommission(int node) {

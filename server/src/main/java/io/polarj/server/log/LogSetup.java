@@ -63,6 +63,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     console.start();
     logging.getLogger("org.apache.calcite").setLevel(Level.ERROR);
     logging.getLogger("org.mariadb.jdbc").setLevel(Level.ERROR); // warns of every SQL error
+    logging.getLogger("org.apache.ratis").setLevel(Level.ERROR); // warns of every retry
     logging.getLogger("io.netty").setLevel(Level.WARN);
     logging.getLogger("software.amazon.awssdk").setLevel(Level.WARN);
     logging.getLogger("org.apache.hc").setLevel(Level.WARN); // Its DEBUG lines hold credentials.

@@ -27,7 +27,7 @@ public record NodeReport(
    * The details with the codes of the database's {@link FormatLevel}, and of the highest that a
    * node reads.
    */
-  static final String FORMAT_LEVEL = "format_level";
+  static final String FORMAT_LEVEL = ServiceInfo.FORMAT_LEVEL;
 
   static final String MAX_FORMAT_LEVEL = "max_format_level";
 

@@ -1,5 +1,6 @@
 package io.polarj.server.role;
 
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Network;
@@ -7,10 +8,15 @@ import io.polarj.platform.net.tls.MutualTls;
 import io.polarj.polarctrl.admin.AdminExtension;
 import io.polarj.polarctrl.admin.AdminServer;
 import io.polarj.polarctrl.jdbc.JdbcCtrlStore;
+import io.polarj.polarctrl.protocol.CtrlStatus;
+import io.polarj.polarctrl.raft.ReplicatedStore;
+import io.polarj.polarctrl.raft.StoreSettings;
 import io.polarj.polarctrl.server.CtrlInstance;
+import io.polarj.polarctrl.server.CtrlInstance.ExternalDatabase;
 import io.polarj.polarctrl.server.PolarCtrlServer;
 import io.polarj.polarctrl.state.CtrlSettings;
 import io.polarj.polarctrl.state.Operator;
+import io.polarj.polarctrl.state.RefusedException;
 import io.polarj.polarctrl.state.StoreException;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Host;
@@ -24,6 +30,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -68,10 +75,12 @@ public final class PolarCtrlRole implements Role {
       boolean withApi) {
     PolarCtrlRole role = new PolarCtrlRole(cluster);
     try {
-      if (cluster.polarCtrlInstances().size() > 1) {
-        role.compete(settings, networks);
+      CtrlStoreChoice store =
+          new CtrlStoreChoice(dataDirectory, cluster, settings.get(Keys.CTRL_DATABASE));
+      if (store.single()) {
+        role.run(store, settings, networks);
       } else {
-        role.run(dataDirectory, settings, networks);
+        role.compete(store, settings, networks);
       }
       if (withApi) {
         role.listen(settings, console);
@@ -83,10 +92,10 @@ public final class PolarCtrlRole implements Role {
     }
   }
 
-  private void run(Path dataDirectory, Settings settings, Networks networks) {
-    String url = settings.get(Keys.CTRL_DATABASE);
+  private void run(CtrlStoreChoice choice, Settings settings, Networks networks) {
+    String url = choice.url();
     JdbcCtrlStore store;
-    Path directory = dataDirectory.resolve("polarctrl");
+    Path directory = choice.h2Directory();
     try {
       store =
           url.isEmpty()
@@ -110,22 +119,63 @@ public final class PolarCtrlRole implements Role {
     running.push(server);
   }
 
-  /** Starts one of several instances, as a standby until it owns the database. */
-  private void compete(Settings settings, Networks networks) {
-    String url = settings.get(Keys.CTRL_DATABASE);
+  /** Starts one of several instances, as a standby until it owns the store. */
+  private void compete(CtrlStoreChoice choice, Settings settings, Networks networks) {
+    Optional<ExternalDatabase> database =
+        choice
+            .database()
+            .map(url -> new ExternalDatabase(url, cluster.clusterId(), this::requireFinalized));
     try {
-      JdbcCtrlStore.checkAccess(url, cluster.clusterId());
+      database.ifPresent(it -> JdbcCtrlStore.checkAccess(it.url(), it.clusterId()));
     } catch (StoreException | IllegalStateException e) {
       throw new StartException("polarctrl: " + e.getMessage(), e);
     }
+    ReplicatedStore builtIn =
+        startBuiltInStore(
+            new StoreSettings(
+                cluster.hosts().self().name(),
+                cluster.ctrlStores(),
+                choice.builtInDirectory(),
+                database.isPresent()),
+            networks);
     startServer(
         networks,
         (loop, network) ->
             PolarCtrlServer.startStandby(
                 loop, network, cluster.localPolarCtrl(), ctrlSettings(settings)));
     int storageHosts = cluster.hosts().running(Host.Role.STORAGE).size();
-    running.push(
-        CtrlInstance.start(server, cluster.host(), storageHosts, url, cluster.clusterId()));
+    running.push(CtrlInstance.start(server, cluster.host(), storageHosts, builtIn, database));
+  }
+
+  /** The store needs a loop of its own, because PolarCtrl's loop waits for it. */
+  private ReplicatedStore startBuiltInStore(StoreSettings settings, Networks networks) {
+    ThreadLoop loop = ThreadLoop.start("ctrl-store");
+    running.push(loop);
+    Network network = networks.forNode(loop);
+    running.push(network::close);
+    ReplicatedStore store =
+        Await.done(
+            "polarctrl's store at " + settings.instances().get(settings.host()),
+            ReplicatedStore.start(loop, network, settings),
+            PATIENCE);
+    running.push(store);
+    return store;
+  }
+
+  /** An older release cannot read the built-in store. */
+  private void requireFinalized() {
+    FormatLevel level =
+        Await.done("polarctrl", server.formatLevel(ClusterIdentity.VOLUME), PATIENCE)
+            .orElseThrow(() ->
+                new RefusedException(
+                    CtrlStatus.INVALID,
+                    "no running primary reports the format level; see `polarj upgrade status`"));
+    if (!level.atLeast(FormatLevel.V0_3)) {
+      throw new RefusedException(
+          CtrlStatus.INVALID,
+          "the built-in store needs format level %s, and this cluster has %s; run `polarj upgrade finalize`"
+              .formatted(FormatLevel.V0_3, level));
+    }
   }
 
   private void startServer(
