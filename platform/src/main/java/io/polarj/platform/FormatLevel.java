@@ -27,6 +27,15 @@ public enum FormatLevel {
     return Arrays.stream(values()).filter(level -> level.code == code).findFirst();
   }
 
+  /** The level that a peer reports. A later release reads every level that this one knows. */
+  public static FormatLevel ofPeer(int code) {
+    return ofCode(code).orElse(NEWEST);
+  }
+
+  public static FormatLevel min(FormatLevel a, FormatLevel b) {
+    return a.atLeast(b) ? b : a;
+  }
+
   /** The stored form. Releases without format levels left the field 0. */
   public int code() {
     return code;

@@ -2,6 +2,7 @@ package io.polarj.platform.net;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.polarj.platform.FormatLevel;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
@@ -10,7 +11,7 @@ import java.util.zip.CRC32C;
  * frames:
  *
  * <pre>
- * hello:  magic int "PLRJ" | version short | 0 short | cluster id long
+ * hello:  magic int "PLRJ" | version short | highest format level short | cluster id long
  * frame:  length int (of what follows) | version byte | 0 byte | type id short
  *         | CRC32C int (of the four bytes before it, then the body) | body
  * </pre>
@@ -46,12 +47,17 @@ public final class Frames {
         .directBuffer(HELLO_BYTES)
         .writeIntLE(MAGIC)
         .writeShortLE(VERSION)
-        .writeShortLE(0)
+        .writeShortLE(FormatLevel.NEWEST.code())
         .writeLongLE(clusterId);
   }
 
   /** Reads and validates the peer's hello. */
   public static void checkHello(ByteBuf in, long clusterId) {
+    readHello(in, clusterId);
+  }
+
+  /** Also returns the highest format level that the peer reads. Release 0.2 sends 0 there. */
+  static FormatLevel readHello(ByteBuf in, long clusterId) {
     int magic = in.readIntLE();
     if ((magic & 0xFFFF) == TLS_HANDSHAKE) {
       throw new MalformedMessageException(
@@ -67,12 +73,13 @@ public final class Frames {
       throw new MalformedMessageException(
           "the peer uses protocol version " + version + ", this node " + VERSION);
     }
-    in.skipBytes(2);
+    FormatLevel level = FormatLevel.ofPeer(in.readUnsignedShortLE());
     long peersCluster = in.readLongLE();
     if (peersCluster != clusterId) {
       throw new MalformedMessageException(
           "the peer belongs to cluster " + peersCluster + ", this node to " + clusterId);
     }
+    return level;
   }
 
   public ByteBuf encode(Message message, ByteBufAllocator allocator) {

@@ -7,8 +7,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.loop.ThreadLoop;
+import java.io.IOException;
 import java.net.Socket;
+import java.util.HexFormat;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +39,25 @@ final class TcpNetworkTest extends NetworkContract {
     byte[] answer = talk(hello(CLUSTER), frame());
     assertThat(received.poll(60, TimeUnit.SECONDS)).isInstanceOf(Ping.class);
     assertThat(answer).hasSizeGreaterThanOrEqualTo(Frames.HELLO_BYTES);
+  }
+
+  @Test
+  void probeReadsTheFormatLevelOfItsOwnClusterOnly() throws Exception {
+    try (ThreadLoop loop = ThreadLoop.start("probed");
+        Network network = network(loop)) {
+      Address address = listen(network, null, (_, message) -> received.add(message));
+      assertThat(new PeerProbe(CLUSTER, Optional.empty()).maxFormatLevel(address))
+          .isEqualTo(FormatLevel.NEWEST);
+      assertThatThrownBy(() -> new PeerProbe(CLUSTER + 1, Optional.empty()).maxFormatLevel(address))
+          .isInstanceOf(IOException.class);
+    }
+  }
+
+  @Test
+  void helloOfThePreviousReleaseIsAccepted() {
+    byte[] hello = HexFormat.of().parseHex("504c524a" + "0100" + "0000" + "4d00000000000000");
+    assertThat(Frames.readHello(Unpooled.wrappedBuffer(hello), CLUSTER))
+        .isEqualTo(FormatLevel.V0_2);
   }
 
   @Test

@@ -20,6 +20,7 @@ import java.util.function.Function;
  */
 public final class CtrlCodec implements MessageCodec {
   public static final int TYPE_BASE = 0x0400;
+  private static final String POLARCTRL_NAME = "polarctrl";
   private static final int REFUSAL = TYPE_BASE + 1;
   private static final int CREATE_VOLUME = TYPE_BASE + 2;
   private static final int GROW_VOLUME = TYPE_BASE + 3;
@@ -286,9 +287,16 @@ public final class CtrlCodec implements MessageCodec {
     return new ServiceStatus(service(in), in.getBoolean(), in.getLong());
   }
 
+  /** Release 0.2 refuses a message with the kind POLARCTRL, so the name stands for it. */
+  private static ServiceKind wireKind(ServiceInfo service) {
+    return service.kind() == ServiceKind.POLARCTRL && service.name().equals(POLARCTRL_NAME)
+        ? ServiceKind.POLARSWITCH
+        : service.kind();
+  }
+
   private static void putService(MessageWriter out, ServiceInfo service) {
     putText(out, service.name());
-    out.putByte(service.kind().code()).putLong(service.incarnation());
+    out.putByte(wireKind(service).code()).putLong(service.incarnation());
     putAddress(out, service.address());
     out.putInt(service.replicationPort()).putLong(service.volume());
     out.putLong(service.durableLsn()).putLong(service.appliedLsn()).putLong(service.epoch());
@@ -303,9 +311,13 @@ public final class CtrlCodec implements MessageCodec {
   }
 
   private static ServiceInfo service(MessageReader in) {
+    String name = text(in);
+    ServiceKind kind = known(ServiceKind.ofCode(in.getByte()));
     return new ServiceInfo(
-        text(in),
-        known(ServiceKind.ofCode(in.getByte())),
+        name,
+        kind == ServiceKind.POLARSWITCH && name.equals(POLARCTRL_NAME)
+            ? ServiceKind.POLARCTRL
+            : kind,
         in.getLong(),
         address(in),
         in.getInt(),

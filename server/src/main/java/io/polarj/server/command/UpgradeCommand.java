@@ -1,9 +1,7 @@
 package io.polarj.server.command;
 
 import io.polarj.platform.FormatLevel;
-import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.config.StartException;
-import io.polarj.server.node.NodeRow;
 import io.polarj.server.standby.SiteClient;
 import io.polarj.server.standby.StandbyVerb;
 import java.io.IOException;
@@ -20,15 +18,11 @@ public final class UpgradeCommand {
   @Command(
       name = "status",
       mixinStandardHelpOptions = true,
-      description = "Show the format level, and the highest one that each node and standby reads.")
+      description = "Show the release of each role and standby, and the format level.")
   void status(@Mixin DataOption data) {
-    List<NodeRow> nodes = nodes(data);
-    nodes.forEach(node ->
-        System.out.printf(
-            "%-26s %-10s reads up to format level %s%n",
-            node.name(), node.role(), node.maxFormatLevel()));
-    nodes.forEach(node ->
-        node.formatLevel().ifPresent(level -> System.out.println("the format level is " + level)));
+    RoleVersions versions = RoleVersions.read(data.path());
+    versions.rows().forEach(row -> System.out.println(row.text()));
+    versions.level().ifPresent(level -> System.out.println("the format level is " + level));
   }
 
   @Command(
@@ -38,9 +32,9 @@ public final class UpgradeCommand {
           "Raise the format level to this release's. Older releases then refuse the database.")
   void finalizeUpgrade(@Mixin DataOption data) {
     List<String> older =
-        nodes(data).stream()
-            .filter(node -> !node.maxFormatLevel().atLeast(FormatLevel.NEWEST))
-            .map(NodeRow::name)
+        RoleVersions.read(data.path()).rows().stream()
+            .filter(row -> !row.reads(FormatLevel.NEWEST))
+            .map(RoleVersions.Row::name)
             .toList();
     if (!older.isEmpty()) {
       throw new StartException(
@@ -53,14 +47,5 @@ public final class UpgradeCommand {
       throw new StartException(e.getMessage(), e);
     }
     System.out.println("the format level is " + FormatLevel.NEWEST);
-  }
-
-  private static List<NodeRow> nodes(DataOption data) {
-    try (RemoteCtrl remote = RemoteCtrl.open(data.path());
-        TopologyConnection topology = RemoteCtrl.topology(data.path())) {
-      return NodeRow.of(topology.view(), remote.ctrl().status().services());
-    } catch (IOException e) {
-      throw new StartException("polarctrl does not answer: " + e.getMessage(), e);
-    }
   }
 }

@@ -23,13 +23,8 @@ public record NodeReport(
   /** The detail that says why a primary's writes fail or hang. */
   static final String WRITE_ERROR = "write_error";
 
-  /**
-   * The details with the codes of the database's {@link FormatLevel}, and of the highest that a
-   * node reads.
-   */
+  /** The detail with the code of the database's {@link FormatLevel}. */
   static final String FORMAT_LEVEL = ServiceInfo.FORMAT_LEVEL;
-
-  static final String MAX_FORMAT_LEVEL = "max_format_level";
 
   private static final int MAX_ERROR_CHARS = 400;
 
@@ -54,8 +49,6 @@ public record NodeReport(
   }
 
   ServiceInfo of(Member node, long volume) {
-    Map<String, String> all = new TreeMap<>(details);
-    all.put(MAX_FORMAT_LEVEL, String.valueOf(FormatLevel.NEWEST.code()));
     return new ServiceInfo(
         node.name(),
         kind,
@@ -67,6 +60,6 @@ public record NodeReport(
         appliedLsn,
         epoch,
         state,
-        all);
+        details);
   }
 }

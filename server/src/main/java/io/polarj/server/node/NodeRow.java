@@ -9,6 +9,7 @@ import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.polarctrl.protocol.ServiceStatus;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
+import io.polarj.server.role.Reporter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ public record NodeRow(
 
   /** The state already shows the lag, and {@code polarj upgrade status} the levels. */
   private static final Set<String> JSON_ONLY =
-      Set.of("lag_millis", NodeReport.FORMAT_LEVEL, NodeReport.MAX_FORMAT_LEVEL);
+      Set.of("lag_millis", NodeReport.FORMAT_LEVEL, Reporter.MAX_FORMAT_LEVEL);
 
   /** Joins the topology with the nodes' reports. The primary comes first. */
   public static List<NodeRow> of(TopologyView view, List<ServiceStatus> services) {
@@ -123,18 +124,13 @@ public record NodeRow(
 
   /** The database's level, if this node is its primary. */
   public Optional<FormatLevel> formatLevel() {
-    return role.equals(PRIMARY) ? Optional.of(level(NodeReport.FORMAT_LEVEL)) : Optional.empty();
+    int code = Integer.parseInt(details.getOrDefault(NodeReport.FORMAT_LEVEL, "0"));
+    return role.equals(PRIMARY) ? Optional.of(FormatLevel.ofPeer(code)) : Optional.empty();
   }
 
   /** The highest level that the node is known to read. */
   public FormatLevel maxFormatLevel() {
-    return level(NodeReport.MAX_FORMAT_LEVEL);
-  }
-
-  /** An older release reports no level, and a newer one reads every level that this one knows. */
-  private FormatLevel level(String detail) {
-    return FormatLevel.ofCode(Integer.parseInt(details.getOrDefault(detail, "0")))
-        .orElse(FormatLevel.NEWEST);
+    return Reporter.maxFormatLevel(details);
   }
 
   public String text() {

@@ -18,6 +18,7 @@ import io.polarj.replication.standby.RedoSource;
 import io.polarj.replication.standby.StandbyNode;
 import io.polarj.replication.standby.StandbyRoles;
 import io.polarj.server.config.StartException;
+import io.polarj.server.role.Reporter;
 import io.polarj.server.standby.RoleSwap;
 import io.polarj.server.standby.SiteClient;
 import io.polarj.server.standby.SiteState;
@@ -32,7 +33,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -58,10 +59,7 @@ final class StandbyRequests implements StandbyEndpoint {
   private final Optional<StandbyNode> standby;
   private final Function<Boolean, SiteState> state;
   private final Consumer<FormatLevel> raiseLevel;
-
-  /** By name. A standby announces its level on every connection; an older release never does. */
-  private final Map<String, Integer> announcedLevels = new ConcurrentHashMap<>();
-
+  private final StandbyLevels levels = new StandbyLevels();
   private final AtomicBoolean changing = new AtomicBoolean();
 
   private StandbyRequests(
@@ -117,7 +115,9 @@ final class StandbyRequests implements StandbyEndpoint {
             change(volume -> switchOver(volume, SiteClient.parseAddress(arguments.getFirst())));
         case RESEED -> change(this::reseed);
         case SUPPORTS -> {
-          announcedLevels.put(arguments.getFirst(), Integer.valueOf(arguments.getLast()));
+          levels.announce(
+              arguments.getFirst(), FormatLevel.ofPeer(Integer.parseInt(arguments.getLast())));
+          finalizeOneHost();
           yield DONE;
         }
         case FINALIZE -> finalizeUpgrade(Integer.parseInt(arguments.getFirst()));
@@ -160,8 +160,31 @@ final class StandbyRequests implements StandbyEndpoint {
         Map.of(
             "lag_millis",
             String.valueOf(remote.lagMillis()),
-            NodeReport.MAX_FORMAT_LEVEL,
-            String.valueOf(announcedLevels.getOrDefault(remote.name(), 0))));
+            Reporter.MAX_FORMAT_LEVEL,
+            String.valueOf(levels.of(remote).code())));
+  }
+
+  /** The highest format level that all of this cluster's standbys are known to read. */
+  FormatLevel standbysLevel() {
+    return source.get().map(shipper -> levels.common(shipper.standbys())).orElse(FormatLevel.V0_2);
+  }
+
+  /**
+   * The roles of one host always run the same release, so only a standby can be older. The request
+   * must return first, because a synchronous standby confirms the change on the same connection.
+   */
+  private void finalizeOneHost() {
+    if (standby.isEmpty()
+        && !context.node().cluster().multiHost()
+        && standbysLevel().atLeast(FormatLevel.NEWEST)) {
+      var _ =
+          CompletableFuture.runAsync(
+                  () -> raiseLevel.accept(FormatLevel.NEWEST), Thread::startVirtualThread)
+              .exceptionally(e -> {
+                LOG.warn("the format level was not raised; run `polarj upgrade finalize`", e);
+                return null;
+              });
+    }
   }
 
   /** Checks the standbys itself, because PolarCtrl may not have their reports yet. */
@@ -170,7 +193,7 @@ final class StandbyRequests implements StandbyEndpoint {
         FormatLevel.ofCode(code)
             .orElseThrow(() -> new IOException("the primary runs an older release"));
     for (AttachedStandby remote : source().standbys()) {
-      if (announcedLevels.getOrDefault(remote.name(), 0) < code) {
+      if (!levels.of(remote).atLeast(level)) {
         throw new IOException(
             remote.name()
                 + " is not known to read format level "

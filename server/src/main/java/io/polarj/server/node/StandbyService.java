@@ -1,6 +1,7 @@
 package io.polarj.server.node;
 
 import io.polarj.engine.api.Engine;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.replication.replica.ReplicaNode;
@@ -26,11 +27,16 @@ final class StandbyService implements WriterService {
   private final StandbyReplicas replicas;
   private final StandbyNode standby;
   private final StandbyRequests requests;
+  private final HostLevels hosts;
+
+  /** What this cluster and its own standbys read, and the source may therefore write. */
+  private volatile FormatLevel readableLevel = FormatLevel.V0_2;
 
   StandbyService(WriterContext context, Address source) throws IOException {
     this.context = context;
     NodeEnvironment node = context.node();
     Settings settings = node.settings();
+    hosts = new HostLevels(node.cluster().multiHost());
     replica = context.replica().pin();
     replicas =
         new StandbyReplicas(
@@ -43,7 +49,9 @@ final class StandbyService implements WriterService {
     standby =
         new StandbyNode(
             context.access().fileSystem(),
-            address -> SiteClient.forRedo(address, settings, node.cluster().clusterId()),
+            address ->
+                SiteClient.forRedo(
+                    address, settings, node.cluster().clusterId(), () -> readableLevel),
             context.shipping(),
             settings.get(Keys.REDO_AGE_MAX),
             replicas);
@@ -89,6 +97,7 @@ final class StandbyService implements WriterService {
 
   @Override
   public NodeReport report() {
+    updateReadableLevel();
     SiteState state = SiteState.ofStandby(standby, false);
     Map<String, String> details = new TreeMap<>();
     details.put("source", state.source());
@@ -110,6 +119,13 @@ final class StandbyService implements WriterService {
         context.access().epoch(),
         state.describe(),
         details);
+  }
+
+  private void updateReadableLevel() {
+    if (context.node().cluster().multiHost()) {
+      hosts.refresh(context.access().polarCtrl());
+    }
+    readableLevel = FormatLevel.min(hosts.common(), requests.standbysLevel());
   }
 
   @Override

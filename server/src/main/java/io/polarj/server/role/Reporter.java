@@ -1,10 +1,13 @@
 package io.polarj.server.role;
 
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.loop.Timer;
 import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -16,6 +19,9 @@ import org.slf4j.LoggerFactory;
  * changes nothing for the node.
  */
 public final class Reporter implements AutoCloseable {
+  /** The detail with the code of the highest {@link FormatLevel} that a service reads. */
+  public static final String MAX_FORMAT_LEVEL = "max_format_level";
+
   private static final Logger LOG = LoggerFactory.getLogger(Reporter.class);
   private static final long EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
   private final EventLoop loop;
@@ -43,13 +49,36 @@ public final class Reporter implements AutoCloseable {
       var _ =
           CompletableFuture.allOf(
                   state.get().stream()
-                      .map(service -> client.heartbeat(clusterId, service))
+                      .map(service -> client.heartbeat(clusterId, withFormatLevel(service)))
                       .toArray(CompletableFuture<?>[]::new))
               .whenComplete((reply, error) -> again(EVERY_NANOS));
     } catch (Throwable e) { // a node that can't tell its state now may be able to later
       LOG.warn("cannot report this node's state to PolarCtrl: {}", e.toString());
       again(EVERY_NANOS);
     }
+  }
+
+  /** A report about another cluster already has the detail. */
+  private static ServiceInfo withFormatLevel(ServiceInfo service) {
+    Map<String, String> details = new TreeMap<>(service.details());
+    details.putIfAbsent(MAX_FORMAT_LEVEL, String.valueOf(FormatLevel.NEWEST.code()));
+    return new ServiceInfo(
+        service.name(),
+        service.kind(),
+        service.incarnation(),
+        service.address(),
+        service.replicationPort(),
+        service.volume(),
+        service.durableLsn(),
+        service.appliedLsn(),
+        service.epoch(),
+        service.state(),
+        details);
+  }
+
+  /** Release 0.2 reports no level. */
+  public static FormatLevel maxFormatLevel(Map<String, String> details) {
+    return FormatLevel.ofPeer(Integer.parseInt(details.getOrDefault(MAX_FORMAT_LEVEL, "0")));
   }
 
   private void again(long delayNanos) {

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +49,11 @@ public final class SiteClient implements SourceConnection {
 
   /** The name of the standby whose redo connection this is, or null. */
   private String standbyName;
+
+  private Supplier<FormatLevel> readableLevel;
+
+  /** What the source has been told on this connection, or null. */
+  private FormatLevel announcedLevel;
 
   private SiteClient(
       Address address,
@@ -87,9 +93,11 @@ public final class SiteClient implements SourceConnection {
   }
 
   /** The same for a running standby, which also tells its source the format level that it reads. */
-  public static SourceConnection forRedo(Address address, Settings settings, long clusterId) {
+  public static SourceConnection forRedo(
+      Address address, Settings settings, long clusterId, Supplier<FormatLevel> readableLevel) {
     SiteClient client = remote(address, settings, StandbyChannel.REDO);
     client.standbyName = RedoHold.name(clusterId);
+    client.readableLevel = readableLevel;
     return client;
   }
 
@@ -216,17 +224,21 @@ public final class SiteClient implements SourceConnection {
                   .connectTimeout(millis)
                   .socketTimeout(millis)
                   .build());
-      if (standbyName != null) {
-        announceFormatLevel();
-      }
+      announcedLevel = null;
+    }
+    if (standbyName != null) {
+      announce(readableLevel.get());
     }
     return connection;
   }
 
-  private void announceFormatLevel() throws SQLException {
+  private void announce(FormatLevel level) throws SQLException {
+    if (level == announcedLevel) {
+      return;
+    }
+    announcedLevel = level;
     try {
-      execute(
-          connection, StandbyVerb.SUPPORTS, standbyName, String.valueOf(FormatLevel.NEWEST.code()));
+      execute(connection, StandbyVerb.SUPPORTS, standbyName, String.valueOf(level.code()));
     } catch (SQLException e) {
       if (e.getErrorCode() != UNKNOWN_ERROR) {
         throw e;

@@ -1,0 +1,46 @@
+package io.polarj.server.node;
+
+import io.polarj.platform.FormatLevel;
+import io.polarj.polarctrl.client.PolarCtrlClient;
+import io.polarj.polarctrl.protocol.ServiceStatus;
+import io.polarj.polarctrl.protocol.StatusReply;
+import io.polarj.server.role.Reporter;
+
+/**
+ * The format level that the services on all hosts of this cluster read, as PolarCtrl knows them. It
+ * falls at once and rises late, because a PolarCtrl that has just taken over lacks the reports of
+ * some hosts. Thread-safe.
+ */
+final class HostLevels {
+  private static final int SAMPLES_BEFORE_RISE = 4;
+
+  private FormatLevel common;
+  private int higherSamples;
+
+  HostLevels(boolean multiHost) {
+    common = multiHost ? FormatLevel.V0_2 : FormatLevel.NEWEST;
+  }
+
+  synchronized FormatLevel common() {
+    return common;
+  }
+
+  /** Does not wait for the answer. Without one, the level stays. */
+  void refresh(PolarCtrlClient polarCtrl) {
+    var _ = polarCtrl.status().thenApply(HostLevels::lowest).thenAccept(this::sample);
+  }
+
+  private static FormatLevel lowest(StatusReply status) {
+    return status.services().stream()
+        .filter(ServiceStatus::live)
+        .map(service -> Reporter.maxFormatLevel(service.service().details()))
+        .reduce(FormatLevel.NEWEST, FormatLevel::min);
+  }
+
+  synchronized void sample(FormatLevel level) {
+    higherSamples = common.atLeast(level) ? 0 : higherSamples + 1;
+    if (higherSamples == 0 || higherSamples >= SAMPLES_BEFORE_RISE) {
+      common = level;
+    }
+  }
+}
