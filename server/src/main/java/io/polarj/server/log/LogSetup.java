@@ -33,6 +33,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
           "io.polarj.polarctrl.state.Mover",
           "io.polarj.polarctrl.state.MovePlanner",
           "io.polarj.polarctrl.state.Operator",
+          "io.polarj.storage.chunkserver.Group",
+          "io.polarj.storage.chunkserver.LeadershipTransfers",
           "io.polarj.replication.failover",
           "io.polarj.engine.space",
           "io.polarj.platform.net.tls",

@@ -37,6 +37,8 @@ final class LogSetupTest {
         List.of(
             "polarctrl.topology.Election",
             "polarctrl.state.Mover",
+            "storage.chunkserver.Group",
+            "storage.chunkserver.LeadershipTransfers",
             "replication.failover.NodeAgent")) {
       Class<?> source = Class.forName("io.polarj." + name);
       LoggerContext logging = new LoggerContext();

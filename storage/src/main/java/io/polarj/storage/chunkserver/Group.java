@@ -32,6 +32,9 @@ final class Group implements RaftListener {
   private int reportedUpTo;
   private IOException failure;
 
+  /** Term 1 is the creation of the chunk, which is not worth a log line. */
+  private long loggedTerm = 1;
+
   Group(DiskReplica stored, int node, Consumer<GroupMember> introduce) {
     this.stored = stored;
     this.node = node;
@@ -124,6 +127,12 @@ final class Group implements RaftListener {
   @Override
   public void roleChanged(ReplicaStatus status) {
     LOG.debug("node {} chunk {}: {}", node, stored.info().chunk(), status);
+    if (status.role() == ReplicaStatus.Role.LEADER
+        && status.serving()
+        && status.term() > loggedTerm) {
+      loggedTerm = status.term();
+      LOG.info("node {} leads chunk {} in term {}", node, stored.info().chunk(), loggedTerm);
+    }
   }
 
   @Override
