@@ -142,7 +142,7 @@ public final class CrashCampaign {
     shape.acknowledged = OnlineAlterations.shape(first.createTable(table.withIndexes(indexes)));
     Blobs.create(first, "long");
     first.close();
-    for (int life = 0; life < RUNS; life++) {
+    for (int run = 0; run < RUNS; run++) {
       if (shrinksUndo()) {
         try (PrimaryEngine engine = PrimaryEngine.open(fileSystem, CONFIG)) {
           new Blobs(engine, "long").fillUndo();
@@ -150,7 +150,7 @@ public final class CrashCampaign {
       }
       runUntilPowerFails(fileSystem, random);
       fileSystem = fileSystem.afterPowerLoss(random);
-      verify(fileSystem, config(random), "life " + life);
+      verify(fileSystem, config(random), "run " + run);
     }
   }
 

@@ -111,18 +111,18 @@ class DdlBarrierTest {
       Replica replica = gated(cluster, gate);
       cluster.replica();
       gate.shut();
-      CompletableFuture<Boolean> there =
+      CompletableFuture<Boolean> visibleOnReplica =
           CompletableFuture.supplyAsync(() -> {
             cluster.primary().createTable(Accounts.definition(TABLE));
             return replica.engine().catalog().table(SCHEMA, TABLE) != null;
           });
       gate.arrived.acquire();
       // The replica keeps renewing its lease, so this would wait indefinitely.
-      assertThatThrownBy(() -> there.get(300, TimeUnit.MILLISECONDS))
+      assertThatThrownBy(() -> visibleOnReplica.get(300, TimeUnit.MILLISECONDS))
           .isInstanceOf(TimeoutException.class);
       assertThat(cluster.primary().catalog().table(SCHEMA, TABLE)).isNotNull();
       gate.open();
-      assertThat(there.get()).isTrue();
+      assertThat(visibleOnReplica.get()).isTrue();
     }
   }
 
@@ -136,7 +136,7 @@ class DdlBarrierTest {
       cluster.forget(dead);
       cluster.primary().createTable(Accounts.definition(TABLE));
       assertThat(cluster.replication().replicas())
-          .as("who has a lease when the statement returns")
+          .as("replicas with a lease when the statement returns")
           .extracting(replica -> replica.name())
           .containsExactly("replica-2");
       assertThat(alive.engine().catalog().table(SCHEMA, TABLE)).isNotNull();

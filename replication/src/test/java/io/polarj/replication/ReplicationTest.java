@@ -121,8 +121,8 @@ class ReplicationTest {
 
   @Test
   void replicasContinueAfterThePrimaryCrashesAndRestarts() throws Exception {
-    ReplicationSettings patient = SETTINGS.withLease(4_000, 300, 100);
-    try (Cluster cluster = new Cluster(directory, patient)) {
+    ReplicationSettings longLease = SETTINGS.withLease(4_000, 300, 100);
+    try (Cluster cluster = new Cluster(directory, longLease)) {
       Accounts.create(cluster.primary(), 100, 100);
       Replica replica = cluster.replica();
       Transaction open = Cluster.begin(replica.engine());
@@ -201,7 +201,7 @@ class ReplicationTest {
 
   @Test
   void replicaThatRanOutOfMemoryRestartsFromTheCheckpoint() throws Exception {
-    AtomicBoolean scarce = new AtomicBoolean();
+    AtomicBoolean failNextRead = new AtomicBoolean();
     try (Cluster cluster = new Cluster(directory, SETTINGS)) {
       Accounts.create(cluster.primary(), 3, 100);
       Replica replica =
@@ -209,12 +209,12 @@ class ReplicationTest {
               new ReadOnlyGuard(
                   files,
                   path -> {
-                    if (path.startsWith("/redo/") && scarce.getAndSet(false)) {
+                    if (path.startsWith("/redo/") && failNextRead.getAndSet(false)) {
                       throw new OutOfMemoryError("while redo is read");
                     }
                   }));
       cluster.catchUp(replica);
-      scarce.set(true);
+      failNextRead.set(true);
       put(cluster, 4, 7);
       cluster.catchUp(replica);
       assertThat(replica.node().awaitServing(LONG_NANOS)).isTrue();

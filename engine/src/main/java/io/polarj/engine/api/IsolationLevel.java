@@ -1,6 +1,6 @@
 package io.polarj.engine.api;
 
-/** InnoDB's isolation levels. The order of the constants says nothing about their strength. */
+/** InnoDB's isolation levels. The order of the constants does not reflect their strength. */
 public enum IsolationLevel {
   /** One snapshot per statement. Locking reads lock records only. */
   READ_COMMITTED,

@@ -36,7 +36,7 @@ import java.util.function.LongConsumer;
  * From      To        When
  * FREE      LOADING   a miss enters the frame into the page table, fixed and latched exclusively
  * LOADING   CLEAN     the image is read and verified, and its pending redo is applied
- * LOADING   DIRTY     likewise, if recovery changed the page or a replica supplied it
+ * LOADING   DIRTY     likewise, if recovery changed the page or inherited it with pending redo
  * LOADING   FAILED    the load fails; the frame leaves the page table and waiters get the error
  * CLEAN     DIRTY     a mini-transaction commits a change; the page joins the flush list
  * DIRTY     FLUSHING  PageWriter copies the page

@@ -36,7 +36,7 @@ import java.util.TreeSet;
  * 'T' u64 id     a table, see TableCodec
  * 'R'            {u32 length, table}...: definitions that supersede older 'T' rows
  * 'A' u64 id     u64 AUTO_INCREMENT bound of a table
- * 'D' u64 id     u64 LSN: of the table's drop, or NOT_YET; its file must be removed
+ * 'D' u64 id     u64 LSN of the table's drop, or NOT_YET; its file must be removed
  * 'O', 'P'       views, routines, triggers and accounts, see ObjectRows
  * </pre>
  */

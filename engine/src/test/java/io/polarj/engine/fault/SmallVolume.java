@@ -25,7 +25,7 @@ import java.util.Set;
 
 public final class SmallVolume implements AutoCloseable {
   private static final int BLOCK = 16384;
-  private static final String FILLER = "/beside";
+  private static final String FILLER = "/filler";
 
   private record Memory(MemorySegment bytes) implements VolumeDevice {
     @Override

@@ -55,7 +55,7 @@ class BulkHistoryTest {
       Fixture.createTable(engine);
       engine.dropIndex(Fixture.SCHEMA, Fixture.TABLE, "by_u", 1);
     }
-    for (int life = 0; life < RUNS; life++) {
+    for (int run = 0; run < RUNS; run++) {
       runUntilPowerFails(volume, random);
       volume = volume.afterPowerLoss(random);
       try (PrimaryEngine engine = PrimaryEngine.open(volume, CONFIG)) {

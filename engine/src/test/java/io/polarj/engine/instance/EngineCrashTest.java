@@ -57,10 +57,10 @@ class EngineCrashTest {
       Fixture.createTable(first);
       first.close();
       Outcome outcome = new Outcome(new TreeMap<>(), new TreeMap<>());
-      for (int life = 0; life < 3; life++) {
+      for (int run = 0; run < 3; run++) {
         outcome = runUntilPowerFails(fileSystem, random, outcome.acknowledged());
         fileSystem = fileSystem.afterPowerLoss(random);
-        outcome = verify(fileSystem, outcome, "seed " + seed + " life " + life);
+        outcome = verify(fileSystem, outcome, "seed " + seed + " run " + run);
       }
     }
   }
@@ -303,10 +303,10 @@ class EngineCrashTest {
       if (place < 12) {
         fileSystem.failAt(before + 1 + changes * place / 12);
       }
-      boolean answered = false;
+      boolean returned = false;
       try {
         engine.rebuildTable(SCHEMA, TABLE, byN, row -> row, 1);
-        answered = true;
+        returned = true;
         changes = Math.max(changes, fileSystem.changes() - before);
       } catch (EngineException.StorageFailure e) {
         // The power has failed.
@@ -316,7 +316,7 @@ class EngineCrashTest {
       PrimaryEngine after =
           PrimaryEngine.open(fileSystem.afterPowerLoss(new Random(place)), CONFIG);
       int key = after.catalog().table(SCHEMA, TABLE).primary().columns().get(0).column();
-      assertThat(key).as("place %d", place).isBetween(answered ? 1 : 0, 1);
+      assertThat(key).as("place %d", place).isBetween(returned ? 1 : 0, 1);
       rebuilt += key;
       assertThat(contents(after, 0)).as("place %d", place).hasSize(300).containsEntry(7L, 293L);
       assertThat(contents(after, 1)).as("place %d", place).hasSize(300);
@@ -359,13 +359,13 @@ class EngineCrashTest {
 
   @Test
   void interruptedDatabaseCreationIsRepeated() throws Exception {
-    boolean cutShort = true;
-    for (int place = 1; cutShort; place++) {
+    boolean interrupted = true;
+    for (int place = 1; interrupted; place++) {
       FaultyFileSystem fileSystem = new FaultyFileSystem();
       fileSystem.failAt(place);
       try {
         PrimaryEngine.create(fileSystem, CONFIG).abandon();
-        cutShort = false;
+        interrupted = false;
       } catch (EngineException.StorageFailure e) {
         // The power has failed.
       }

@@ -195,12 +195,12 @@ final class FullVolumeTest {
     FaultyFileSystem disks = new FaultyFileSystem();
     PrimaryEngine engine = PrimaryEngine.create(disks, CONFIG);
     Fixture.createTable(engine);
-    CompletableFuture<Void> making = new CompletableFuture<>();
-    CompletableFuture<Void> goOn = new CompletableFuture<>();
+    CompletableFuture<Void> creating = new CompletableFuture<>();
+    CompletableFuture<Void> resume = new CompletableFuture<>();
     disks.observe((path, offset, bytes) -> {
       if (path.startsWith("/redo/spare")) {
-        making.complete(null);
-        goOn.join();
+        creating.complete(null);
+        resume.join();
       }
     });
     Transaction reader = begin(engine);
@@ -212,7 +212,7 @@ final class FullVolumeTest {
             run(engine, transaction -> insertLong(engine, transaction, next));
           }
         });
-    making.get(60, TimeUnit.SECONDS);
+    creating.get(60, TimeUnit.SECONDS);
     long[] seen = new long[1];
     Awaitility.await()
         .pollInterval(Duration.ofMillis(200))
@@ -226,7 +226,7 @@ final class FullVolumeTest {
     later(() -> engine.kernel().flushAndCheckpoint()).get(60, TimeUnit.SECONDS);
     assertThat(writer).isNotDone();
     assertThat(purge).isNotDone();
-    goOn.complete(null);
+    resume.complete(null);
     writer.get(60, TimeUnit.SECONDS);
     purge.get(60, TimeUnit.SECONDS);
     engine.close();

@@ -201,7 +201,7 @@ class InstantColumnsTest {
 
   @Test
   void recoveryRollsBackChangesOfOlderRowVersions() {
-    for (int life = 0; life < 8; life++) {
+    for (int run = 0; run < 8; run++) {
       Fixture.run(engine, t -> writeSome(t, rows));
       alter(this::editRandomly);
       writeSome(Fixture.begin(engine), new TreeMap<>(rows));

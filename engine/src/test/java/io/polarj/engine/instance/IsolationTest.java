@@ -273,10 +273,11 @@ class IsolationTest {
         .hasCauseInstanceOf(EngineException.DuplicateKey.class);
     Transaction again = begin(engine);
     delete(engine, again, 1);
-    CompletableFuture<Void> lucky = later(() -> run(engine, t -> insert(engine, t, 8, 80L, "u1")));
+    CompletableFuture<Void> unblocked =
+        later(() -> run(engine, t -> insert(engine, t, 8, 80L, "u1")));
     awaitWaiter();
     again.commit();
-    lucky.get(60, TimeUnit.SECONDS);
+    unblocked.get(60, TimeUnit.SECONDS);
   }
 
   @Test

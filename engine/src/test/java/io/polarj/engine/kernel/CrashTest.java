@@ -42,7 +42,7 @@ final class CrashTest {
       FaultyFileSystem fs = new FaultyFileSystem();
       Kernel.format(fs, SETTINGS, 1, 2);
       long acknowledged = 0;
-      for (int life = 0; life < 3; life++) {
+      for (int run = 0; run < 3; run++) {
         acknowledged = runUntilPowerFails(fs, random, acknowledged);
         fs = fs.afterPowerLoss(random);
         verify(fs, acknowledged, seed);

@@ -302,9 +302,9 @@ final class KernelGuaranteesTest {
   void changeThatCannotBeLoggedFailsTheEngineAndStaysInvisible() {
     FaultyFileSystem fs = new FaultyFileSystem();
     Kernel kernel = open(fs, KernelSettings.small(), FlushBound.NONE, RedoRetention.NONE);
-    Mtr made = kernel.begin();
-    long pageId = made.allocate(SPACE, PageType.UNDO).pageId();
-    made.commit();
+    Mtr allocation = kernel.begin();
+    long pageId = allocation.allocate(SPACE, PageType.UNDO).pageId();
+    allocation.commit();
     Mtr huge = kernel.begin();
     PageRef page = huge.fix(pageId, Latch.EXCLUSIVE);
     byte[] bytes = new byte[16_000];
@@ -325,9 +325,9 @@ final class KernelGuaranteesTest {
   void pageIsRecoveredAfterATransientReadError() {
     FaultyFileSystem fs = new FaultyFileSystem();
     Kernel kernel = open(fs, KernelSettings.small(), FlushBound.NONE, RedoRetention.NONE);
-    Mtr made = kernel.begin();
-    long pageId = made.allocate(SPACE, PageType.UNDO).pageId();
-    made.commit();
+    Mtr allocation = kernel.begin();
+    long pageId = allocation.allocate(SPACE, PageType.UNDO).pageId();
+    allocation.commit();
     kernel.flushAndCheckpoint();
     Mtr changed = kernel.begin();
     changed.putLong(changed.fix(pageId, Latch.EXCLUSIVE), 200, 1);

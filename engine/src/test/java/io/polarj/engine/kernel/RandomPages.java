@@ -24,12 +24,12 @@ final class RandomPages {
   long step(Kernel kernel) {
     Mtr mtr = kernel.begin();
     Long freed = null;
-    List<Long> made = new ArrayList<>();
+    List<Long> allocated = new ArrayList<>();
     for (int i = 1 + random.nextInt(4); i > 0; i--) {
       PageRef page;
       if (pages.size() < 4 || random.nextInt(8) == 0) {
         page = mtr.allocate(spaceId, PageType.BTREE_LEAF);
-        made.add(page.pageId());
+        allocated.add(page.pageId());
       } else {
         page = mtr.fix(pages.get(random.nextInt(pages.size())), Latch.EXCLUSIVE);
       }
@@ -43,15 +43,15 @@ final class RandomPages {
       }
     }
     long lsn = mtr.commit();
-    pages.addAll(made);
+    pages.addAll(allocated);
     pages.remove(freed);
     return lsn;
   }
 
   private void change(Mtr mtr, PageRef page) {
     for (int i = random.nextInt(6); i >= 0; i--) {
-      int room = PageLayout.PAGE_BYTES - PageLayout.BODY - 600;
-      int at = PageLayout.BODY + random.nextInt(room);
+      int span = PageLayout.PAGE_BYTES - PageLayout.BODY - 600;
+      int at = PageLayout.BODY + random.nextInt(span);
       switch (random.nextInt(9)) {
         case 0 -> mtr.putByte(page, at, random.nextInt());
         case 1 -> mtr.putShort(page, at, random.nextInt());
@@ -62,7 +62,7 @@ final class RandomPages {
           random.nextBytes(bytes);
           mtr.putBytes(page, at, bytes, 0, bytes.length);
         }
-        case 6 -> mtr.move(page, at, PageLayout.BODY + random.nextInt(room), random.nextInt(600));
+        case 6 -> mtr.move(page, at, PageLayout.BODY + random.nextInt(span), random.nextInt(600));
         case 7 -> mtr.fill(page, at, random.nextInt(600), random.nextInt());
         default -> mtr.stampLsn(page, at);
       }

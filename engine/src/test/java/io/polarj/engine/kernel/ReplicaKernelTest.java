@@ -172,19 +172,19 @@ final class ReplicaKernelTest {
     long pageId = mtr.allocate(SPACE, PageType.UNDO).pageId();
     primary.waitDurable(mtr.commit());
     AtomicReference<ReplicaKernel> opened = new AtomicReference<>();
-    List<Long> startsTold = new ArrayList<>();
+    List<Long> deliveredStarts = new ArrayList<>();
     List<Long> appliedThen = new ArrayList<>();
     ReplicaKernel replica =
         ReplicaKernel.open(
             fs.readOnlyMount(),
             SETTINGS,
             (start, _, _, _) -> {
-              startsTold.add(start);
+              deliveredStarts.add(start);
               appliedThen.add(opened.get().appliedLsn());
             });
     opened.set(replica);
     long before = replica.applyTo(primary.durableLsn());
-    startsTold.clear();
+    deliveredStarts.clear();
     appliedThen.clear();
     Mtr change = primary.begin();
     change.putLong(change.fix(pageId, Latch.EXCLUSIVE), 200, 1);
@@ -201,10 +201,10 @@ final class ReplicaKernelTest {
     reader.commit();
     applying.join();
     assertThat(replica.appliedLsn()).isEqualTo(end);
-    assertThat(startsTold).hasSize(1);
+    assertThat(deliveredStarts).hasSize(1);
     assertThat(appliedThen.getFirst())
-        .as("while records are told")
-        .isLessThanOrEqualTo(startsTold.getFirst());
+        .as("while records are delivered")
+        .isLessThanOrEqualTo(deliveredStarts.getFirst());
     replica.close();
     primary.close();
   }

@@ -30,7 +30,7 @@ final class LongUndoTest {
     @Override
     public Mtr begin() {
       if (left-- == 0) {
-        throw new IllegalStateException("the power is gone");
+        throw new IllegalStateException("the power has failed");
       }
       return kernel.begin();
     }

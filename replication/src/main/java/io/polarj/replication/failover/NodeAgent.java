@@ -163,7 +163,8 @@ public final class NodeAgent {
 
   private void heartbeat() {
     NodeHost.Progress progress = host.progress();
-    boolean heard = progress.heardAtNanos() != 0 && progress.heardAtNanos() != heardAtNanos;
+    boolean primaryReachable =
+        progress.heardAtNanos() != 0 && progress.heardAtNanos() != heardAtNanos;
     heardAtNanos = progress.heardAtNanos();
     MemberState following = progress.serving() ? MemberState.REPLICA : MemberState.JOINING;
     polarCtrl.send(
@@ -177,7 +178,7 @@ public final class NodeAgent {
             progress.appliedLsn(),
             candidacy.promotable() && tick >= promotableFromTick,
             (int) Math.ceilDiv(candidacy.timeoutMillis() * 1_000_000, TopologyMessage.TICK_NANOS),
-            heard,
+            primaryReachable,
             tenure != null && tenure.probing && tick - tenure.probeTick > 1));
   }
 

@@ -44,7 +44,7 @@ public final class StandbyNode implements AutoCloseable {
   /**
    * Starts without waiting for the source.
    *
-   * @param maxBacklogBytes the most received redo that may wait for replay
+   * @param maxBacklogBytes the maximum received redo that may wait for replay
    */
   public StandbyNode(
       FileSystem fileSystem,

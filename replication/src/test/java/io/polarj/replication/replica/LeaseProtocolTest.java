@@ -99,19 +99,19 @@ class LeaseProtocolTest {
       replica.read();
       world.cut(replica);
       long closed = 0;
-      long acted = 0;
-      for (int i = 0; acted == 0 && i < 10_000; i++) {
+      long evicted = 0;
+      for (int i = 0; evicted == 0 && i < 10_000; i++) {
         world.primary.write(1);
         world.run(MILLI);
         if (closed == 0 && !replica.gate.open()) {
           closed = world.scheduler.nowNanos();
         }
         if (world.volume.flushed > replica.applied) {
-          acted = world.scheduler.nowNanos();
+          evicted = world.scheduler.nowNanos();
         }
       }
       assertThat(closed).as("drift %s", drift).isPositive();
-      assertThat(acted).as("drift %s", drift).isGreaterThan(closed);
+      assertThat(evicted).as("drift %s", drift).isGreaterThan(closed);
     }
   }
 
@@ -195,7 +195,7 @@ class LeaseProtocolTest {
     world.replicas.forEach(replica -> replica.stuck = false);
     world.run((SETTINGS.silenceMillis() + 500) * MILLI);
     assertThat(world.allServe()).isTrue();
-    assertThat(starting.generations).as("it went on").isEqualTo(1);
+    assertThat(starting.generations).as("the attachment is continuous").isEqualTo(1);
   }
 
   @Test

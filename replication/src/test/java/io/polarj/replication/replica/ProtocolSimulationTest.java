@@ -52,7 +52,7 @@ class ProtocolSimulationTest {
     assertThat(world.volume.grantedDdlLock).as("seed %s", seed).isEqualTo(world.volume.ddlLock);
     assertThat(world.allServe()).as("seed %s: all serve when faults end", seed).isTrue();
     assertThat(world.volume.flushed)
-        .as("seed %s: nobody holds the primary back", seed)
+        .as("seed %s: no replica holds the primary back", seed)
         .isEqualTo(world.volume.durable);
     assertThat(world.volume.purged).as("seed %s", seed).isEqualTo(world.volume.durable);
   }

@@ -22,7 +22,7 @@ final class ReplicaApplierTest {
 
   /** Receives the applier's events one at a time, and blocks the applier until each is consumed. */
   private static final class SteppingListener implements ReplicaApplier.Listener {
-    private final SynchronousQueue<String> told = new SynchronousQueue<>();
+    private final SynchronousQueue<String> events = new SynchronousQueue<>();
     private final AtomicReference<Runnable> once = new AtomicReference<>(() -> {});
 
     /** Runs the action during the applier's next report, while it cannot take new work. */
@@ -33,24 +33,24 @@ final class ReplicaApplierTest {
     @Override
     public void applied() {
       once.getAndSet(() -> {}).run();
-      tell("applied");
+      report("applied");
     }
 
     @Override
     public void failed(Throwable error) {
-      tell(error.toString());
+      report(error.toString());
     }
 
-    private void tell(String what) {
+    private void report(String what) {
       try {
-        told.offer(what, TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
+        events.offer(what, TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
     }
 
     String next() throws InterruptedException {
-      return told.poll(TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
+      return events.poll(TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
     }
   }
 

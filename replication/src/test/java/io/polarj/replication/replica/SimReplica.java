@@ -219,11 +219,13 @@ final class SimReplica implements ReplicaPosition, LinkEvents {
     for (Reader reader : readers) {
       if (isServed(reader)) {
         assertThat(volume.flushed)
-            .as("R3/R7: pages flushed, replica %s answers at its applied LSN, %s", nodeId, when)
+            .as(
+                "R3/R7: pages flushed, replica %s serves reads at its applied LSN, %s",
+                nodeId, when)
             .isLessThanOrEqualTo(applied);
 
         assertThat(volume.purged)
-            .as("R5: versions purged, replica %s answers from its snapshot, %s", nodeId, when)
+            .as("R5: versions purged, replica %s serves reads from its snapshot, %s", nodeId, when)
             .isLessThanOrEqualTo(reader.snapshot);
         assertThat(volume.grantedDdlLock)
             .as("R6: DDL was granted while replica %s has an older reader, %s", nodeId, when)
@@ -232,7 +234,7 @@ final class SimReplica implements ReplicaPosition, LinkEvents {
     }
     if (gate.open()) {
       assertThat(volume.flushed)
-          .as("R3/R7: pages flushed, replica %s lets readers in, %s", nodeId, when)
+          .as("R3/R7: pages flushed, replica %s admits readers, %s", nodeId, when)
           .isLessThanOrEqualTo(applied);
     }
     assertThat(release).as("release is below what is flushed").isLessThanOrEqualTo(volume.flushed);
