@@ -22,7 +22,8 @@ public final class Invariant {
     }
   }
 
-  private static IllegalStateException violation(String id, String detail) {
+  /** The error for a caller that must fail its node instead of throwing. */
+  public static IllegalStateException violation(String id, String detail) {
     return new IllegalStateException(id + ": " + detail);
   }
 }

@@ -191,7 +191,7 @@ public final class OnlineBuild implements AutoCloseable {
     return records;
   }
 
-  /** The trees are right for the snapshots from this LSN up to the last {@link #catchUp}. */
+  /** The trees are valid for the snapshots from this LSN up to the last {@link #catchUp}. */
   public long builtLsn() {
     return builtLsn;
   }

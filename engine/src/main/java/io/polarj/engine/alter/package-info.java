@@ -1,2 +1,2 @@
-/** Index builds and table rebuilds that run beside reads and writes. */
+/** Index builds and table rebuilds that run concurrently with reads and writes. */
 package io.polarj.engine.alter;

@@ -115,7 +115,7 @@ public final class BackgroundThread implements AutoCloseable {
 
   private void recovered() {
     if (logged) {
-      LOG.info("the background thread {} works again", name());
+      LOG.info("the background thread {} has recovered", name());
     }
     logged = false;
     error = null;
@@ -131,7 +131,7 @@ public final class BackgroundThread implements AutoCloseable {
     }
   }
 
-  /** A wake-up announces new work and not a remedy, so it does not shorten this wait. */
+  /** A wake-up signals new work, not the end of the failure, so it does not shorten this wait. */
   private void waitBeforeRetry() {
     long deadline = System.nanoTime() + retryNanos;
     for (long left = retryNanos; left > 0 && !stopping(); left = deadline - System.nanoTime()) {
@@ -160,7 +160,7 @@ public final class BackgroundThread implements AutoCloseable {
     wake();
   }
 
-  /** Waits for the thread's end. An interrupt must wait too: the thread may be using pages. */
+  /** Waits for the thread to end. Not interruptible, because the thread may be using pages. */
   public void join() {
     boolean interrupted = false;
     while (thread.isAlive()) {

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Appends sorted records a leaf at a time, each leaf and its separators in one mtr under the
- * exclusive tree latch. Nobody else may add keys above those of the tree meanwhile. One thread, one
- * use.
+ * Appends sorted records one leaf at a time. Each leaf and its separators are one mini-transaction
+ * under the exclusive tree latch. No other thread may add keys above those of the tree meanwhile.
+ * Used once, by one thread.
  */
 final class BulkAppend {
   private static final byte[] HIGHEST = highest();
@@ -20,18 +20,19 @@ final class BulkAppend {
   private final TreeContext tree;
   private final TreeSearch search;
   private final OverflowChain chains;
-  private final int most;
+  private final int maxLeafBytes;
   private byte[] lastWritten;
   private byte[] last;
 
   BulkAppend(TreeContext tree, TreeSearch search, int fillPercent) {
     if (fillPercent < 50 || fillPercent > 100) {
-      throw new IllegalArgumentException("fill of " + fillPercent + " %; 50 to 100 is possible");
+      throw new IllegalArgumentException(
+          "fillPercent is " + fillPercent + "; it must be 50 to 100");
     }
     this.tree = tree;
     this.search = search;
     this.chains = new OverflowChain(tree);
-    this.most = NodeLayout.CAPACITY * fillPercent / 100;
+    this.maxLeafBytes = NodeLayout.CAPACITY * fillPercent / 100;
   }
 
   private static byte[] highest() {
@@ -58,7 +59,7 @@ final class BulkAppend {
       byte[] value = isLong ? longValue(entry.getValue()) : entry.getValue();
       int bytes = NodeLayout.recordBytes(key.length, value.length) + NodeLayout.SLOT_BYTES;
       if (image.count() > 0
-          && (image.used() + bytes > most || !image.fits(key.length, value.length))) {
+          && (image.used() + bytes > maxLeafBytes || !image.fits(key.length, value.length))) {
         write(image, first);
         image = new NodeImage();
       }
@@ -96,7 +97,7 @@ final class BulkAppend {
         }
         mtr.commit();
       } catch (EngineException.NoSpace e) {
-        // The tree is as it was; pages that were allocated are free again.
+        // The tree is unchanged, and the allocated pages have been freed.
         mtr.commit();
         throw e;
       } finally {

@@ -2,7 +2,7 @@ package io.polarj.engine.buffer;
 
 import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.redo.LogWriter;
-import io.polarj.engine.redo.Shortage;
+import io.polarj.engine.redo.OutOfSpaceState.WriteKind;
 import java.util.concurrent.locks.LockSupport;
 
 /** The background thread that writes the dirty pages that {@link FlushPace} selects. */
@@ -31,11 +31,12 @@ public final class Flusher implements AutoCloseable {
   private long flushSome() {
     long below = Math.max(requestedLsn, pace.writeBelow(log.newestLsn(), pool.dirtyCount()));
     // When out of space, write all pages, so that old redo files can be recycled.
-    if (writer.writeOldest(log.shortage().message() == null ? below : Long.MAX_VALUE) > 0) {
+    if (writer.writeOldest(log.outOfSpaceState().message() == null ? below : Long.MAX_VALUE) > 0) {
       return 0;
     }
     if (pool.dirtyCount() == 0) {
-      log.shortage().ended(Shortage.Of.PAGES); // The refused pages were dropped with their tables.
+      // The refused pages were dropped with their tables.
+      log.outOfSpaceState().ended(WriteKind.PAGES);
     }
     return TICK_NANOS;
   }

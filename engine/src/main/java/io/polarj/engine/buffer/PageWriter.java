@@ -5,7 +5,7 @@ import io.polarj.engine.page.PageBytes;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.redo.LogWriter;
-import io.polarj.engine.redo.Shortage;
+import io.polarj.engine.redo.OutOfSpaceState.WriteKind;
 import io.polarj.pfs.file.PolarFile;
 import io.polarj.platform.disk.IoCallback;
 import java.io.IOException;
@@ -239,10 +239,10 @@ public final class PageWriter implements AutoCloseable {
       sync(files);
       written = true;
       pagesWritten.add(copies.size());
-      log.shortage().ended(Shortage.Of.PAGES);
+      log.outOfSpaceState().ended(WriteKind.PAGES);
       return true;
     } catch (IOException e) {
-      if (log.shortage().bears(Shortage.Of.PAGES, e)) {
+      if (log.outOfSpaceState().recordIfRetryable(WriteKind.PAGES, e)) {
         return false;
       }
       log.fail(e);

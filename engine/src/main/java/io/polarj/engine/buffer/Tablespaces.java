@@ -1,7 +1,7 @@
 package io.polarj.engine.buffer;
 
 import io.polarj.engine.error.EngineException;
-import io.polarj.engine.redo.Shortage;
+import io.polarj.engine.redo.OutOfSpaceState;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
@@ -125,7 +125,7 @@ public final class Tablespaces implements AutoCloseable {
       unlink(spaceId);
       toRemove.remove(spaceId);
     } catch (EngineException.StorageFailure e) {
-      if (Shortage.outOfSpaceMessage(e) == null) {
+      if (OutOfSpaceState.outOfSpaceMessage(e) == null) {
         throw e;
       }
     }
@@ -156,7 +156,7 @@ public final class Tablespaces implements AutoCloseable {
       space.file().close();
     } catch (IOException e) {
       // Closing stores the modification time, which the engine does not need.
-      if (Shortage.outOfSpaceMessage(e) == null) {
+      if (OutOfSpaceState.outOfSpaceMessage(e) == null) {
         throw new EngineException.StorageFailure(space.path() + " cannot be closed", e);
       }
     }

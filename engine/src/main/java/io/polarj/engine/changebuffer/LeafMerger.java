@@ -53,7 +53,7 @@ final class LeafMerger {
     if (kernel.closing()) {
       return BackgroundThread.FINISHED;
     }
-    return kernel.lacksRoom() || !paused(this::mergeSome) ? POLL_NANOS : 0;
+    return kernel.outOfSpace() || !paused(this::mergeSome) ? POLL_NANOS : 0;
   }
 
   /** Returns whether more work may be due at once. */

@@ -4,7 +4,7 @@ import io.polarj.engine.api.ObjectKey;
 import java.util.HashSet;
 import java.util.Set;
 
-/** What the DICTIONARY records have changed since the catalog was last updated. One thread. */
+/** What the DICTIONARY records have changed since the catalog was last updated. Not thread-safe. */
 final class UnpublishedChanges {
   final Set<Long> tables = new HashSet<>();
   final Set<ObjectKey> objects = new HashSet<>();

@@ -118,7 +118,7 @@ final class DataDefinition {
   }
 
   void createSchema(String schema, Collation collation, long waitMillis) {
-    kernel.awaitRoom();
+    kernel.awaitSpace();
     change(
         waitMillis,
         () -> {
@@ -131,7 +131,7 @@ final class DataDefinition {
   }
 
   void alterSchema(String schema, Collation collation, long waitMillis) {
-    kernel.awaitRoom();
+    kernel.awaitSpace();
     change(
         waitMillis,
         () -> {
@@ -144,7 +144,7 @@ final class DataDefinition {
   }
 
   void changeObjects(UnaryOperator<CatalogObjects> edit, long waitMillis) {
-    kernel.awaitRoom();
+    kernel.awaitSpace();
     change(
         waitMillis,
         () -> {
@@ -195,7 +195,7 @@ final class DataDefinition {
   }
 
   TableDef createTable(TableDef given, long waitMillis) {
-    kernel.awaitRoom();
+    kernel.awaitSpace();
     return change(
         waitMillis,
         () -> {

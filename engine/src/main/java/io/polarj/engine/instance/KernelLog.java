@@ -19,13 +19,13 @@ record KernelLog(Kernel kernel) implements CommitLog {
   }
 
   @Override
-  public void awaitRoom() {
-    kernel.awaitRoom();
+  public void awaitSpace() {
+    kernel.awaitSpace();
   }
 
   @Override
-  public boolean lacksRoom() {
-    return kernel.lacksRoom();
+  public boolean outOfSpace() {
+    return kernel.outOfSpace();
   }
 
   @Override

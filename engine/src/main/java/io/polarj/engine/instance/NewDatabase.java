@@ -83,7 +83,7 @@ final class NewDatabase {
     UUID id = UUID.randomUUID();
     Kernel.format(
         fileSystem, config.kernel(), id.getMostSignificantBits(), id.getLeastSignificantBits());
-    try (Kernel kernel = Kernel.open(fileSystem, config.kernel(), Kernel.Environment.ALONE)) {
+    try (Kernel kernel = Kernel.open(fileSystem, config.kernel(), Kernel.Environment.STANDALONE)) {
       kernel.start();
       kernel.createSpace(Tablespaces.UNDO);
       UndoSegments.create(new UndoLog(Tablespaces.UNDO, kernel));

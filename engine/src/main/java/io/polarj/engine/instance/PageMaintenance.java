@@ -53,7 +53,7 @@ final class PageMaintenance {
     treePages.freePostponed();
     // Replicas of earlier releases do not expect a file to be truncated.
     if (kernel.formatLevel().atLeast(FormatLevel.V0_3)) {
-      undoShrinker.run(segments::vacateFrom, () -> kernel.closing() || kernel.lacksRoom());
+      undoShrinker.run(segments::vacateFrom, () -> kernel.closing() || kernel.outOfSpace());
     }
   }
 

@@ -79,7 +79,7 @@ final class PreparedChange {
     TableDef def = TableDefinitions.withoutCounter(change.definition());
     TableDefinitions.require(def);
     if (copies()) {
-      kernel.awaitRoom();
+      kernel.awaitSpace();
       StoredTable empty = ddl.createStorage(def).withBuiltLsn(_ -> true, 0);
       // Version 0 makes the registry reopen the table with the definition that commits.
       result = empty.withDef(TableDefinitions.renamed(empty.def(), def.schema(), def.name(), 0));
@@ -116,7 +116,7 @@ final class PreparedChange {
   }
 
   private StoredIndex createIndex() {
-    kernel.awaitRoom();
+    kernel.awaitSpace();
     newIndexes.add(ddl.createIndexTree(old));
     return newIndexes.getLast();
   }

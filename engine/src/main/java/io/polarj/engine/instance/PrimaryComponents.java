@@ -183,7 +183,7 @@ final class PrimaryComponents {
         new TransactionTable(
             Math.max(recoveredNextId, found.maxTrxId() + 1), active, kernel.recoveredLsn());
     for (UndoSegments.Ended ended : found.ended()) {
-      table.recall(ended.trxId(), ended.endLsn());
+      table.addRecovered(ended.trxId(), ended.endLsn());
     }
     return table;
   }
@@ -220,7 +220,7 @@ final class PrimaryComponents {
   void halt(boolean idle) {
     rollbacks.stop();
     purge.stop();
-    kernel.waitForRoomNoMore();
+    kernel.abortSpaceWaits();
     try {
       if (idle && kernel.healthy()) {
         tables.storeExactAutoIncrements();

@@ -395,7 +395,7 @@ public final class PrimaryEngine implements Engine {
     }
     refresher.stop();
     closed = true;
-    kernel.waitForRoomNoMore();
+    kernel.abortSpaceWaits();
     refresher.close();
     components.close();
   }

@@ -163,7 +163,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
       active.add(in.getLong());
     }
     if (stateKnown) {
-      table.settle(nextId, active, lsn);
+      table.reconcile(nextId, active, lsn);
     } else {
       table.reset(nextId, active, lsn);
       stateKnown = true;

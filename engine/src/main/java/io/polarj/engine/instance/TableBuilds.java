@@ -48,7 +48,7 @@ final class TableBuilds implements AutoCloseable {
 
   private void checkMayContinue() {
     statement.checkInterrupted();
-    kernel.awaitRoom();
+    kernel.awaitSpace();
   }
 
   /** Fills the trees of a change from the rows committed so far. */

@@ -45,7 +45,7 @@ final class TreePages {
 
   /** Continues while there is space. One thread at a time. */
   void freePostponed() {
-    while (!postponed.isEmpty() && !kernel.lacksRoom() && !kernel.closing()) {
+    while (!postponed.isEmpty() && !kernel.outOfSpace() && !kernel.closing()) {
       Remainder next = postponed.element();
       if (next.pages.isEmpty() || !kernel.unlessDropped(next.spaceId, () -> freeNext(next))) {
         postponed.remove();

@@ -47,10 +47,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The primary's pages, redo and recovery. Any thread may call.
+ * The primary's pages, redo and recovery. Thread-safe.
  *
- * <p>{@link #open} reads the log from the checkpoint, tells the listener its logical records, and
- * returns; pages get their redo when they are touched, and a background task touches the rest.
+ * <p>{@link #open} scans the log from the checkpoint, delivers its logical records to the listener
+ * and returns. A page receives its redo when it is first loaded, and a background task loads the
+ * remaining ones.
  */
 public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Kernel.class);
@@ -77,30 +78,29 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   private final BackgroundThread spaceThread;
   private volatile boolean closed;
 
-  /** What the kernel asks of its surroundings. */
+  /** The kernel's dependencies on transactions and replication. */
   public record Environment(
       CheckpointParticipant participant,
       LogicalListener recoveryListener,
       FlushBound flushBound,
       RedoRetention initialRedoHold) {
-    /** No transactions, no replicas. */
-    public static final Environment ALONE =
+    /** For a kernel without transactions or replicas. */
+    public static final Environment STANDALONE =
         new Environment(
             CheckpointParticipant.NONE, LogicalListener.NONE, FlushBound.NONE, RedoRetention.NONE);
   }
 
-  /** Makes the files of a new, empty volume; open it next. */
+  /** Creates the kernel's files on an empty volume. */
   public static void format(
       FileSystem fileSystem, KernelSettings settings, long clusterIdHigh, long clusterIdLow) {
     KernelFormat.format(fileSystem, settings, clusterIdHigh, clusterIdLow);
   }
 
-  /** Whether the volume has been formatted. */
   public static boolean isFormatted(FileSystem fileSystem) {
     return KernelFormat.isFormatted(fileSystem);
   }
 
-  /** Starts on a formatted volume, recovering what a crash left. */
+  /** Opens a formatted volume and starts crash recovery. */
   public static Kernel open(
       FileSystem fileSystem, KernelSettings settings, Environment environment) {
     return open(fileSystem, settings, environment, WarmStart.cold());
@@ -121,8 +121,8 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
       RedoScan.End end =
           new RedoScan(tablespaces, pending, environment.recoveryListener())
               .run(fileSystem, checkpoint, warm.redo());
-      // The new epoch is durable before anything is written in it: blocks that a torn write left
-      // beyond the end can not be taken for the continuation.
+      // Make the new epoch durable before writing redo in it, so that blocks which a torn write
+      // left beyond the end cannot be mistaken for the continuation.
       Timelines forked = end.timelines().fork(new SecureRandom().nextLong() >>> 1 | 1, end.lsn());
       Checkpoint begun =
           CheckpointFile.beginEpoch(fileSystem, checkpoint.withTimelines(forked), end.epoch() + 1);
@@ -244,8 +244,8 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   }
 
   /**
-   * Starts background recovery and checkpoints; to be called once the participant can answer. Pages
-   * can be used before.
+   * Starts background recovery and checkpoints. Call it once the checkpoint participant is ready.
+   * Pages can be used before.
    */
   public void start() {
     recovery.start();
@@ -274,22 +274,21 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     return new SpaceShrinker(Tablespaces.UNDO, this, allocator);
   }
 
-  /** Why writes fail at present: the engine has stopped, or storage is out of space. */
+  /** Why writes currently fail: the engine has stopped, or storage is out of space. */
   public Optional<String> writeFailure() {
     return Optional.ofNullable(log.failure())
         .map(cause -> "the engine has stopped: " + cause)
-        .or(throttle::lastingShortage)
+        .or(throttle::persistentOutOfSpace)
         .or(reserve::refusal);
   }
 
-  /** A mini-transaction that may change pages; waits while the checkpoint is too far behind. */
+  /** Begins a mini-transaction that may change pages. Waits briefly if the checkpoint lags. */
   @Override
   public Mtr begin() {
     throttle.awaitCheckpoint();
     return innerMtr();
   }
 
-  /** A mini-transaction that only reads. */
   @Override
   public Mtr read() {
     return new PageMtr(pool, null, allocator, hooks);
@@ -311,10 +310,10 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   }
 
   /**
-   * New work calls this while it holds no page. In a shortage it waits a little, and then throws
-   * {@code NoSpace}, so that the work in progress can end.
+   * New work calls this while it holds no page. When storage is out of space, it waits briefly and
+   * then throws {@code NoSpace}, which leaves the remaining space to work in progress.
    */
-  public void awaitRoom() {
+  public void awaitSpace() {
     throttle.awaitSpaceToBegin();
   }
 
@@ -328,20 +327,20 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     return throttle.largeStep(redoBytes, step);
   }
 
-  /** Whether {@link #awaitRoom} would wait. */
-  public boolean lacksRoom() {
+  /** Whether {@link #awaitSpace} would wait. */
+  public boolean outOfSpace() {
     return throttle.refusesNewWork();
   }
 
-  /** The engine is being closed: what finds no room from now on has failed. */
-  public void waitForRoomNoMore() {
-    log.shortage().close();
+  /** Ends all waits for space and for standbys, because the engine is closing. */
+  public void abortSpaceWaits() {
+    log.outOfSpaceState().close();
     log.remote().abort();
   }
 
-  /** Whether nobody should wait for room any more. */
+  /** Whether the engine has failed or is closing, so that waiting for space is pointless. */
   public boolean closing() {
-    return closed || log.failure() != null || log.shortage().closing();
+    return closed || log.failure() != null || log.outOfSpaceState().closing();
   }
 
   /**
@@ -352,13 +351,16 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     waitDurable(lsn, () -> false);
   }
 
-  /** The same, but {@code cancelled} can end a wait for space or a standby with that exception. */
+  /**
+   * Like {@link #waitDurable(long)}, but {@code cancelled} can end a wait for space or for a
+   * standby.
+   */
   public void waitDurable(long lsn, BooleanSupplier cancelled) {
     log.waitDurable(lsn, cancelled);
     log.remote().await(lsn, cancelled);
   }
 
-  /** End of what has been logged so far. */
+  /** The end of all reserved redo, durable or not. */
   public long newestLsn() {
     return log.newestLsn();
   }
@@ -371,33 +373,34 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     return checkpointer.current().lsn();
   }
 
-  /** The checkpoint's payload and sizes. */
   public Checkpoint checkpoint() {
     return checkpointer.current();
   }
 
-  /** Where the log ended at the start. */
+  /** The end of the log at startup. */
   public long recoveredLsn() {
     return recoveredLsn;
   }
 
-  /** Pages whose redo still waits to be applied. */
+  /** The number of pages that still have pending redo. */
   public long pagesToRecover() {
     return pending.pageCount();
   }
 
-  /** Called with each new durable LSN by the thread that wrote; must be quick. */
+  /**
+   * The listener receives each new durable LSN, on the thread that advanced it. It must not block.
+   */
   public void onDurable(LongConsumer listener) {
     log.addListener(_ -> listener.accept(durableLsn()));
     log.remote().addListener(listener);
   }
 
-  /** Called with the LSN of each checkpoint. */
+  /** The listener receives the LSN of each checkpoint. */
   public void onCheckpoint(LongConsumer listener) {
     checkpointer.addListener(listener);
   }
 
-  /** Makes an empty tablespace; its file is durable, its header is in the log. Returns the LSN. */
+  /** Creates an empty tablespace. Its file is durable and its header is logged. Returns the LSN. */
   public long createSpace(int spaceId) {
     tablespaces.create(spaceId);
     logRecord(LogicalType.FILE_CREATE, spaceId);
@@ -415,8 +418,8 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   }
 
   /**
-   * Removes a tablespace and its file. That it is gone must be durable in the dictionary before,
-   * and nobody may begin to use it; ids are never used again.
+   * Removes a tablespace and its file. The drop must already be durable in the dictionary, and no
+   * new user may appear. Ids are never reused.
    */
   public void dropSpace(int spaceId) {
     dropping.writeLock().lock();
@@ -458,7 +461,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     return pool;
   }
 
-  /** False once the log has failed: nothing can be written any more. */
+  /** False once the log has failed, after which nothing can be written. */
   public boolean healthy() {
     return log.failure() == null;
   }
@@ -484,18 +487,18 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     return pageWriter.writeRequests();
   }
 
-  /** How often redo was written and synced; commits per write tell how well they group. */
+  /** The number of redo writes. Commits per write measure the effect of group commit. */
   public long logWrites() {
     return log.writes();
   }
 
-  /** Writes everything and stops, so that the next start has nothing to do. */
+  /** Flushes everything and stops, so that the next start needs no recovery. */
   @Override
   public void close() {
     if (closed) {
       return;
     }
-    waitForRoomNoMore();
+    abortSpaceWaits();
     spaceThread.close();
     recovery.join();
     try {
@@ -511,7 +514,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     }
   }
 
-  /** Stops at once and writes nothing more; the next start recovers. */
+  /** Stops immediately and writes nothing more. The next start recovers. */
   public void abandon() {
     if (!closed) {
       log.fail(new IllegalStateException("the engine was stopped"));

@@ -8,7 +8,7 @@ import io.polarj.engine.redo.Timelines;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 
-/** Makes the kernel's files on an empty volume. */
+/** Creates the kernel's files on an empty volume. */
 final class KernelFormat {
   private KernelFormat() {}
 
@@ -22,12 +22,12 @@ final class KernelFormat {
       if (fileSystem.exists(CheckpointFile.PATH)) {
         throw new EngineException.AlreadyExists(CheckpointFile.PATH + ": the volume is formatted");
       }
-      for (String folder : new String[] {"/redo", "/data"}) {
-        if (!fileSystem.exists(folder)) {
-          fileSystem.mkdir(folder);
+      for (String directory : new String[] {"/redo", "/data"}) {
+        if (!fileSystem.exists(directory)) {
+          fileSystem.mkdir(directory);
         }
       }
-      // Last: a volume with a checkpoint is complete.
+      // Written last, because a checkpoint marks the volume as formatted.
       CheckpointFile.write(
           fileSystem,
           new Checkpoint(

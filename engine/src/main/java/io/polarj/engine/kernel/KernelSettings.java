@@ -5,13 +5,15 @@ import io.polarj.platform.spill.SpillSpace;
 import java.nio.file.Path;
 
 /**
- * Sizes of a kernel.
+ * The sizes of a kernel.
  *
  * @param bufferPoolBytes memory for pages
- * @param redoFileBytes of each redo file, a multiple of 4096; fixed when the volume is made
- * @param logBufferBytes redo not yet written, a power of two of at least 4 MiB
- * @param maxCheckpointAgeBytes writers wait when the checkpoint is further behind than this
- * @param dirtyPercent share of the pool that may be dirty before flushing goes all out
+ * @param redoFileBytes the size of each redo file, a multiple of 4096; fixed when the volume is
+ *     formatted
+ * @param logBufferBytes memory for unwritten redo, a power of two of at least 4 MiB
+ * @param maxCheckpointAgeBytes the checkpoint age above which writers are delayed
+ * @param dirtyPercent the percentage of the pool that may be dirty before pages of any age are
+ *     flushed
  * @param pendingRedoBytes memory for pending redo
  * @param spillDirectory where pending redo beyond that memory is kept
  */
@@ -45,7 +47,7 @@ public record KernelSettings(
     return new KernelSettings(256L << 20, 64L << 20, 16 << 20, 512L << 20, 75);
   }
 
-  /** For tests: small enough to cross every boundary. */
+  /** Sizes for tests, small enough that eviction, checkpoints and new redo files all occur. */
   public static KernelSettings small() {
     return new KernelSettings(4L << 20, 1L << 20, 4 << 20, 8L << 20, 50);
   }

@@ -4,9 +4,9 @@ import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.TreeLatches;
 
-/** What reading needs: a primary's kernel or a replica's. */
+/** Read access to pages, on a primary or a replica. */
 public interface PageStore {
-  /** A mini-transaction that only reads; refuses changes. */
+  /** Begins a read-only mini-transaction. */
   Mtr read();
 
   boolean spaceExists(int spaceId);

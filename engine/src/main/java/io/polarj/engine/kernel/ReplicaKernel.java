@@ -22,16 +22,17 @@ import io.polarj.engine.redo.RedoReader;
 import io.polarj.engine.redo.Timelines;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.pfs.file.FileSystem;
+import io.polarj.platform.Invariant;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A replica's pages: what storage holds plus redo up to the applied LSN. It writes nothing (R2).
+ * A replica's pages: the stored images plus the redo up to the applied LSN. It writes nothing (R2).
  *
- * <p>Storage can be ahead of the checkpoint that a new replica starts from. Pages are consistent
- * only once {@link #applyTo} has reached the primary's durable LSN of a moment at which the
- * primary's flush bound (R3) and redo retention (E4) already counted this replica.
+ * <p>Storage can be ahead of the checkpoint from which a replica starts. Pages are consistent only
+ * once {@link #applyTo} has reached a durable LSN that the primary read after it included this
+ * replica in its flush bound (R3) and redo retention (E4).
  */
 public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable {
   private static final int READ_ATTEMPTS = 50;
@@ -49,7 +50,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
   private volatile long appliedLsn;
   private volatile Timelines timelines;
 
-  /** Opens over a read-only mount; applies nothing yet. */
+  /** Opens the kernel on a read-only mount. Applies no redo. */
   public static ReplicaKernel open(
       FileSystem fileSystem, KernelSettings settings, LogicalListener listener) {
     try {
@@ -94,7 +95,8 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
   }
 
   /**
-   * Counts the pages that were newer than the applied LSN when read. None is, under a lease (R3).
+   * The number of pages that were newer than the applied LSN when read. It does not increase while
+   * the replica serves under a lease (R3).
    */
   public long futurePageReads() {
     return futurePageReads.get();
@@ -140,11 +142,12 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
   }
 
   /**
-   * Applies all whole groups up to an LSN that the primary has announced as durable; returns the
-   * applied LSN, which is at most that. One thread at a time.
+   * Applies all complete groups up to an LSN that the primary has announced as durable. Returns the
+   * applied LSN, which is at most that LSN.
    */
   public synchronized long applyTo(long durableLsn) {
     for (RedoGroup group; (group = next(durableLsn)) != null; ) {
+      Invariant.check(group.startLsn() == appliedLsn, "R1", "redo must be applied without gaps");
       applier.apply(group);
       appliedLsn = group.endLsn();
     }
@@ -156,7 +159,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
       try {
         return reader.nextBelowDurable(durableLsn);
       } catch (EngineException.Corruption e) {
-        // The block may just be written again, or the mount may not know the new file yet.
+        // The writer may be rewriting the block, or the mount may not list a new file yet.
         if (attempt == READ_ATTEMPTS) {
           throw e;
         }
@@ -177,15 +180,12 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
     }
   }
 
-  /** Pages and logical records up to here are what reads see. */
+  /** Reads see the page changes and logical records up to this LSN. */
   public long appliedLsn() {
     return appliedLsn;
   }
 
-  /**
-   * Drops redo of changes up to the LSN, which the primary has flushed: its checkpoint is there or
-   * beyond.
-   */
+  /** Drops pending redo up to an LSN that the primary's checkpoint has reached. */
   public void release(long checkpointLsn) {
     refresh(); // A file that was truncated and has grown again has these changes in other blocks.
     pending.dropBelow(Math.min(checkpointLsn, appliedLsn));
@@ -208,7 +208,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
 
   @Override
   public Mtr begin() {
-    throw new EngineException.ReadOnly("a replica changes nothing; write on the primary");
+    throw new EngineException.ReadOnly("this node is a replica; write on the primary");
   }
 
   @Override
@@ -235,7 +235,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
     return hooks;
   }
 
-  /** Nobody may hold a page any more. */
+  /** No page may be fixed any more. */
   @Override
   public void close() {
     pool.stopReadAhead();

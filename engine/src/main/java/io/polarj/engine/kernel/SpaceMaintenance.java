@@ -15,7 +15,7 @@ import java.io.IOException;
  * the reserve. Thread-safe.
  */
 final class SpaceMaintenance {
-  /** A busy engine flushes late, and often needs the undo again, so only then is a flush forced. */
+  /** A flush is forced only after this delay, because a busy engine often needs the undo again. */
   private static final long MAX_TRUNCATION_DELAY_NANOS = 10_000_000_000L;
 
   private final Tablespaces tablespaces;

@@ -5,8 +5,8 @@ import io.polarj.engine.buffer.Flusher;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.recovery.Checkpointer;
 import io.polarj.engine.redo.LogWriter;
+import io.polarj.engine.redo.OutOfSpaceState.WriteKind;
 import io.polarj.engine.redo.RedoFiles;
-import io.polarj.engine.redo.Shortage;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -14,9 +14,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Delays writers while the checkpoint lags or storage is out of space. In a shortage, new work
- * stops first, and rollbacks and other work in progress stop next. The remaining redo and buffer
- * pool serve commits, checkpoints, DROP and TRUNCATE. Every wait is bounded. Thread-safe.
+ * Delays writers while the checkpoint lags or storage is out of space. When space runs out, new
+ * work stops first, and rollbacks and other work in progress stop next. The remaining redo and
+ * buffer pool serve commits, checkpoints, DROP and TRUNCATE. Every wait is bounded. Thread-safe.
  */
 final class WriteThrottle {
   private static final long CHECKPOINT_WAIT_NANOS = 1_000_000_000L;
@@ -68,7 +68,7 @@ final class WriteThrottle {
   /** Whether new work must wait. Waits until that is known. */
   boolean refusesNewWork() {
     files.awaitAhead(log.newestLsn());
-    return log.shortage().message() != null;
+    return log.outOfSpaceState().message() != null;
   }
 
   /** Whether work in progress must wait too. */
@@ -76,7 +76,7 @@ final class WriteThrottle {
     return refusesNewWork()
         && (files.nearlyUsedUp(log.newestLsn())
             || pool.dirtyCount() > pool.frameCount() - pool.frameCount() / 4
-            || (log.shortage().of(Shortage.Of.REDO)
+            || (log.outOfSpaceState().isRefused(WriteKind.REDO)
                 && log.newestLsn() - log.durableLsn() > LogWriter.MAX_WRITE_BYTES));
   }
 
@@ -111,11 +111,13 @@ final class WriteThrottle {
     }
   }
 
-  /** Flushing pages lets the checkpoint recycle old redo files, which often ends a shortage. */
+  /** Flushing pages lets the checkpoint recycle old redo files, which often frees enough space. */
   private void awaitSpace(BooleanSupplier refused) {
     awaitEnd(
-        () -> refused.getAsBoolean() && !log.shortage().closing(), SPACE_WAIT_NANOS, 20_000_000L);
-    String message = log.shortage().message();
+        () -> refused.getAsBoolean() && !log.outOfSpaceState().closing(),
+        SPACE_WAIT_NANOS,
+        20_000_000L);
+    String message = log.outOfSpaceState().message();
     if (message != null && refused.getAsBoolean()) {
       throw new EngineException.NoSpace(message, log.failure());
     }
@@ -132,9 +134,9 @@ final class WriteThrottle {
     }
   }
 
-  /** A shortage that has lasted long enough to make statements fail. */
-  Optional<String> lastingShortage() {
-    return Optional.ofNullable(log.shortage().message())
-        .filter(_ -> log.shortage().ageNanos() >= SPACE_WAIT_NANOS);
+  /** The out-of-space message, once the state has lasted long enough to make statements fail. */
+  Optional<String> persistentOutOfSpace() {
+    return Optional.ofNullable(log.outOfSpaceState().message())
+        .filter(_ -> log.outOfSpaceState().ageNanos() >= SPACE_WAIT_NANOS);
   }
 }

@@ -1,2 +1,2 @@
-/** The kernel: pages, redo and recovery behind one entry, for trees and transactions. */
+/** The kernel: one entry point to pages, redo and recovery, for trees and transactions. */
 package io.polarj.engine.kernel;

@@ -145,7 +145,7 @@ public final class PageReclaimer {
     long pageId = trace.nextUnreached(PageId.of(spaceId, 0));
     while (pageId != PageId.NONE && !stopping()) {
       long leaked = pageId;
-      if (kernel.lacksRoom()) {
+      if (kernel.outOfSpace()) {
         LockSupport.parkNanos(this, OUT_OF_SPACE_PAUSE_NANOS);
       } else if (kernel.unlessDropped(spaceId, () -> kernel.reclaim(leaked))) {
         trace.addFreed(leaked);

@@ -3,14 +3,14 @@ package io.polarj.engine.recovery;
 import io.polarj.engine.redo.Timelines;
 
 /**
- * Where recovery begins.
+ * The point from which recovery starts.
  *
- * @param sequence counts checkpoints
- * @param lsn nothing below is needed to make the pages in storage new
+ * @param sequence increases with each checkpoint
+ * @param lsn the stored pages contain all changes below this LSN
  * @param epoch no log writer with a higher epoch has written anything
- * @param clusterIdHigh with {@code clusterIdLow} tells volumes apart
- * @param redoFileBytes size of each redo file
- * @param payload of the participant, at most {@link CheckpointFile#MAX_PAYLOAD} bytes
+ * @param clusterIdHigh identifies the database, together with {@code clusterIdLow}
+ * @param redoFileBytes the size of each redo file
+ * @param payload the participant's data, at most {@link CheckpointFile#MAX_PAYLOAD} bytes
  * @param timelines the log's history, at least up to {@code lsn}
  * @param copyEpoch the epoch in which a base copy replaced the files, or 0
  */
@@ -51,7 +51,7 @@ public record Checkpoint(
         copyEpoch);
   }
 
-  /** The same place, with a new writer's epoch. */
+  /** The next checkpoint, at the same LSN and with a new writer's epoch. */
   public Checkpoint nextEpoch(long newEpoch) {
     return next(lsn, newEpoch, payload);
   }

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
- * {@code /checkpoint}: two slots of 4 KiB, written in turn, so that a torn write leaves the one
- * before. Little-endian:
+ * {@code /checkpoint}: two slots of 4 KiB, written alternately, so that a torn write leaves the
+ * previous checkpoint intact. Little-endian:
  *
  * <pre>
  *  0 u32 crc32c of bytes 4..4095   4 u32 magic and version   8 u64 sequence   16 u64 LSN
@@ -37,7 +37,7 @@ public final class CheckpointFile {
 
   private CheckpointFile() {}
 
-  /** The newest sound checkpoint. Throws {@code Corruption} when there is none. */
+  /** The newest valid checkpoint. Throws {@code Corruption} if there is none. */
   public static Checkpoint read(FileSystem fileSystem) throws IOException {
     Checkpoint newest = null;
     try (PolarFile file = fileSystem.open(PATH, Set.of(OpenMode.READ));
@@ -52,7 +52,7 @@ public final class CheckpointFile {
       }
     }
     if (newest == null) {
-      throw new EngineException.Corruption(PATH + ": neither slot holds a sound checkpoint");
+      throw new EngineException.Corruption(PATH + ": neither slot holds a valid checkpoint");
     }
     return newest;
   }

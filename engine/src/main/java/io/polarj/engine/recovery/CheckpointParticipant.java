@@ -2,9 +2,9 @@ package io.polarj.engine.recovery;
 
 import io.polarj.engine.mtr.Mtr;
 
-/** What the transaction system adds to a checkpoint. */
+/** The transaction system's contribution to a checkpoint. */
 public interface CheckpointParticipant {
-  /** For tests and tools without transactions: nothing to add. */
+  /** For tests and tools without transactions. */
   CheckpointParticipant NONE =
       new CheckpointParticipant() {
         @Override
@@ -19,11 +19,11 @@ public interface CheckpointParticipant {
       };
 
   /**
-   * Adds a TRX_STATE record to the mtr and commits it, both inside the critical section in which
-   * commits get their LSN, so that the state is that of the record's place in the log.
+   * Adds a TRX_STATE record to the mini-transaction and commits it. Both happen in the critical
+   * section in which commits get their LSNs, so the state is exact at the record's LSN.
    */
   void writeState(Mtr mtr);
 
-  /** A few bytes for the checkpoint's slot (next ids). */
+  /** A few bytes to store in the checkpoint, such as the next transaction id. */
   byte[] payload();
 }

@@ -6,8 +6,8 @@ import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.redo.LogWriter;
+import io.polarj.engine.redo.OutOfSpaceState.WriteKind;
 import io.polarj.engine.redo.RedoFiles;
-import io.polarj.engine.redo.Shortage;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.util.List;
@@ -16,10 +16,16 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * Takes fuzzy checkpoints: the lowest LSN that could still be needed is the least of the durable
- * LSN (read first: a group below it has its pages listed), the oldest dirty page, recovery's start
- * while redo is pending, and the place of the transaction state written for this checkpoint. Then
- * removes redo that neither recovery nor anybody else needs.
+ * Takes fuzzy checkpoints, and then removes the redo that neither recovery nor any hold needs. The
+ * checkpoint LSN is the lowest of:
+ *
+ * <ul>
+ *   <li>the durable LSN, read before the flush list, so that every group below it has its pages
+ *       listed;
+ *   <li>the oldest modification of a dirty page;
+ *   <li>the start of recovery, while it has pending redo;
+ *   <li>the LSN before the TRX_STATE record that is written for this checkpoint.
+ * </ul>
  */
 public final class Checkpointer implements AutoCloseable {
 
@@ -38,9 +44,10 @@ public final class Checkpointer implements AutoCloseable {
   private volatile Checkpoint current;
 
   /**
-   * Where the log ended when the last checkpoint had got as far as it could. Others may have logged
-   * much between the two, so that more than one redo file is left: another checkpoint is then due,
-   * though nobody may write before an old file is free.
+   * The end of the log after the last checkpoint that advanced as far as it could, or 0. Other
+   * threads may have logged so much during that checkpoint that more than one redo file remains.
+   * Another checkpoint is then due even without new redo, since writers may be waiting for an old
+   * file to be freed.
    */
   private long stateEndLsn;
 
@@ -73,7 +80,7 @@ public final class Checkpointer implements AutoCloseable {
     return current;
   }
 
-  /** Called with the checkpoint LSN after each checkpoint. */
+  /** The listener receives the LSN of each checkpoint. */
   public void addListener(LongConsumer listener) {
     listeners.add(listener);
   }
@@ -95,10 +102,10 @@ public final class Checkpointer implements AutoCloseable {
     try {
       if (due) {
         take();
-        log.shortage().ended(Shortage.Of.CHECKPOINT);
+        log.outOfSpaceState().ended(WriteKind.CHECKPOINT);
       }
     } catch (RuntimeException e) {
-      if (!log.shortage().bears(Shortage.Of.CHECKPOINT, e)) {
+      if (!log.outOfSpaceState().recordIfRetryable(WriteKind.CHECKPOINT, e)) {
         throw e;
       }
     }
@@ -106,23 +113,23 @@ public final class Checkpointer implements AutoCloseable {
     return INTERVAL_NANOS;
   }
 
-  /** Take one soon. */
+  /** Requests a checkpoint without waiting for it. */
   public void hurry() {
     thread.wake();
   }
 
   /** Takes a checkpoint now and returns its LSN. */
   public synchronized long take() {
-    // Looked at in this order: what pends leaves for the flush list, never the other way.
+    // Read before the flush list: pages move from pending redo to that list, never back.
     boolean recovering = !pending.isEmpty();
     long before = log.newestLsn();
     if (before == stateEndLsn
         && pool.oldestDirtyLsn() == Long.MAX_VALUE
         && fileOf(current.lsn()) == fileOf(before)) {
       removeRedo();
-      return current.lsn(); // nothing has happened since
+      return current.lsn(); // Nothing has changed.
     }
-    if (log.shortage().message() != null
+    if (log.outOfSpaceState().message() != null
         && (recovering || pool.oldestDirtyLsn() <= current.lsn())) {
       removeRedo();
       return current.lsn(); // It cannot advance, and each attempt would use up scarce redo.
@@ -144,7 +151,8 @@ public final class Checkpointer implements AutoCloseable {
           current.next(Math.max(lsn, current.lsn()), log.epoch(), participant.payload());
       CheckpointFile.write(fileSystem, next);
       current = next;
-      // Only when it has got there: pages may be clean later, and nobody write any more.
+      // Only if it advanced fully. Otherwise it must run again once the pages are clean, even if
+      // nothing more is logged.
       stateEndLsn = next.lsn() >= before ? stateEnd : 0;
     } catch (IOException e) {
       throw new EngineException.StorageFailure(CheckpointFile.PATH + " cannot be written", e);

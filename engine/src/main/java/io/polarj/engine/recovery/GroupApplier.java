@@ -12,11 +12,14 @@ import java.util.TreeSet;
 import java.util.concurrent.locks.StampedLock;
 
 /**
- * Applies groups on a replica, in LSN order, one thread. A group's changes become pending first, so
- * that a page read from now on gets them; then its cached pages are latched exclusively together
- * and changed; then listeners are told its logical records. A structure change runs under its
- * tree's latch, exclusively (R4). While it holds a page latch the applier never waits for another:
- * readers take them in the order of their trees, and the applier in the order of the group.
+ * Applies redo groups on a replica, in LSN order. Not thread-safe.
+ *
+ * <p>A group first becomes pending, so that any page loaded from then on receives it. Its cached
+ * pages are then latched exclusively, all together, and changed. Finally the listener receives its
+ * logical records. A structure change runs under the exclusive tree latch (R4).
+ *
+ * <p>The applier never waits for a page latch while it holds another, because readers take latches
+ * in tree order and a group lists its pages in any order.
  */
 public final class GroupApplier {
   /** The operations on one page, as a range of the group's bytes. */
@@ -27,7 +30,7 @@ public final class GroupApplier {
   private final TreeLatches treeLatches;
   private final LogicalListener listener;
 
-  // Of the group at hand.
+  // The parsed sections of the current group.
   private final List<Change> changes = new ArrayList<>();
   private final List<Frame> frames = new ArrayList<>();
   private final List<Change> frameChanges = new ArrayList<>();

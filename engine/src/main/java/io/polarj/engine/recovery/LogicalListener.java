@@ -1,6 +1,9 @@
 package io.polarj.engine.recovery;
 
-/** Told of logical records in LSN order, by recovery and by replicas; one thread at a time. */
+/**
+ * Receives logical records from recovery or a replica's applier, in LSN order and on one thread at
+ * a time.
+ */
 @FunctionalInterface
 public interface LogicalListener {
   LogicalListener NONE = (_, _, _, _) -> {};

@@ -1,9 +1,9 @@
 package io.polarj.engine.recovery;
 
-/** The lowest LSN whose redo a live replica or a standby still needs (E4). */
+/** A hold on redo: the lowest LSN that a replica, a standby or the archive still needs (E4). */
 @FunctionalInterface
 public interface RedoRetention {
-  /** Nobody but recovery needs redo. */
+  /** Holds nothing. */
   RedoRetention NONE = () -> Long.MAX_VALUE;
 
   long lsn();

@@ -31,12 +31,12 @@ public final class RedoScan {
   private long scannedLsn;
 
   /**
-   * Where the log ends.
+   * The end of the log.
    *
-   * @param lsn end of the last whole group
-   * @param epoch the highest seen
-   * @param tail payload of the last block up to there
-   * @param timelines the history up to there
+   * @param lsn the end of the last complete group
+   * @param epoch the highest epoch seen
+   * @param tail the payload of the last block up to {@code lsn}
+   * @param timelines the history up to {@code lsn}
    */
   public record End(long lsn, long epoch, byte[] tail, Timelines timelines) {}
 
@@ -46,7 +46,7 @@ public final class RedoScan {
     this.listener = listener;
   }
 
-  /** {@code cached}: a part of this log that a replica has in memory, or null. */
+  /** {@code cached} is a part of this log that a replica has in memory, or null. */
   public End run(FileSystem fileSystem, Checkpoint checkpoint, PendingRedo cached)
       throws IOException {
     timelines = checkpoint.timelines();
@@ -128,7 +128,7 @@ public final class RedoScan {
 
           @Override
           public void structureChange(long indexId) {
-            // Nobody reads during recovery.
+            // There are no readers during the scan.
           }
         });
   }

@@ -1,2 +1,2 @@
-/** Checkpoints and the start from one. */
+/** Checkpoints, the redo scan of recovery, and redo apply on replicas. */
 package io.polarj.engine.recovery;

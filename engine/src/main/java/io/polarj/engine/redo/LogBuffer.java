@@ -8,10 +8,12 @@ import java.nio.ByteOrder;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A ring of payload bytes between many mini-transactions and the one that writes. A producer
- * reserves with one atomic addition, waits until the range is free, copies, and publishes by
- * setting the group's first word last; the consumer walks published groups in order and zeroes what
- * it has taken, so that a zero first word always means "not published". No lock.
+ * A lock-free ring of redo payload with many producers and one consumer.
+ *
+ * <p>A producer reserves a range with one atomic addition, waits until the range is free, and
+ * copies its group. It publishes the group by writing the first word last. The consumer walks the
+ * published groups in order and zeroes the bytes that it has taken, so a zero first word always
+ * means "not published".
  */
 final class LogBuffer {
   private static final ValueLayout.OfLong WORD =
@@ -48,16 +50,16 @@ final class LogBuffer {
     return taken;
   }
 
-  /** Returns where the group begins. */
+  /** Returns the position at which the group begins. */
   long reserve(int length) {
     return reserved.getAndAdd(length);
   }
 
-  boolean hasRoom(long position, int length) {
+  boolean isFree(long position, int length) {
     return position + length - taken <= capacity;
   }
 
-  /** Copies a group into its reserved range, which has room, and publishes it. */
+  /** Copies a group into its reserved range, which must be free, and publishes it. */
   void publish(long position, byte[] group, int length) {
     copyIn(position + 8, group, 8, length - 8);
     long word = (group[0] & 0xffL) | (group[1] & 0xffL) << 8 | (group[2] & 0xffL) << 16;
@@ -73,14 +75,14 @@ final class LogBuffer {
     MemorySegment.copy(source, offset + first, ring, ValueLayout.JAVA_BYTE, 0, length - first);
   }
 
-  // Consumer's side: under the log writer's lock.
+  // The consumer's side, under the log writer's lock.
 
   /**
-   * Up to where all groups are published. In a full ring the place of the next group still holds
-   * bytes that are not taken, so the walk ends where a group's first word has no room.
+   * The position up to which all groups are published. In a full ring, the next group's range still
+   * holds bytes that have not been taken, so the walk stops before such a range.
    */
   long published() {
-    while (walked < reserved.get() && hasRoom(walked, Long.BYTES)) {
+    while (walked < reserved.get() && isFree(walked, Long.BYTES)) {
       long word = (long) WORDS.getAcquire(ring, walked & (capacity - 1));
       int length = (int) word;
       if (length == 0) {
@@ -98,7 +100,7 @@ final class LogBuffer {
     MemorySegment.copy(ring, 0, target, offset + first, length - first);
   }
 
-  /** Gives the range up to the position back to producers. */
+  /** Frees the range up to the position for producers. */
   void take(long upTo) {
     long from = taken;
     long at = from & (capacity - 1);

@@ -3,6 +3,8 @@ package io.polarj.engine.redo;
 import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.redo.OutOfSpaceState.WriteKind;
+import io.polarj.platform.Invariant;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -18,15 +20,53 @@ import java.util.function.LongConsumer;
 import java.util.zip.CRC32C;
 
 /**
- * Makes redo durable: takes published groups from the log buffer, cuts them into blocks, writes and
- * syncs them. One write is in flight at a time (the holder of {@code writing}); whoever waits for
- * an LSN and finds nobody writing writes itself, for all who wait (group commit without a hand-over
- * between threads); a background thread writes what nobody waits for. A write that finds no room is
- * repeated, byte for byte the same, until it is taken ({@link Shortage}). After any other failure
- * nothing is written any more and all waiters are told.
+ * The redo writer. It takes published groups from the {@link LogBuffer}, packs them into blocks,
+ * and writes and syncs them. Thread-safe.
+ *
+ * <p>Redo passes through these stages, each in LSN order except for publishing:
+ *
+ * <pre>
+ * Stage      Reached by   Meaning
+ * RESERVED   reserve      one atomic addition has assigned the group's LSNs
+ * PUBLISHED  publish      the group is in the log buffer, where it waits for all earlier groups
+ * STAGED     stage        it is copied into checksummed blocks, and its buffer range is free again
+ * DURABLE    writeRound   the blocks are written and synced, and durableLsn has advanced
+ * </pre>
+ *
+ * <p>Group commit needs no dedicated thread. A thread that waits for an LSN while no write is in
+ * flight takes {@code writing} and writes everything published, for all waiters. Other waiters
+ * park. After each round, the writer wakes those whose LSN is durable and one more, which writes
+ * next. A background thread writes the redo that no thread waits for.
+ *
+ * <p>The states of the log:
+ *
+ * <pre>
+ * From          To            When
+ * RUNNING       OUT OF SPACE  a write fails with ENOSPC; its staged blocks are kept
+ * OUT OF SPACE  RUNNING       a retry succeeds ({@link OutOfSpaceState})
+ * either        FAILED        any other error, ENOSPC during shutdown, or a call of fail
+ * </pre>
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>The durable LSN never decreases and never passes an unpublished group. It may lie inside a
+ *       group, because a write ends at the size limit or at the end of a file.
+ *   <li>At most one write is in flight. It has at most {@link #MAX_WRITE_BYTES} and stays within
+ *       one file, which bounds what a crash can tear.
+ *   <li>A partly filled last block is rewritten with its durable payload unchanged.
+ *   <li>A write that was refused for lack of space is retried with the same bytes at the same
+ *       offset.
+ *   <li>Every block carries its LSN and the writer's epoch, so recovery cannot mistake the remains
+ *       of an earlier writer or a recycled file for the continuation of the log.
+ *   <li>FAILED is final. No further write begins, and every wait for redo that is not durable
+ *       throws.
+ * </ul>
  */
 public final class LogWriter implements AutoCloseable {
-  /** The largest single write; recovery relies on it to tell a torn end from a damaged log. */
+  /**
+   * The largest single write. Recovery relies on it to distinguish a torn end from a damaged log.
+   */
   public static final int MAX_WRITE_BYTES = 1 << 20;
 
   private static final ValueLayout.OfInt INT =
@@ -58,18 +98,18 @@ public final class LogWriter implements AutoCloseable {
   private final BackgroundThreads threads;
   private final BackgroundThread background;
   private final RemoteDurability remote = new RemoteDurability(this::durableLsn);
-  private long written; // position; under the lock
-  private volatile long writes; // changed under the lock
-  private int staged; // blocks that wait in staging to be written again; under the lock
+  private long written; // A position. Guarded by the lock.
+  private volatile long writes; // Changed under the lock.
+  private int staged; // The number of staged blocks not yet written. Guarded by the lock.
   private long stagedEnd;
-  private volatile long refusedNanos; // when the newest write found no room, or 0
+  private volatile long refusedNanos; // When the last write failed with ENOSPC, or 0.
   private volatile long durableLsn;
 
   private volatile boolean idle;
 
   /**
-   * Continues the stream at {@code startLsn}. {@code tail}: the payload of the last block below it,
-   * empty when a block begins there.
+   * Continues the log at {@code startLsn}. {@code tail} is the payload of the block that contains
+   * that LSN, up to the LSN. It is empty at a block boundary.
    */
   public LogWriter(RedoFiles files, int bufferBytes, long epoch, long startLsn, byte[] tail) {
     this.files = files;
@@ -92,7 +132,10 @@ public final class LogWriter implements AutoCloseable {
     background.start();
   }
 
-  /** Called with the new durable LSN after each write, by the writing thread; must be quick. */
+  /**
+   * The listener receives the durable LSN after each write, on the writing thread. It must not
+   * block.
+   */
   public void addListener(LongConsumer listener) {
     listeners.add(listener);
   }
@@ -114,17 +157,17 @@ public final class LogWriter implements AutoCloseable {
     return epoch;
   }
 
-  /** How often redo was written and synced. */
+  /** The number of writes, each followed by a sync. */
   public long writes() {
     return writes;
   }
 
-  /** What there is no room for, of everything that the engine writes. */
-  public Shortage shortage() {
-    return files.shortage();
+  /** The out-of-space state of the whole engine, not only of the log. */
+  public OutOfSpaceState outOfSpaceState() {
+    return files.outOfSpaceState();
   }
 
-  /** What made the log fail, or null. */
+  /** Why the log has failed, or null. */
   public Throwable failure() {
     return threads.failure();
   }
@@ -134,15 +177,15 @@ public final class LogWriter implements AutoCloseable {
     return threads;
   }
 
-  /** Reserves a group's range; the position must be published soon, by the same thread. */
+  /** Reserves a group's range. The same thread must publish it soon, because later groups wait. */
   public long reserve(int length) {
     return buffer.reserve(length);
   }
 
-  /** Copies a finished group to its reserved range, waiting for room when the buffer is full. */
+  /** Copies a finished group to its reserved range, waiting while the buffer is full. */
   public void publish(long position, byte[] group, int length) {
-    while (!buffer.hasRoom(position, length)) {
-      mustNotHaveFailed();
+    while (!buffer.isFree(position, length)) {
+      requireNotFailed();
       if (!writeSome()) {
         LockSupport.parkNanos(20_000);
       }
@@ -165,7 +208,7 @@ public final class LogWriter implements AutoCloseable {
       throw new IllegalArgumentException("LSN " + lsn + " is not reserved yet");
     }
     for (int spins = 0; durableLsn < lsn; spins++) {
-      mustNotHaveFailed();
+      requireNotFailed();
       if (writeSome()) {
         continue;
       }
@@ -180,13 +223,13 @@ public final class LogWriter implements AutoCloseable {
       }
       Waiter waiter = new Waiter(lsn);
       push(waiter);
-      // Whoever holds the lock now looks at the waiters after letting it go, and so finds this one.
+      // The holder of the lock checks the waiters after releasing it, and so finds this one.
       if (durableLsn < lsn && writing.isLocked() && failure() == null) {
         LockSupport.parkNanos(this, 1_000_000_000L);
-      } else if (resting()) {
+      } else if (backingOff()) {
         LockSupport.parkNanos(this, IDLE_WRITE_NANOS);
       } else {
-        Thread.yield(); // an earlier group is reserved but not published yet
+        Thread.yield(); // An earlier group is reserved but not yet published.
       }
     }
   }
@@ -197,9 +240,9 @@ public final class LogWriter implements AutoCloseable {
     } while (!waiters.compareAndSet(waiter.next, waiter));
   }
 
-  /** Writes what is published unless another thread does; false when there was nothing to do. */
+  /** Writes the published redo unless another thread is writing. Returns whether it wrote any. */
   private boolean writeSome() {
-    if (resting() || !writing.tryLock()) {
+    if (backingOff() || !writing.tryLock()) {
       return false;
     }
     boolean wrote;
@@ -218,13 +261,13 @@ public final class LogWriter implements AutoCloseable {
     return wrote;
   }
 
-  /** Whether a write that found no room is not to be repeated yet. */
-  private boolean resting() {
+  /** Whether it is too early to retry a write that failed with ENOSPC. */
+  private boolean backingOff() {
     long refused = refusedNanos;
-    return refused != 0 && System.nanoTime() - refused < Shortage.PAUSE_MILLIS * 1_000_000;
+    return refused != 0 && System.nanoTime() - refused < OutOfSpaceState.PAUSE_MILLIS * 1_000_000;
   }
 
-  /** Wakes those who are served, and one of the others to write for them. */
+  /** Wakes the waiters whose LSN is durable, and one of the others to do the next write. */
   private void wakeWaiters() {
     Waiter waiter = waiters.getAndSet(null);
     boolean writerWoken = false;
@@ -253,12 +296,16 @@ public final class LogWriter implements AutoCloseable {
     }
     int blocks = staged;
     long end = stagedEnd;
+    if (end <= written || end > buffer.reserved()) {
+      fail(Invariant.violation("LogWriter", "the staged redo does not continue the log"));
+      return false;
+    }
     try {
       var file = files.writable(blockLsn / files.fileBytes());
       file.write(inFile, staging.asSlice(0, (long) blocks * RedoFormat.BLOCK_BYTES));
       file.sync();
     } catch (IOException | RuntimeException e) {
-      if (shortage().bears(Shortage.Of.REDO, e)) {
+      if (outOfSpaceState().recordIfRetryable(WriteKind.REDO, e)) {
         refusedNanos = System.nanoTime() | 1;
       } else {
         fail(e);
@@ -267,7 +314,7 @@ public final class LogWriter implements AutoCloseable {
     }
     if (refusedNanos != 0) {
       refusedNanos = 0;
-      shortage().ended(Shortage.Of.REDO);
+      outOfSpaceState().ended(WriteKind.REDO);
     }
     staged = 0;
     written = end;
@@ -284,7 +331,7 @@ public final class LogWriter implements AutoCloseable {
     return true;
   }
 
-  /** Takes what is published, as far as one write goes; false when there is nothing. */
+  /** Stages as much published redo as fits into one write. Returns false if there is none. */
   private boolean stage(long blockLsn, long bytesLeft) {
     long end = buffer.published();
     if (end == written) {
@@ -335,7 +382,7 @@ public final class LogWriter implements AutoCloseable {
     return 0;
   }
 
-  private void mustNotHaveFailed() {
+  private void requireNotFailed() {
     Throwable cause = failure();
     if (cause != null) {
       throw new EngineException.StorageFailure(
@@ -346,12 +393,12 @@ public final class LogWriter implements AutoCloseable {
     }
   }
 
-  /** Fails the log from outside, so that no one writes any more. */
+  /** Fails the log and its node. Nothing is written afterwards. */
   public void fail(Throwable cause) {
     threads.fail(cause);
   }
 
-  /** Stops without writing what is left. Nobody may use the log any more. */
+  /** Stops without writing the remaining redo. The log must no longer be in use. */
   @Override
   public void close() {
     background.close();

@@ -3,6 +3,7 @@ package io.polarj.engine.redo;
 import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.redo.OutOfSpaceState.WriteKind;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.FileStat;
 import io.polarj.pfs.file.FileSystem;
@@ -21,18 +22,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The redo files of the writer. File n holds the LSNs from n * size on. A background thread keeps
- * the next file ready: space allocated and written once, so that log writes change no metadata, and
- * need no room of a full volume. When there is none for the next file ({@link Shortage}), what is
- * left of the current one is for those who end what they have begun.
+ * The writer's redo files. File n holds the LSNs from n * size on. A background thread prepares the
+ * next file by allocating and writing it once, so that log writes change no metadata and need no
+ * free space. If the next file cannot be created ({@link OutOfSpaceState}), the rest of the current
+ * one is reserved for work in progress.
  *
- * <p>{@link #removeBelow} takes away the files that nobody needs (E4). A few of them become spares:
- * the next file is then one of these under a new name, which saves writing zeros. What such a file
- * still holds is never taken for redo: every block carries its LSN, and older redo has lower ones.
- * Spares go when the volume gets full: what they take, tables may need.
+ * <p>{@link #removeBelow} removes the files that are no longer needed (E4). A few become spares,
+ * which are renamed to become the next file and need no zero-filling. Their old content is never
+ * mistaken for redo, because every block carries its LSN and older redo has lower ones. Spares are
+ * deleted when the volume fills up, since tables may need their space.
  *
- * <p>There are always two files, or one and the room for another. With one alone on a full volume
- * no checkpoint could ever set a file free.
+ * <p>There are always two files, or one and the space for another. With only one file on a full
+ * volume, no checkpoint could ever free a file.
  */
 public final class RedoFiles implements AutoCloseable {
 
@@ -47,21 +48,21 @@ public final class RedoFiles implements AutoCloseable {
   private final long fileBytes;
   private final BackgroundThreads threads = new BackgroundThreads();
   private final BackgroundThread preparer = threads.retrying("redo-files", this::prepareNext);
-  private final Shortage shortage = new Shortage();
+  private final OutOfSpaceState outOfSpaceState = new OutOfSpaceState();
   private PolarFile current;
   private long currentNumber = -1;
   // Guarded by this.
-  private long wanted;
-  private volatile long ready; // also read without the lock
+  private long requested;
+  private volatile long ready; // Also read without the lock.
 
   private Exception prepareFailure;
   private boolean closed;
 
-  /** {@code first}: number of the file that the writer starts in. */
+  /** {@code first} is the number of the file in which the writer starts. */
   public RedoFiles(FileSystem fileSystem, long fileBytes, long first) {
     this.fileSystem = fileSystem;
     this.fileBytes = fileBytes;
-    this.wanted = first;
+    this.requested = first;
     this.ready = first - 1;
     reserve(first);
     reserve(first + 1);
@@ -73,7 +74,7 @@ public final class RedoFiles implements AutoCloseable {
     return fileBytes;
   }
 
-  /** Takes the room for a file that is made later, before others can. */
+  /** Allocates the space for a future file before other files can take it. */
   private void reserve(long number) {
     try {
       if (fileSystem.exists(RedoFormat.fileName(number)) || !spares().isEmpty()) {
@@ -83,15 +84,15 @@ public final class RedoFiles implements AutoCloseable {
         file.allocateKeepingSize(0, fileBytes);
       }
     } catch (IOException e) {
-      if (!shortage.bears(Shortage.Of.NEXT_REDO_FILE, e)) {
+      if (!outOfSpaceState.recordIfRetryable(WriteKind.NEXT_REDO_FILE, e)) {
         throw new EngineException.StorageFailure("a redo file cannot be created", e);
       }
     }
   }
 
-  /** What there is no room for; of everything that the engine writes. */
-  Shortage shortage() {
-    return shortage;
+  /** The out-of-space state of the whole engine. */
+  OutOfSpaceState outOfSpaceState() {
+    return outOfSpaceState;
   }
 
   /** The background threads of the node that writes these files. */
@@ -104,8 +105,8 @@ public final class RedoFiles implements AutoCloseable {
   }
 
   /**
-   * The file to write to, waiting until it is prepared; ENOSPC when there is no room for it yet.
-   * Called by one thread at a time.
+   * Returns the file to write to, waiting until it is prepared. Throws ENOSPC if there is no space
+   * for it yet. Called by one thread at a time.
    */
   PolarFile writable(long number) throws IOException {
     if (currentNumber != number) {
@@ -131,7 +132,7 @@ public final class RedoFiles implements AutoCloseable {
       return;
     }
     synchronized (this) {
-      want(lsn / fileBytes + 1);
+      request(lsn / fileBytes + 1);
       waitWhile(() -> !isAhead(lsn));
     }
   }
@@ -153,17 +154,17 @@ public final class RedoFiles implements AutoCloseable {
     return Math.max(fileBytes / 8, Math.min(fileBytes / 2, LogWriter.MAX_WRITE_BYTES));
   }
 
-  private void want(long number) {
-    if (number > wanted) {
-      wanted = number;
+  private void request(long number) {
+    if (number > requested) {
+      requested = number;
       notifyAll();
     }
   }
 
-  /** Or until nothing comes of it any more. Under the lock. */
+  /** Also returns after a failure, a close or a refusal for lack of space. Requires the lock. */
   private void waitWhile(BooleanSupplier notYet) {
     boolean interrupted = false;
-    while (notYet.getAsBoolean() && failure() == null && !closed && !lacksNext()) {
+    while (notYet.getAsBoolean() && failure() == null && !closed && !nextFileRefused()) {
       try {
         wait();
       } catch (InterruptedException e) {
@@ -176,10 +177,10 @@ public final class RedoFiles implements AutoCloseable {
   }
 
   private synchronized void awaitReady(long number) throws IOException {
-    want(number + 1);
+    request(number + 1);
     waitWhile(() -> ready < number);
-    if (ready < number && failure() == null && lacksNext()) {
-      throw new PfsException(Errno.ENOSPC, "redo file " + number + " is not made yet");
+    if (ready < number && failure() == null && nextFileRefused()) {
+      throw new PfsException(Errno.ENOSPC, "redo file " + number + " has not been created yet");
     }
     if (ready < number) {
       throw new IOException("redo file " + number + " could not be prepared", failure());
@@ -196,14 +197,14 @@ public final class RedoFiles implements AutoCloseable {
     notifyAll();
   }
 
-  private boolean lacksNext() {
-    return shortage.of(Shortage.Of.NEXT_REDO_FILE);
+  private boolean nextFileRefused() {
+    return outOfSpaceState.isRefused(WriteKind.NEXT_REDO_FILE);
   }
 
   private long prepareNext() throws IOException {
     long number;
     synchronized (this) {
-      while (ready >= wanted && !preparer.stopping()) {
+      while (ready >= requested && !preparer.stopping()) {
         pause(0);
       }
       number = ready + 1;
@@ -224,7 +225,7 @@ public final class RedoFiles implements AutoCloseable {
       }
       prepareEnded(null);
       if (!prepared && !closed) {
-        pause(Shortage.PAUSE_MILLIS); // or until old redo is removed
+        pause(OutOfSpaceState.PAUSE_MILLIS); // Removing old redo ends the pause early.
       }
     }
     return 0;
@@ -239,25 +240,25 @@ public final class RedoFiles implements AutoCloseable {
     }
   }
 
-  /** False when there is no room for it yet. A file has its name only once it is whole. */
+  /** Returns false if there is no space yet. A file gets its name only once it is complete. */
   private boolean prepare(long number) throws IOException {
     String path = RedoFormat.fileName(number);
     if (!fileSystem.exists(path) || fileSystem.stat(path).size() < fileBytes) {
-      if (spares().isEmpty() && !makeSpare(RedoFormat.spareName(number))) {
+      if (spares().isEmpty() && !createSpare(RedoFormat.spareName(number))) {
         return false;
       }
       fileSystem.rename(RedoFormat.path(spares().getFirst().name()), path);
     }
-    shortage.ended(Shortage.Of.NEXT_REDO_FILE);
+    outOfSpaceState.ended(WriteKind.NEXT_REDO_FILE);
     return true;
   }
 
-  private boolean makeSpare(String path) throws IOException {
+  private boolean createSpare(String path) throws IOException {
     try {
-      make(path);
+      createZeroFilled(path);
       return true;
     } catch (IOException e) {
-      if (!shortage.bears(Shortage.Of.NEXT_REDO_FILE, e)) {
+      if (!outOfSpaceState.recordIfRetryable(WriteKind.NEXT_REDO_FILE, e)) {
         throw e;
       }
       if (fileSystem.exists(path)) {
@@ -267,13 +268,13 @@ public final class RedoFiles implements AutoCloseable {
     }
   }
 
-  private void make(String path) throws IOException {
+  private void createZeroFilled(String path) throws IOException {
     try (PolarFile file = fileSystem.open(path, CREATING)) {
       long from = file.size();
       if (from >= fileBytes) {
         return;
       }
-      file.allocateKeepingSize(0, fileBytes); // the size tells how far the zeros have come
+      file.allocateKeepingSize(0, fileBytes); // The size records how far it is zero-filled.
       try (Arena arena = Arena.ofConfined()) {
         MemorySegment zeros = arena.allocate(ZERO_BYTES, RedoFormat.BLOCK_BYTES);
         for (long at = from; at < fileBytes; ) {
@@ -292,14 +293,14 @@ public final class RedoFiles implements AutoCloseable {
         .toList();
   }
 
-  /** Takes away the files that hold only LSNs below the bound. Called by one thread at a time. */
+  /** Removes or recycles the files that hold only LSNs below the bound. One thread at a time. */
   public void removeBelow(long lsn) throws IOException {
     List<Long> old =
         existing(fileSystem).stream().filter(number -> (number + 1) * fileBytes <= lsn).toList();
-    int most = sparesToKeep();
+    int maxSpares = sparesToKeep();
     for (long number : old) {
       String path = RedoFormat.fileName(number);
-      if (spares().size() < most && fileSystem.stat(path).size() == fileBytes) {
+      if (spares().size() < maxSpares && fileSystem.stat(path).size() == fileBytes) {
         fileSystem.rename(path, RedoFormat.spareName(number));
       } else {
         fileSystem.unlink(path);
@@ -309,7 +310,7 @@ public final class RedoFiles implements AutoCloseable {
       if (!old.isEmpty()) {
         notifyAll();
       }
-      if (most == 0 && ready >= wanted) { // nobody is about to take one
+      if (maxSpares == 0 && ready >= requested) { // The preparer is not about to use a spare.
         for (FileStat spare : spares()) {
           fileSystem.unlink(RedoFormat.path(spare.name()));
         }
@@ -317,18 +318,18 @@ public final class RedoFiles implements AutoCloseable {
     }
   }
 
-  /** When others need the room it is only the one that is waited for. */
+  /** When space is low, keeps a spare only if the preparer is waiting for one. */
   private int sparesToKeep() throws IOException {
-    long room = fileSystem.space().freeBytes() + spares().size() * fileBytes;
-    if (room >= 2 * SPARES * fileBytes) {
+    long availableBytes = fileSystem.space().freeBytes() + spares().size() * fileBytes;
+    if (availableBytes >= 2 * SPARES * fileBytes) {
       return SPARES;
     }
     synchronized (this) {
-      return ready < wanted ? 1 : 0;
+      return ready < requested ? 1 : 0;
     }
   }
 
-  /** Numbers of the redo files that there are, in order. */
+  /** The numbers of the existing redo files, in order. */
   public static List<Long> existing(FileSystem fileSystem) throws IOException {
     List<Long> numbers = new ArrayList<>();
     for (FileStat stat : fileSystem.readdir(RedoFormat.DIRECTORY)) {

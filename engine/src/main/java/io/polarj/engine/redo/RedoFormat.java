@@ -43,13 +43,11 @@ public final class RedoFormat {
   public static final int LOGICAL_SECTION = 2;
   public static final int STRUCTURE_SECTION = 3;
 
-  /** Where the redo files are. */
   static final String DIRECTORY = "/redo";
 
-  /** No group is longer. */
   public static final int MAX_GROUP_BYTES = 2 << 20;
 
-  /** Where a new stream begins: 0 is left to mean "no LSN". */
+  /** The first LSN of a new log. 0 means "no LSN". */
   public static final long FIRST_LSN = BLOCK_HEADER;
 
   private RedoFormat() {}
@@ -81,7 +79,7 @@ public final class RedoFormat {
     return path("redo-%012d".formatted(number));
   }
 
-  /** What file {@code number} is called when nobody needs its redo any more. */
+  /** The name of file {@code number} once it has become a spare. */
   static String spareName(long number) {
     return path("spare-%012d".formatted(number));
   }

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * One mini-transaction's redo as it stands in the stream: applied whole or not at all (E3).
+ * The redo of one mini-transaction, which is applied atomically (E3).
  *
- * @param startLsn of its first byte
- * @param endLsn after its last byte; the LSN of the pages it changed
- * @param bytes the group, header included
+ * @param startLsn the LSN of its first byte
+ * @param endLsn the LSN after its last byte, and the new LSN of the pages that it changes
+ * @param bytes the group, including its header
  */
 public record RedoGroup(long startLsn, long endLsn, byte[] bytes) {
 
-  /** Told what a group holds, in the group's order. Ranges of {@code bytes} must not be changed. */
+  /** Receives the sections of a group in order. It must not modify {@code bytes}. */
   public interface Visitor {
     void page(long pageId, byte[] bytes, int offset, int length);
 
@@ -40,9 +40,9 @@ public record RedoGroup(long startLsn, long endLsn, byte[] bytes) {
   public static void seal(byte[] bytes, int length) {
     if (length > RedoFormat.MAX_GROUP_BYTES) {
       throw new IllegalStateException(
-          "a mini-transaction of "
+          "a mini-transaction has "
               + length
-              + " bytes of redo: split it, the limit is "
+              + " bytes of redo; the limit is "
               + RedoFormat.MAX_GROUP_BYTES);
     }
     ByteBuffer.wrap(bytes)
@@ -77,7 +77,7 @@ public record RedoGroup(long startLsn, long endLsn, byte[] bytes) {
     return groups;
   }
 
-  /** Walks the sections. Throws {@code Corruption} when the group is not well-formed. */
+  /** Visits the sections. Throws {@code Corruption} if the group is malformed. */
   public void visit(Visitor visitor) {
     ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     int at = RedoFormat.GROUP_HEADER;
@@ -86,7 +86,7 @@ public record RedoGroup(long startLsn, long endLsn, byte[] bytes) {
       int length = in.getInt(at + 4);
       int body = at + RedoFormat.SECTION_HEADER;
       if (kind == 0) {
-        return; // padding
+        return; // Padding.
       }
       if (length < minimum(kind) || length > bytes.length - body) {
         throw new EngineException.Corruption(

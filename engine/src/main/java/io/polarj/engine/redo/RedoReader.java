@@ -18,13 +18,13 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /**
- * Reads whole groups from the redo files, verifying every block. Used by recovery (reads to the
- * end, wherever that is) and by replicas (read up to the LSN that the primary announced as
- * durable); needs no more than a read-only mount. One thread.
+ * Reads complete groups from the redo files and verifies every block. Recovery reads to the end of
+ * the log, and a replica reads up to an announced durable LSN. A read-only mount is sufficient. Not
+ * thread-safe.
  *
- * <p>The stream ends before the first block that is damaged, has an unexpected LSN or an epoch
- * below the one before it (left over from before an earlier crash), and before the first group that
- * is not whole.
+ * <p>The log ends before the first incomplete group, or before the first block that is damaged, has
+ * an unexpected LSN or has a lower epoch than its predecessor. A lower epoch marks the remains of a
+ * write before an earlier crash.
  */
 public final class RedoReader implements AutoCloseable {
   private static final int CHUNK_BLOCKS = 256;
@@ -41,9 +41,9 @@ public final class RedoReader implements AutoCloseable {
   private PolarFile file;
   private long fileNumber = -1;
   private long epoch;
-  private long position; // of the next group
+  private long position; // The position of the next group.
   private byte[] window = new byte[1 << 16];
-  private int windowStart; // of the next group in the window
+  private int windowStart; // The offset of the next group in the window.
   private int windowEnd;
 
   public RedoReader(FileSystem fileSystem, long fileBytes, long startLsn) {
@@ -52,19 +52,19 @@ public final class RedoReader implements AutoCloseable {
     this.position = RedoFormat.position(startLsn);
   }
 
-  /** Where the next group begins. */
+  /** The LSN at which the next group begins. */
   public long lsn() {
     return RedoFormat.lsn(position);
   }
 
-  /** Of the last block read. */
+  /** The epoch of the last block read. */
   public long epoch() {
     return epoch;
   }
 
   /**
-   * The next group that ends at or below the limit, or null when there is none (yet). With a limit
-   * that is known to be durable use {@link #nextBelowDurable}.
+   * Returns the next group if it ends at or below the limit, and otherwise null. If the limit is
+   * known to be durable, use {@link #nextBelowDurable}.
    */
   public RedoGroup next(long limitLsn) throws IOException {
     while (true) {
@@ -86,9 +86,9 @@ public final class RedoReader implements AutoCloseable {
   private boolean damaged;
 
   /**
-   * Like {@link #next}, but a damaged log below the durable LSN is a {@code Corruption}. The
-   * durable LSN may lie inside a group. What there is of it is read again next time: if the writer
-   * died there, the next one has put other groups in its place.
+   * Like {@link #next}, but throws {@code Corruption} if the log is damaged below the durable LSN.
+   * That LSN may lie inside a group. The partial group is read again on the next call, because if
+   * the writer crashed there, its successor has replaced it with other groups.
    */
   public RedoGroup nextBelowDurable(long durableLsn) throws IOException {
     RedoGroup group = next(durableLsn);
@@ -110,7 +110,7 @@ public final class RedoReader implements AutoCloseable {
     return RedoFormat.lsn(position + windowEnd - windowStart);
   }
 
-  /** The whole group at the window's start, or null. */
+  /** The complete group at the start of the window, or null. */
   private RedoGroup parse() {
     int available = windowEnd - windowStart;
     if (available < RedoFormat.GROUP_HEADER) {
@@ -135,7 +135,7 @@ public final class RedoReader implements AutoCloseable {
     return new RedoGroup(RedoFormat.lsn(position), RedoFormat.lsn(position + length), bytes);
   }
 
-  /** Reads on from where the window ends; false when nothing valid follows. */
+  /** Extends the window. Returns false if no valid redo follows. */
   private boolean load(long limitLsn) throws IOException {
     long at = position + windowEnd - windowStart;
     long blockLsn = at / RedoFormat.PAYLOAD_BYTES * RedoFormat.BLOCK_BYTES;
@@ -152,11 +152,11 @@ public final class RedoReader implements AutoCloseable {
       wanted = Math.min(wanted, rounded * RedoFormat.BLOCK_BYTES - blockLsn);
     }
     int blocks = file.read(inFile, chunk.asSlice(0, wanted)) / RedoFormat.BLOCK_BYTES;
-    boolean[] sound = new boolean[blocks];
+    boolean[] valid = new boolean[blocks];
     IntStream range = IntStream.range(0, blocks);
-    (blocks > 16 ? range.parallel() : range).forEach(i -> sound[i] = checksumHolds(i));
+    (blocks > 16 ? range.parallel() : range).forEach(i -> valid[i] = hasValidChecksum(i));
     boolean any = false;
-    for (int i = 0; i < blocks && sound[i]; i++) {
+    for (int i = 0; i < blocks && valid[i]; i++) {
       long base = (long) i * RedoFormat.BLOCK_BYTES;
       int used = chunk.get(INT, base + RedoFormat.BLOCK_USED);
       long blockEpoch = chunk.get(LONG, base + RedoFormat.BLOCK_EPOCH);
@@ -181,20 +181,21 @@ public final class RedoReader implements AutoCloseable {
   }
 
   /**
-   * Of the block before the first one: where a start is at a block's edge, only it tells that what
-   * follows may be left over from before an earlier crash. A file's first block can not be: a write
-   * never crosses files, and what is before a torn write was durable. 0 when it can not be read.
+   * Returns the epoch of a block, or 0 if it is unreadable. A reader that starts at a block
+   * boundary needs the preceding block's epoch to recognize the remains of a write before an
+   * earlier crash. A file's first block cannot be such a remnant: a write never crosses files, and
+   * everything before a torn write was durable.
    */
   private long epochOfBlock(long blockLsn) throws IOException {
     MemorySegment block = chunk.asSlice(0, RedoFormat.BLOCK_BYTES);
-    boolean sound =
+    boolean valid =
         file.read(blockLsn % fileBytes, block) == RedoFormat.BLOCK_BYTES
-            && checksumHolds(0)
+            && hasValidChecksum(0)
             && chunk.get(LONG, RedoFormat.BLOCK_LSN) == blockLsn;
-    return sound ? chunk.get(LONG, RedoFormat.BLOCK_EPOCH) : 0;
+    return valid ? chunk.get(LONG, RedoFormat.BLOCK_EPOCH) : 0;
   }
 
-  private boolean checksumHolds(int block) {
+  private boolean hasValidChecksum(int block) {
     long base = (long) block * RedoFormat.BLOCK_BYTES;
     int used = chunk.get(INT, base + RedoFormat.BLOCK_USED);
     if (chunk.get(INT, base + RedoFormat.BLOCK_MAGIC) >>> 8 != RedoFormat.MAGIC_VALUE >>> 8
@@ -232,7 +233,7 @@ public final class RedoReader implements AutoCloseable {
       next = fileSystem.open(RedoFormat.fileName(number), Set.of(OpenMode.READ));
     } catch (PfsException e) {
       if (e.errno() == Errno.ENOENT) {
-        return false; // the caller refreshes a mount that lags behind
+        return false; // The caller refreshes an outdated mount.
       }
       throw e;
     }
@@ -243,8 +244,8 @@ public final class RedoReader implements AutoCloseable {
   }
 
   /**
-   * To be called by recovery at the end: throws {@code Corruption} when the log goes on beyond what
-   * one unfinished write can have left, because then its middle was damaged after it was durable.
+   * Called by recovery at the end of the log. Throws {@code Corruption} if valid redo follows
+   * further on than one unfinished write can explain, because durable redo was then damaged.
    */
   public void checkEndIsPlausible() throws IOException {
     long probe =
@@ -256,7 +257,7 @@ public final class RedoReader implements AutoCloseable {
     }
     int read = file.read(probe % fileBytes, chunk.asSlice(0, RedoFormat.BLOCK_BYTES));
     if (read == RedoFormat.BLOCK_BYTES
-        && checksumHolds(0)
+        && hasValidChecksum(0)
         && chunk.get(LONG, RedoFormat.BLOCK_LSN) == probe
         && chunk.get(LONG, RedoFormat.BLOCK_EPOCH) >= epoch) {
       throw new EngineException.Corruption(
@@ -265,7 +266,7 @@ public final class RedoReader implements AutoCloseable {
     }
   }
 
-  /** The payload of the block that {@link #lsn} is in, up to there. */
+  /** The payload of the block that contains {@link #lsn}, up to that LSN. */
   public byte[] tail() throws IOException {
     int length = (int) (position % RedoFormat.PAYLOAD_BYTES);
     byte[] tail = new byte[length];
@@ -274,7 +275,7 @@ public final class RedoReader implements AutoCloseable {
       if (!openFile(blockLsn / fileBytes)
           || file.read(blockLsn % fileBytes, chunk.asSlice(0, RedoFormat.BLOCK_BYTES))
               != RedoFormat.BLOCK_BYTES
-          || !checksumHolds(0)) {
+          || !hasValidChecksum(0)) {
         throw new EngineException.Corruption(
             "redo block at LSN " + blockLsn + " cannot be read although it holds the log's end");
       }

@@ -1,2 +1,2 @@
-/** The redo log: format, buffer, writer, files, reader. */
+/** The redo log: its format, buffer, writer, files and reader. */
 package io.polarj.engine.redo;

@@ -122,7 +122,7 @@ public final class StandbyKernel implements AutoCloseable {
 
   /** Makes an append fail instead of waiting for free space. */
   public void failWhenOutOfSpace() {
-    log.writer().shortage().close();
+    log.writer().outOfSpaceState().close();
   }
 
   public LogSummary received() {
@@ -145,7 +145,7 @@ public final class StandbyKernel implements AutoCloseable {
 
   /** The reason why appending or replay is stalled, or empty. */
   public String error() {
-    return Optional.ofNullable(log.writer().shortage().message())
+    return Optional.ofNullable(log.writer().outOfSpaceState().message())
         .or(() -> thread.error().map(e -> "redo replay from LSN " + replayedLsn + " failed: " + e))
         .orElse("");
   }

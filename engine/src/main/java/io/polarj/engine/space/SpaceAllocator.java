@@ -43,7 +43,7 @@ public final class SpaceAllocator implements PageAllocator {
     this.mtrs = mtrs;
   }
 
-  /** Makes the header of a new tablespace; returns the end LSN. */
+  /** Initializes the header of a new tablespace. Returns the end LSN. */
   public long format(int spaceId) {
     reserve.grow(tablespaces.of(spaceId), 1);
     PageMtr mtr = mtrs.get();
@@ -69,7 +69,7 @@ public final class SpaceAllocator implements PageAllocator {
         int pageNo = header.getInt(HIGH_WATER);
         if (pageNo == PageLayout.NO_PAGE - 1) {
           throw new EngineException.NoSpace(
-              Tablespaces.path(spaceId) + " has as many pages as it can", null);
+              Tablespaces.path(spaceId) + " has reached the maximum number of pages", null);
         }
         reserve.grow(tablespaces.of(spaceId), pageNo + 1);
         mtr.putInt(header, HIGH_WATER, pageNo + 1);

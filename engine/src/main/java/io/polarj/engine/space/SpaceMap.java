@@ -13,8 +13,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a tablespace's header says: pages below {@code highWater} were given out once, {@code free}
- * are those that came back. For checks; nobody may allocate or free meanwhile.
+ * The allocation state of a tablespace, for checks. Pages below {@code highWater} have been
+ * allocated, and those in {@code free} have been freed again. No page may be allocated or freed
+ * while it is read.
  */
 public record SpaceMap(int highWater, TreeSet<Integer> free) {
   /** Walks the list of free pages. Throws {@code Corruption}. */
@@ -39,7 +40,7 @@ public record SpaceMap(int highWater, TreeSet<Integer> free) {
       if (free.size() != header.getInt(SpaceAllocator.FREE_PAGES)) {
         throw new EngineException.Corruption(
             Tablespaces.path(spaceId)
-                + ": %d free pages are listed, the header says %d"
+                + ": the free list has %d pages, but the header counts %d"
                     .formatted(free.size(), header.getInt(SpaceAllocator.FREE_PAGES)));
       }
       return new SpaceMap(highWater, free);
@@ -57,7 +58,7 @@ public record SpaceMap(int highWater, TreeSet<Integer> free) {
     return header.getInt(SpaceAllocator.FIRST_FREE);
   }
 
-  /** Pages that are neither free nor among those in use: a crash lost track of them. */
+  /** The number of leaked pages, which are neither free nor in use. */
   public int unreachable(Set<Integer> used) {
     int known = free.size() + used.size();
     return highWater - 1 - known;

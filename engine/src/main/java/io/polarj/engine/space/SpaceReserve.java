@@ -3,7 +3,7 @@ package io.polarj.engine.space;
 import io.polarj.engine.buffer.Tablespace;
 import io.polarj.engine.buffer.Zeros;
 import io.polarj.engine.error.EngineException;
-import io.polarj.engine.redo.Shortage;
+import io.polarj.engine.redo.OutOfSpaceState;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
@@ -65,7 +65,7 @@ public final class SpaceReserve {
     ScopedValue.where(USABLE, true).run(work);
   }
 
-  /** Makes sure that the tablespace's first pages have space. Throws {@code NoSpace}. */
+  /** Allocates space for this many pages if necessary. Throws {@code NoSpace}. */
   void grow(Tablespace space, int pages) {
     if (space.hasPages(pages)) {
       return;
@@ -175,7 +175,7 @@ public final class SpaceReserve {
   }
 
   private static EngineException failure(String what, IOException e) {
-    String message = Shortage.outOfSpaceMessage(e);
+    String message = OutOfSpaceState.outOfSpaceMessage(e);
     return message == null
         ? new EngineException.StorageFailure(what, e)
         : new EngineException.NoSpace(what + ": " + message, e);
@@ -191,7 +191,7 @@ public final class SpaceReserve {
     return e;
   }
 
-  /** Why tables cannot grow at present. */
+  /** Why tables currently cannot grow. */
   public Optional<String> refusal() {
     return Optional.ofNullable(refusal);
   }

@@ -42,8 +42,8 @@ public final class SpaceShrinker {
   }
 
   /**
-   * Shrinks as far as it can at present. {@code vacate} asks the owner of the pages to leave those
-   * from a page number on.
+   * Shrinks as far as currently possible. {@code vacate} asks the owner of the pages to move off
+   * those from a page number on.
    */
   public void run(IntConsumer vacate, BooleanSupplier yields) {
     if (!withheld.active() && !isMostlyFree()) {

@@ -1,2 +1,2 @@
-/** Which pages of a tablespace are used. */
+/** Page allocation, the volume's reserve, and the shrinking of tablespaces. */
 package io.polarj.engine.space;

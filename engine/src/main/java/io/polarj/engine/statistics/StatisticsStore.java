@@ -97,7 +97,7 @@ public final class StatisticsStore implements Statistics {
     if (kernel == null || !(table instanceof EngineTable own)) {
       return false;
     }
-    kernel.awaitRoom();
+    kernel.awaitSpace();
     own.changedRows().reset();
     TableSampler sampler = new TableSampler(own.data());
     TableStatistics summary = sampler.statistics(SystemClock.INSTANCE.wallMillis());
@@ -123,7 +123,7 @@ public final class StatisticsStore implements Statistics {
     while (key != null && key[0] == SAMPLE) {
       long tableId = ByteBuffer.wrap(key).getLong(1);
       if (!existing.contains(tableId)) {
-        kernel.awaitRoom();
+        kernel.awaitSpace();
         writeSummary(tableId, null);
         tree.remove(key);
       }

@@ -103,7 +103,7 @@ final class RecordWrite implements Modifier {
       return locks.mayWrite(target, RowLockMode.EXCLUSIVE_RECORD);
     }
     // An insert reuses a delete-marked record next. Two inserters with shared locks would deadlock.
-    boolean reusable = index.deleted(current) && !transaction.runsElsewhere(target.writer());
+    boolean reusable = index.deleted(current) && !transaction.isOtherActive(target.writer());
     return locks.lock(
         target, RowLockMode.record(reusable ? LockMode.EXCLUSIVE : onMismatch), LockWait.WAIT);
   }

@@ -62,7 +62,7 @@ final class UniqueCheck {
         for (int slot = leaf.lowerBound(position); slot < end; slot++) {
           byte[] entry = leaf.value(slot);
           boolean deleted = Version.entryDeleted(entry);
-          if (deleted && !transaction.runsElsewhere(Version.trx(entry))) {
+          if (deleted && !transaction.isOtherActive(Version.trx(entry))) {
             continue;
           }
           LockTarget target = index.target(leaf.pageId(), slot, leaf.key(slot), entry);

@@ -142,6 +142,6 @@ final class VersionReader {
   static boolean needsLock(EngineTransaction transaction, byte[] value, boolean deleted) {
     return !deleted
         || transaction.isolation().locksGaps()
-        || transaction.runsElsewhere(Version.trx(value));
+        || transaction.isOtherActive(Version.trx(value));
   }
 }

@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rolls back the transactions that no session waits for: those that a crash left, and those whose
+ * Rolls back the transactions that no session waits for: the losers of a crash, and those whose
  * rollback ran out of space. They keep their row locks but hold no metadata locks, so their tables
  * can be dropped or truncated. A rollback that fails is retried after the others. Thread-safe.
  */

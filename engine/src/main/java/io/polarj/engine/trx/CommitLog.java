@@ -4,12 +4,11 @@ import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.engine.space.SpaceReserve;
 import java.util.function.BooleanSupplier;
 
-/** What transactions need of the redo log to end durably. Any thread. */
+/** The services of the redo log that transactions need. Thread-safe. */
 public interface CommitLog {
-  /** All redo below it is durable. */
   long durableLsn();
 
-  /** Returns when all redo up to the LSN is durable; throws when the log has failed. */
+  /** Waits until all redo up to the LSN is durable. Throws if the log has failed. */
   default void awaitDurable(long lsn) {
     awaitDurable(lsn, () -> false);
   }
@@ -20,13 +19,13 @@ public interface CommitLog {
    */
   void awaitDurable(long lsn, BooleanSupplier cancelled);
 
-  /** Returns when more may be written; throws {@code NoSpace} when that takes too long. */
-  void awaitRoom();
+  /** Waits until new work may write. Throws {@code NoSpace} after a timeout. */
+  void awaitSpace();
 
-  /** Whether only what has been begun should be written. */
-  boolean lacksRoom();
+  /** Whether storage is out of space, so that only work in progress should write. */
+  boolean outOfSpace();
 
-  /** Whether nobody should wait for room any more. */
+  /** Whether the engine has failed or is closing, so that waiting for space is pointless. */
   boolean closing();
 
   SpaceReserve reserve();

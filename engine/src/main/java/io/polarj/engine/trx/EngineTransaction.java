@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A transaction. It gets an id and a rollback segment with its first write, a snapshot with its
- * first plain read. One thread at a time; {@link #interrupt} from any.
+ * A transaction. It gets an id and a rollback segment with its first write, and a snapshot with its
+ * first consistent read. Used by one thread at a time; {@link #interrupt} is thread-safe.
  */
 public final class EngineTransaction implements Transaction {
   private final Transactions shared;
@@ -81,13 +81,13 @@ public final class EngineTransaction implements Transaction {
     owner.clearInterrupt();
     statements++;
     if ((snapshotProvisional || isolation.snapshotPerStatement()) && slot >= 0) {
-      // Cursors of earlier statements keep their snapshot's number, but no longer its versions.
+      // This releases the row versions that cursors of earlier statements would need.
       snapshot = 0;
       shared.snapshots().close(slot);
     }
   }
 
-  /** How many statements began; a cursor of an earlier one under READ COMMITTED is over. */
+  /** The number of statements begun. Under READ COMMITTED, a cursor is valid only in its own. */
   public int statements() {
     return statements;
   }
@@ -126,7 +126,7 @@ public final class EngineTransaction implements Transaction {
     }
   }
 
-  /** The LSN that plain reads of this statement see, opened when there is none yet. */
+  /** The LSN that this statement's consistent reads see. Opens a snapshot if there is none. */
   public long snapshot() {
     if (snapshot == 0 || snapshotProvisional) {
       openSnapshot();
@@ -134,7 +134,7 @@ public final class EngineTransaction implements Transaction {
     return snapshot;
   }
 
-  /** Whether this transaction's plain reads see what that transaction wrote. */
+  /** Whether this transaction's consistent reads see that transaction's changes. */
   public boolean sees(long trxId) {
     return visible(trxId, snapshot());
   }
@@ -163,7 +163,7 @@ public final class EngineTransaction implements Transaction {
   public void rollbackTo(Savepoint savepoint) {
     requireActive();
     if (!(savepoint instanceof Point point) || point.of != this) {
-      throw new IllegalArgumentException("a savepoint of another transaction");
+      throw new IllegalArgumentException("the savepoint belongs to another transaction");
     }
     if (deferral.pending()) {
       deferral.discard();
@@ -179,8 +179,7 @@ public final class EngineTransaction implements Transaction {
     if (limit != lease.segment().end()) {
       lease.markUndone();
       try {
-        // Giving up discards the earlier statements too, so only KILL ends the wait if there are
-        // any.
+        // Aborting discards earlier statements too, so if there are any, only KILL ends the wait.
         shared.undoTo(
             lease, limit, () -> limit == lease.start() || owner.takeInterrupt() || owner.killed());
       } catch (RuntimeException e) {
@@ -190,8 +189,8 @@ public final class EngineTransaction implements Transaction {
   }
 
   /**
-   * This transaction reads what has ended and may not be durable yet, so its commit waits for that,
-   * whether it found rows to lock or not.
+   * Records that this transaction reads commits that may not be durable yet. Its own commit then
+   * waits for them, even if it found no row to lock.
    */
   public void readNewest() {
     readNewest = true;
@@ -201,7 +200,7 @@ public final class EngineTransaction implements Transaction {
   public void commit() {
     requireOpen();
     if (deferral.pending()) {
-      rollBackWhole();
+      rollBackAll();
       throw new IllegalStateException("a statement did not finish its row changes");
     }
     long newest = shared.table().newestEnd();
@@ -226,16 +225,16 @@ public final class EngineTransaction implements Transaction {
       return;
     }
     requireOpen();
-    rollBackWhole();
+    rollBackAll();
   }
 
   /** Rolls back after a lock wait has ended with {@code Deadlock}. */
   public void rollBackAsVictim() {
     victim = true;
-    rollBackWhole();
+    rollBackAll();
   }
 
-  private void rollBackWhole() {
+  private void rollBackAll() {
     deferral.discard();
     if (lease == null) {
       close();
@@ -308,7 +307,7 @@ public final class EngineTransaction implements Transaction {
     }
   }
 
-  /** For XA PREPARE: gives up the session and the snapshot, and returns the undo segment. */
+  /** For XA PREPARE: releases the session and the snapshot, and returns the undo segment. */
   UndoSegment detach() {
     requireActive();
     assignId();
@@ -454,19 +453,19 @@ public final class EngineTransaction implements Transaction {
     owner.weight(++modifiedRows);
   }
 
-  /** Whether that transaction runs and is not this one. */
-  public boolean runsElsewhere(long trxId) {
+  /** Whether that transaction is active and is not this one. */
+  public boolean isOtherActive(long trxId) {
     return trxId != id && shared.table().running(trxId);
   }
 
-  /** The newest end of a transaction: what it changed is there for whoever reads from now on. */
+  /** The LSN of the newest published commit or rollback, which may not be durable yet. */
   public long newestEnd() {
     return shared.table().newestEnd();
   }
 
   /**
-   * The id that writes carry, given when there is none yet. To be asked before each row is changed:
-   * throws {@code NoSpace} while there is no room for more.
+   * Returns the transaction id, assigning it on the first write. Call it before each row change: it
+   * throws {@code NoSpace} while storage is out of space.
    */
   public long writeId() {
     requireActive();
@@ -477,7 +476,7 @@ public final class EngineTransaction implements Transaction {
   }
 
   private long assignId() {
-    shared.log().awaitRoom();
+    shared.log().awaitSpace();
     if (lease == null) {
       UndoSegment segment = shared.leaseSegment();
       id = shared.table().begin();
@@ -492,7 +491,7 @@ public final class EngineTransaction implements Transaction {
     claim.add(shared.log().reserve(), oldLength, newLength);
   }
 
-  /** Writes an undo record; returns the roll pointer for the version that the change makes. */
+  /** Writes an undo record and returns the roll pointer for the new row version. */
   public long writeUndo(UndoRecord record) {
     long position = shared.undoLog().append(lease.segment(), record);
     lease.added(position);

@@ -21,9 +21,9 @@ final class LongUndoBodies {
   }
 
   /**
-   * Writes a body that no page can take into a chain of its own, last page first and a page per
-   * mtr. A crash before the record that points to it leaks the chain until it is reclaimed. On a
-   * full volume nothing is kept.
+   * Writes a body that is too long for one page to a chain, last page first and one page per
+   * mini-transaction. A crash before the referring record is written leaks the chain until it is
+   * reclaimed. If the volume is full, the pages are freed again.
    */
   byte[] write(byte[] body) {
     int next = PageLayout.NO_PAGE;
@@ -66,7 +66,7 @@ final class LongUndoBodies {
     }
   }
 
-  /** Null when the chain ends before the body does: purge has freed it, or begun to. */
+  /** Returns null if the chain ends before the body does, because purge has begun to free it. */
   byte[] read(byte[] pointer) {
     ByteBuffer in = ByteBuffer.wrap(pointer).order(ByteOrder.LITTLE_ENDIAN);
     int total = in.getInt();
@@ -97,8 +97,8 @@ final class LongUndoBodies {
   }
 
   /**
-   * Frees the chain of a long body. With each page the record's pointer moves on, so after a crash
-   * purge finds what is left.
+   * Frees the chain of a long body. The record's pointer advances with each page, so purge finds
+   * the rest after a crash.
    */
   void free(long position, int firstPage) {
     int next = firstPage;

@@ -87,7 +87,7 @@ public final class PreparedTransactions implements XaBranches {
     List<KeyRangeLock> batch = new ArrayList<>();
     Runnable flush =
         () -> {
-          transactions.log().awaitRoom();
+          transactions.log().awaitSpace();
           undo.append(
               segment, UndoLayout.KIND_LOCKS, transaction.id(), PrepareRecord.encodeLocks(batch));
           batch.clear();

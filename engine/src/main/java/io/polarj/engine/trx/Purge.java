@@ -8,16 +8,16 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Removes what ended transactions left behind once no snapshot anywhere needs it: delete-marked
- * rows and index entries, undo pages, long undo bodies. A group of undo records is purged when its
- * transaction's end LSN is at most the bound: the oldest snapshot here, and what {@code
- * remoteBound} tells of the replicas'. Order across segments does not matter: a version chain never
- * leads a reader into the undo of a transaction it sees. While there is no room for redo only the
- * files of dropped tables go.
+ * Removes delete-marked rows and index entries, undo pages and long undo bodies once no snapshot on
+ * any node needs them. A transaction's undo is purged when its end LSN is at or below the purge
+ * horizon, which {@link PurgeHorizon} and {@code remoteBound} determine.
  *
- * <p>Work proceeds in batches, and the undo of each is freed at once. Purge can therefore stop
- * within a large transaction, and resumes there after a restart. Own thread; {@link #runOnce} from
- * any.
+ * <p>Segments can be purged in any order, because a reader never follows the undo of a transaction
+ * that it sees. While storage is out of space, only the files of dropped tables are removed.
+ *
+ * <p>Work proceeds in batches, and the undo of each is freed immediately. Purge can therefore stop
+ * within a large transaction and resume there after a restart. It has its own thread, but any
+ * thread may call {@link #runOnce}.
  */
 public final class Purge implements AutoCloseable {
 
@@ -29,8 +29,8 @@ public final class Purge implements AutoCloseable {
   private final BackgroundThread thread;
   private final PurgeHorizon horizon = new PurgeHorizon();
 
-  /** Held for one batch. It is fair, so that {@link #paused} gets its turn. */
-  private final ReentrantLock turn = new ReentrantLock(true);
+  /** Held for one batch. It is fair, so that {@link #paused} does not starve. */
+  private final ReentrantLock batchLock = new ReentrantLock(true);
 
   private volatile LongSupplier remoteBound = () -> Long.MAX_VALUE;
   private volatile Runnable afterRound = () -> {};
@@ -62,12 +62,12 @@ public final class Purge implements AutoCloseable {
     remoteBound = supplier;
   }
 
-  /** Called after each round, with the bound published: for dropped files. */
+  /** Sets an action that runs after each round, when the new horizon is published. */
   public void afterRound(Runnable action) {
     afterRound = action;
   }
 
-  /** There may be work. Cheap. */
+  /** Signals that there may be work. Cheap enough for every commit. */
   public void wake() {
     if (idle) {
       idle = false;
@@ -75,7 +75,7 @@ public final class Purge implements AutoCloseable {
     }
   }
 
-  /** What ended at or below it may be gone. */
+  /** The undo of transactions that ended at or below this LSN may have been purged. */
   public long bound() {
     return bound;
   }
@@ -88,17 +88,17 @@ public final class Purge implements AutoCloseable {
     return transactions.segments().historyLength() > 0 ? RETRY_NANOS : RETRY_NANOS * 10;
   }
 
-  /** Does something while nothing is purged. */
+  /** Runs an action while purge is paused. */
   public <T> T paused(Supplier<T> action) {
-    turn.lock();
+    batchLock.lock();
     try {
       return action.get();
     } finally {
-      turn.unlock();
+      batchLock.unlock();
     }
   }
 
-  /** Purges what can be; returns how many transactions' undo that was. */
+  /** Purges as much as possible. Returns the number of transactions purged. */
   public int runOnce() {
     long limit = paused(this::advanceBound);
     int purged = 0;
@@ -107,18 +107,18 @@ public final class Purge implements AutoCloseable {
         purged += batch.getAsInt();
       }
     } finally {
-      endRound(limit); // A batch that keeps failing must not keep dropped files.
+      endRound(limit); // Even if a batch keeps failing, dropped files must be removed.
     }
     return purged;
   }
 
   private void endRound(long limit) {
-    turn.lock();
+    batchLock.lock();
     try {
       transactions.table().prune(limit);
       afterRound.run();
     } finally {
-      turn.unlock();
+      batchLock.unlock();
     }
   }
 
@@ -158,10 +158,10 @@ public final class Purge implements AutoCloseable {
   }
 
   private boolean yields() {
-    return thread.stopping() || transactions.log().closing() || transactions.log().lacksRoom();
+    return thread.stopping() || transactions.log().closing() || transactions.log().outOfSpace();
   }
 
-  /** Lets the thread stop soon. */
+  /** Asks the thread to stop, without waiting for it. */
   public void stop() {
     thread.stop();
   }

@@ -11,7 +11,9 @@ final class PurgeBatch {
   private static final int MAX_RECORDS = 1 << 16;
   private static final int MAX_BYTES = 4 << 20;
 
-  /** The batch covers {@code groups} whole groups of the segment, and ends at {@code position}. */
+  /**
+   * The batch covers {@code groups} complete groups of the segment, and ends at {@code position}.
+   */
   private record Progress(UndoSegment segment, int groups, long position) {}
 
   private final UndoLog log;
@@ -35,14 +37,14 @@ final class PurgeBatch {
 
   private void read(UndoSegment segment, long limit) {
     List<UndoSegment.Group> groups = segment.purgeable(limit, MAX_RECORDS - records);
-    int whole = 0;
+    int complete = 0;
     long position = 0;
     for (int i = 0; i < groups.size() && !full(); i++) {
       position = read(groups.get(i));
-      whole += position == groups.get(i).end() ? 1 : 0;
+      complete += position == groups.get(i).end() ? 1 : 0;
     }
     if (!groups.isEmpty()) {
-      progress.add(new Progress(segment, whole, position));
+      progress.add(new Progress(segment, complete, position));
     }
   }
 

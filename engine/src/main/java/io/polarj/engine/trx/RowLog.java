@@ -3,9 +3,9 @@ package io.polarj.engine.trx;
 import java.util.function.Consumer;
 
 /**
- * Tells online DDL which rows changed between two snapshots. The undo log already names every
- * changed row, and the older snapshot keeps it from being purged, so writers log nothing extra.
- * Thread-safe.
+ * Finds the rows that changed between two snapshots, for online DDL. The undo log already names
+ * every changed row, and the older snapshot keeps it from being purged, so writers log nothing
+ * extra. Thread-safe.
  */
 public final class RowLog {
   private final Transactions transactions;

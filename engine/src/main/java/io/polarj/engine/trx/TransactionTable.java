@@ -8,22 +8,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Which transaction ended at which LSN. The end of a transaction is the end LSN of its commit mtr;
- * a rolled back one ends when its last change is undone, and counts as committed there: what it
- * left is what was there before it.
+ * Maps transaction ids to their end LSNs. The end LSN is that of the mini-transaction that commits
+ * the transaction. A rollback ends the same way after its last change is undone. Readers treat it
+ * as a commit, since it has restored the earlier state.
  *
- * <p>Ids rise. Below {@code low} every id has ended before every snapshot there is ({@link
- * #ANCIENT}) but for the <i>stragglers</i>, which were still running when the window moved on.
- * Above it a slot per id holds the end LSN, 0 while it runs.
+ * <p>Ids increase. From {@code low} on, a window has one slot per id, which holds the end LSN or
+ * {@link #ACTIVE}. Every id below {@code low} ended before all open snapshots ({@link #ANCIENT}),
+ * except for the <i>stragglers</i>, which were still active when the window advanced or the table
+ * was created.
  *
- * <p>Any thread reads, without a lock; ids are given and ended under this object's monitor. An end
- * is published before {@link #newestEnd} rises to it, so a snapshot taken at that LSN finds it.
+ * <p>Reads are lock-free. Ids are assigned and ended under this object's monitor. An end LSN is
+ * stored before {@link #newestEnd} reaches it, so a snapshot at that LSN finds it.
  */
 public final class TransactionTable {
-  /** Running. */
+  /** The end LSN of a transaction that has not ended. */
   public static final long ACTIVE = 0;
 
-  /** Ended so long ago that everybody sees it. */
+  /** The end LSN of a transaction that every snapshot sees. */
   public static final long ANCIENT = 1;
 
   private static final int SEGMENT_BITS = 10;
@@ -37,12 +38,14 @@ public final class TransactionTable {
   private long nextId;
   private int active;
 
-  /** A table that knows nothing but that {@code activeIds} run and {@code nextId} comes next. */
+  /**
+   * Creates a table in which only {@code activeIds} are active and {@code nextId} is the next id.
+   */
   public TransactionTable(long nextId, List<Long> activeIds, long lsn) {
     reset(nextId, activeIds, lsn);
   }
 
-  /** Starts again from a recorded state; nobody reads meanwhile. */
+  /** Restarts from a logged state. There must be no concurrent readers. */
   public synchronized void reset(long next, List<Long> activeIds, long lsn) {
     Map<Long, Long> stragglers = new ConcurrentHashMap<>();
     for (long id : activeIds) {
@@ -56,7 +59,7 @@ public final class TransactionTable {
     newestEnd = Math.max(lsn, ANCIENT);
   }
 
-  /** A new id; its transaction runs from now on. */
+  /** Assigns the id of a new active transaction. */
   public synchronized long begin() {
     long id = nextId++;
     cover(id);
@@ -64,7 +67,9 @@ public final class TransactionTable {
     return id;
   }
 
-  /** A replica heard of that id: all up to it run, as long as nothing else is heard. */
+  /**
+   * Records that an id exists. On a replica, all new ids up to it count as active until they end.
+   */
   public synchronized void observe(long id) {
     if (id >= nextId) {
       cover(id);
@@ -96,7 +101,7 @@ public final class TransactionTable {
       return end == null ? ANCIENT : end;
     }
     int segment = (int) ((id >>> SEGMENT_BITS) - w.firstSegment);
-    // An id from beyond the window: on a replica, of a transaction not heard of yet.
+    // On a replica, an id beyond the window belongs to a transaction that has not been seen to end.
     return segment < w.segments.length
         ? w.segments[segment].get((int) (id & (SEGMENT - 1)))
         : ACTIVE;
@@ -106,7 +111,7 @@ public final class TransactionTable {
     return endLsn(id) == ACTIVE;
   }
 
-  /** Records the end. Calls come in the order of their LSNs. */
+  /** Records a commit or rollback. Calls must be in LSN order. */
   public synchronized void end(long id, long lsn) {
     observe(id);
     Window w = window;
@@ -124,9 +129,10 @@ public final class TransactionTable {
   }
 
   /**
-   * A recorded state: what is not in it and was thought to run never wrote anything that stayed.
+   * Applies a logged state. Transactions that it does not list as active left no changes, and end
+   * here.
    */
-  public synchronized void settle(long next, List<Long> activeIds, long lsn) {
+  public synchronized void reconcile(long next, List<Long> activeIds, long lsn) {
     if (next > nextId) {
       observe(next - 1);
     }
@@ -138,12 +144,14 @@ public final class TransactionTable {
     }
   }
 
-  /** All that ended below the LSN has been recorded; snapshots may be taken there. */
+  /**
+   * Lets snapshots advance to the LSN. Every earlier commit and rollback must have been recorded.
+   */
   synchronized void advance(long lsn) {
     newestEnd = Math.max(newestEnd, lsn);
   }
 
-  /** The newest end that was published: every end up to it can be found here. */
+  /** The newest published end LSN. The table contains every commit and rollback up to it. */
   public long newestEnd() {
     return newestEnd;
   }
@@ -156,12 +164,12 @@ public final class TransactionTable {
     return active;
   }
 
-  /** Which transactions run, and the id that comes next, as of one moment. */
+  /** The active transactions and the next id at one moment. */
   record State(long nextId, List<Long> activeIds) {}
 
   /**
-   * The state to record. Both parts are of one moment: a transaction below the next id that is not
-   * among the active ones counts as ended for whoever reads this ({@link #settle}).
+   * The state to log. It must be atomic, because {@link #reconcile} treats every lower id that is
+   * not listed as ended.
    */
   synchronized State state() {
     return new State(nextId, activeIds());
@@ -184,14 +192,14 @@ public final class TransactionTable {
     return ids;
   }
 
-  /** Takes in an end that happened before this table began; only before anybody reads. */
-  public synchronized void recall(long id, long endLsn) {
+  /** Adds a transaction that ended before this table was created. Call it before any read. */
+  public synchronized void addRecovered(long id, long endLsn) {
     if (id < window.low) {
       window.stragglers.put(id, endLsn);
     }
   }
 
-  /** Forgets transactions that ended at or below the LSN: no snapshot is older than that. */
+  /** Forgets the transactions that ended at or below the oldest snapshot. */
   public synchronized void prune(long oldestSnapshot) {
     Window w = window;
     int drop = 0;

@@ -11,6 +11,7 @@ import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.space.SpaceReserve;
+import io.polarj.platform.Invariant;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
@@ -19,19 +20,47 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * The state that the transactions of an engine share. Thread-safe.
+ * The state that the transactions of an engine share, and the core of its multiversion concurrency
+ * control. Thread-safe.
  *
- * <p>A transaction ends with one mtr that holds its END undo record and TRX_COMMIT. Reserving that
- * mtr's LSN and entering it in the transaction table form one short critical section, so commits
- * become visible in LSN order. The redo is copied outside it. Locks are released before the commit
- * is durable: a dependent transaction commits at a higher LSN, so it cannot be acknowledged first.
- * Snapshots never exceed the durable LSN, so consistent reads see only durable commits. Undo pages
- * are latched before the critical section.
+ * <p>A clustered record is the latest version of its row. It carries the writer's transaction id
+ * and a roll pointer to the undo record that yields the previous version. A snapshot is a single
+ * LSN. It sees a version if the reader wrote it or if the writer's end LSN in the {@link
+ * TransactionTable} is at or below the snapshot. Otherwise the reader follows the roll pointer.
+ *
+ * <p>The states of a transaction that writes:
+ *
+ * <pre>
+ * From          To            When
+ * READING       ACTIVE        its first write assigns an id and a rollback segment
+ * ACTIVE        PREPARED      XA PREPARE logs its locks; it now survives a crash
+ * ACTIVE        ROLLING BACK  rollback, deadlock, or recovery finds it unfinished
+ * PREPARED      ROLLING BACK  XA ROLLBACK
+ * ACTIVE        ENDED         commit; likewise from PREPARED
+ * ROLLING BACK  ENDED         its last change is undone
+ * ENDED         PURGED        the purge horizon has reached its end LSN and its undo is freed
+ * </pre>
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>An undo record is logged before the change that it undoes.
+ *   <li>A transaction ends with one mini-transaction that holds its END undo record and TRX_COMMIT
+ *       or TRX_ROLLBACK. Reserving that LSN and entering it in the table form one short critical
+ *       section, so commits become visible in LSN order. Undo pages are latched before that
+ *       section, and the redo is copied after it.
+ *   <li>A snapshot never exceeds the durable LSN, so a crash cannot take back a commit that a
+ *       consistent read has seen. READ UNCOMMITTED is exempt.
+ *   <li>Locks are released before the commit is durable. A dependent transaction commits at a
+ *       higher LSN, or waits for the newest published one, so it cannot be acknowledged first (E2).
+ *   <li>Purge never passes an open snapshot on the primary. If it passes one on a replica, the
+ *       reader gets {@code SnapshotTooOld} instead of wrong rows (R5).
+ * </ul>
  */
 public final class Transactions {
   private static final long SPACE_PAUSE_NANOS = 200_000_000L;
 
-  /** A rollback waits this long for space in any case: most shortages end with a checkpoint. */
+  /** A rollback always waits this long for space, because a checkpoint usually frees some. */
   private static final long MIN_SPACE_WAIT_NANOS = 5_000_000_000L;
 
   private final TransactionTable table;
@@ -52,7 +81,7 @@ public final class Transactions {
   private volatile Runnable ended = () -> {};
   private volatile long lockWaitMillis = 50_000;
 
-  /** Transactions of a primary. */
+  /** The transactions of a primary. */
   public Transactions(
       TransactionTable table, UndoLog undoLog, UndoSegments segments, CommitLog log) {
     this.table = table;
@@ -69,7 +98,7 @@ public final class Transactions {
     }
   }
 
-  /** Transactions of a replica: they only read, from snapshots at its applied LSN. */
+  /** The transactions of a replica, which only read, from snapshots at its applied LSN. */
   public Transactions(
       TransactionTable table, UndoLog undoLog, java.util.function.LongSupplier appliedLsn) {
     this.table = table;
@@ -87,7 +116,7 @@ public final class Transactions {
     rowChanges = changes;
   }
 
-  /** Called after a writing transaction has ended; must be quick. */
+  /** Sets an action that runs after each writing transaction has ended. It must not block. */
   public void onEnd(Runnable action) {
     ended = action;
   }
@@ -102,14 +131,17 @@ public final class Transactions {
     return transaction;
   }
 
-  /** Of a replica: the primary purges up to that LSN; told before the first change that does. */
+  /**
+   * On a replica: records the primary's new purge horizon, before the changes of that purge are
+   * applied.
+   */
   public void purgeFloor(long lsn) {
     snapshots.expireBelow(lsn);
   }
 
   /**
-   * Throws {@code SnapshotTooOld} when what a snapshot needs may have been purged (R5); to be asked
-   * after reading and before what was read is believed. On a primary purge waits for snapshots.
+   * Throws {@code SnapshotTooOld} if versions that the snapshot needs may have been purged (R5).
+   * Call it after a read and before using the result. It never throws on a primary.
    */
   public void requireReadable(long snapshot) {
     if (snapshots.expired(snapshot)) {
@@ -147,9 +179,9 @@ public final class Transactions {
     return log.closing();
   }
 
-  /** Returns when more may be written. Throws {@code NoSpace} if that takes too long. */
+  /** Waits until new work may write. Throws {@code NoSpace} after a timeout. */
   public void awaitSpace() {
-    log.awaitRoom();
+    log.awaitSpace();
   }
 
   public UndoLog undoLog() {
@@ -180,11 +212,11 @@ public final class Transactions {
     return log;
   }
 
-  /** A segment for a transaction that has written nothing, with room for its end in any case. */
+  /** Leases a segment for a transaction's first write, with space reserved for its END record. */
   UndoSegment leaseSegment() {
     UndoSegment segment = segments.lease();
     try {
-      undoLog.makeRoomForEnd(segment);
+      undoLog.reserveEndRecord(segment);
       return segment;
     } catch (RuntimeException e) {
       segments.release(segment);
@@ -192,8 +224,9 @@ public final class Transactions {
     }
   }
 
-  /** Writes the end of a transaction and publishes it; returns its LSN. Not durable yet. */
+  /** Logs and publishes a commit or rollback. Returns its LSN, which is not durable yet. */
   long end(long trxId, UndoLease lease, boolean rolledBack) {
+    Invariant.check(table.running(trxId), "Transactions", "a transaction ended twice");
     UndoSegment segment = lease.segment();
     boolean undone = rolledBack || lease.undone();
     long lsn;
@@ -229,16 +262,16 @@ public final class Transactions {
 
   /**
    * Undoes the newest changes of the lease down to a position. Throws {@code NoSpace} if even the
-   * reserve is used up and {@code givesUp} is true, and {@code StorageFailure} once the engine is
+   * reserve is used up and {@code mayAbort} is true, and {@code StorageFailure} once the engine is
    * closing. After any exception the transaction can only be rolled back completely.
    */
-  void undoTo(UndoLease lease, long limit, BooleanSupplier givesUp) {
+  void undoTo(UndoLease lease, long limit, BooleanSupplier mayAbort) {
     SpaceReserve.use(() -> {
       for (UndoLog.Entry entry = undoLog.backward(lease.rollbackPosition(), limit);
           entry != null && !entry.isEnd();
           entry = undoLog.backward(entry.position(), limit)) {
         try {
-          undo(entry, givesUp);
+          undo(entry, mayAbort);
         } catch (RuntimeException e) {
           lease.suspendRollback(entry.next());
           throw e;
@@ -248,7 +281,7 @@ public final class Transactions {
   }
 
   /** Undoing a record twice is harmless. */
-  private void undo(UndoLog.Entry entry, BooleanSupplier givesUp) {
+  private void undo(UndoLog.Entry entry, BooleanSupplier mayAbort) {
     long begin = System.nanoTime();
     while (entry.isRowChange()) {
       if (log.closing()) {
@@ -259,7 +292,7 @@ public final class Transactions {
         rowChanges.undo(entry.record(), entry.position());
         return;
       } catch (EngineException.NoSpace e) {
-        if (System.nanoTime() - begin >= MIN_SPACE_WAIT_NANOS && givesUp.getAsBoolean()) {
+        if (System.nanoTime() - begin >= MIN_SPACE_WAIT_NANOS && mayAbort.getAsBoolean()) {
           throw e;
         }
         LockSupport.parkNanos(SPACE_PAUSE_NANOS);
@@ -275,13 +308,13 @@ public final class Transactions {
     end(trxId, lease, true);
   }
 
-  /** Leaves a transaction that a crash left unfinished to the background thread. */
+  /** Queues a loser transaction for rollback in the background. */
   public void rollBackLater(UndoSegments.Loser loser) {
     UndoLease lease = new UndoLease(loser);
     backgroundRollbacks.add(loser.trxId(), () -> rollBackLoser(loser.trxId(), lease));
   }
 
-  /** Rolls back a transaction that a crash left unfinished, and ends it. */
+  /** Rolls back a loser transaction and releases its locks. */
   public void rollBackLoser(UndoSegments.Loser loser) {
     rollBackLoser(loser.trxId(), new UndoLease(loser));
   }
@@ -293,8 +326,8 @@ public final class Transactions {
   }
 
   /**
-   * Logs the TRX_STATE record {u64 next id, u32 count, u64 active ids} with the mtr, which it
-   * commits.
+   * Logs the TRX_STATE record {u64 next id, u32 count, u64 active ids} and commits the
+   * mini-transaction.
    */
   public void logState(Mtr mtr) {
     synchronized (endOrder) {
@@ -308,7 +341,7 @@ public final class Transactions {
     }
   }
 
-  /** Logs how far purge goes from now on. */
+  /** Logs a new purge horizon. */
   void logPurge(long bound) {
     Mtr mtr = undoLog.begin();
     try {
@@ -320,7 +353,7 @@ public final class Transactions {
     }
   }
 
-  /** Lets snapshots go on to an LSN that is no transaction's end: that of a DDL. */
+  /** Lets snapshots advance to the LSN of a DDL change, at which no transaction ends. */
   public void advance(long lsn) {
     synchronized (endOrder) {
       durableEnds.add(lsn, log.durableLsn());

@@ -17,9 +17,9 @@ import io.polarj.engine.page.PageLayout;
  *   64 records
  * record:
  *   u16 length, u8 kind, u8 flags, u64 transaction id, body, u16 length again
- *   kind 1..4: a row change, see UndoRecord; flag 1: the body is elsewhere,
- *              here {u32 bytes, u32 first page}; purge frees the pages from the first on, so
- *              a chain that is shorter (0xffffffff: no page) is one that is purged
+ *   kind 1..4: a row change, see UndoRecord; with flag 1 the body is in a chain and the
+ *     record holds {u32 bytes, u32 first page}. Purge frees the chain from its first page,
+ *     so a chain that ends early (0xffffffff: no page) has been purged
  *   kind 12:   explicit row locks of a prepared transaction, see PrepareRecord
  *   kind 13:   the transaction is prepared, see PrepareRecord; 14 once its rollback has begun
  *   kind 15:   end of the transaction {u8 flags: 1 rolled back, 2 something was undone; u64 LSN}
@@ -50,7 +50,7 @@ final class UndoLayout {
   static final int END_UNDONE = 2;
   static final int END_BYTES = FRAME + 9;
 
-  /** Beside the largest record there is room for the transaction's end. */
+  /** The largest body that leaves space for the transaction's END record on the same page. */
   static final int MAX_BODY = PageLayout.PAGE_BYTES - PageLayout.BODY - FRAME - END_BYTES;
 
   static final int LONG_BYTES = PageLayout.TYPE_HEADER;

@@ -3,7 +3,7 @@ package io.polarj.engine.trx;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A transaction's hold on a rollback segment. The transaction's thread. */
+/** A transaction's lease on a rollback segment. Confined to the transaction's thread. */
 final class UndoLease {
   private final UndoSegment segment;
   private final long start;

@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.function.LongConsumer;
 
 /**
- * Reads and writes undo records. See {@link UndoLayout} for the format. Reading: any thread, on a
- * primary or a replica. Appending to a segment: its leaseholder. Latch order: undo page,
- * tablespace, directory page.
+ * Reads and writes undo records, in the format of {@link UndoLayout}. Any thread may read, on a
+ * primary or a replica. Only a segment's leaseholder appends to it. Latch order: undo page,
+ * tablespace header, directory page.
  */
 public final class UndoLog {
   private final int spaceId;
@@ -55,9 +55,9 @@ public final class UndoLog {
       throw new EngineException.Corruption(
           "undo page "
               + pageNo
-              + " is no "
+              + " should have type "
               + type
-              + " page but of type "
+              + " but has type "
               + PageType.of(ref.getShort(PageLayout.TYPE)));
     }
     return ref;
@@ -142,7 +142,7 @@ public final class UndoLog {
     }
   }
 
-  /** Appends the end of a transaction in the mtr, which ends it and whose LSN goes into it. */
+  /** Appends a transaction's END record, which is stamped with the mini-transaction's end LSN. */
   void appendEnd(Mtr mtr, UndoSegment segment, long trxId, boolean rolledBack, boolean undone) {
     byte[] body = new byte[9];
     body[0] =
@@ -154,10 +154,10 @@ public final class UndoLog {
   }
 
   /**
-   * Sees to it that the page has room for the end of the next transaction. Every record leaves that
-   * room after itself, so a commit or rollback needs no page of a full volume.
+   * Ensures that the last page has space for the next transaction's END record. Every other record
+   * leaves that space too, so a commit or rollback needs no new page on a full volume.
    */
-  void makeRoomForEnd(UndoSegment segment) {
+  void reserveEndRecord(UndoSegment segment) {
     if (segment.used + UndoLayout.END_BYTES > PageLayout.PAGE_BYTES) {
       startNewPage(segment);
     }
@@ -209,7 +209,7 @@ public final class UndoLog {
     mtr.putShort(page, UndoLayout.USED, PageLayout.BODY);
   }
 
-  /** A record as it lies in the stream; {@code body} null when a long body was purged. */
+  /** A record as stored in the stream. {@code body} is null if a long body has been purged. */
   record Entry(long position, long next, int kind, int flags, long trxId, byte[] body) {
     boolean isEnd() {
       return kind == UndoLayout.KIND_END;
@@ -237,7 +237,9 @@ public final class UndoLog {
     }
   }
 
-  /** The record that undoes a version, or null when there is none of that transaction there. */
+  /**
+   * The undo record at a roll pointer, or null if that position has no record of the transaction.
+   */
   public UndoRecord read(long position, long trxId) {
     Entry entry;
     Mtr mtr = reading();
@@ -254,11 +256,11 @@ public final class UndoLog {
     } finally {
       mtr.commit();
     }
-    entry = whole(entry);
+    entry = withFullBody(entry);
     return entry.isEnd() ? null : entry.record();
   }
 
-  private Entry whole(Entry entry) {
+  private Entry withFullBody(Entry entry) {
     if (!entry.hasLongBody()) {
       return entry;
     }
@@ -293,7 +295,7 @@ public final class UndoLog {
   }
 
   /** The record at or after the position, or null at the end of the stream. */
-  Entry forward(long position, boolean wholeBody) {
+  Entry forward(long position, boolean fullBody) {
     long at = position;
     while (true) {
       Mtr mtr = reading();
@@ -304,11 +306,11 @@ public final class UndoLog {
             prefetch(mtr, page.getInt(PageLayout.NEXT));
           }
           Entry entry = entry(page, offset(at));
-          if (!wholeBody) {
+          if (!fullBody) {
             return entry;
           }
           mtr.release(page);
-          return whole(entry);
+          return withFullBody(entry);
         }
         int next = page.getInt(PageLayout.NEXT);
         if (next == PageLayout.NO_PAGE) {
@@ -343,7 +345,7 @@ public final class UndoLog {
           }
           Entry entry = entry(page, offset(at) - length);
           mtr.release(page);
-          return whole(entry);
+          return withFullBody(entry);
         }
         int previous = page.getInt(PageLayout.PREVIOUS);
         if (previous == PageLayout.NO_PAGE) {
@@ -401,7 +403,7 @@ public final class UndoLog {
     longBodies.free(entry.position, first);
   }
 
-  /** Frees the segment's pages before the one of {@code position}; nobody needs them any more. */
+  /** Frees the segment's pages before the page of {@code position}. They must be purged. */
   void freeBefore(UndoSegment segment, long position) {
     while (segment.headPage != page(position)) {
       Mtr mtr = begin();

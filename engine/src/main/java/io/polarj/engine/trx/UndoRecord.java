@@ -43,7 +43,7 @@ public record UndoRecord(
     List<IndexEntry> added,
     List<IndexEntry> removed,
     byte[] before) {
-  /** What was done. Codes are part of the format. */
+  /** The kind of change. The codes are part of the on-disk format. */
   public enum Kind {
     INSERT(1),
     /** An insert over a delete-marked row. In redo format 1, also every update. */
@@ -173,7 +173,7 @@ public record UndoRecord(
     try {
       return kind == Kind.PATCH ? decodePatch(trxId, in) : decodeFixed(kind, trxId, in);
     } catch (BufferUnderflowException e) {
-      throw new EngineException.Corruption("undo record of transaction " + trxId + " is cut short");
+      throw new EngineException.Corruption("undo record of transaction " + trxId + " is truncated");
     }
   }
 

@@ -4,9 +4,9 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * A rollback segment: a stream of undo records. It is leased by one transaction at a time, which
- * alone appends; purge alone takes from the other end. {@code groups}, the ended transactions that
- * are not purged yet in stream order, is guarded by this object's monitor.
+ * A rollback segment: a stream of undo records. Only the transaction that leases it appends, and
+ * only purge consumes it from the other end. {@code groups} lists the ended transactions that are
+ * not purged yet, in stream order, and is guarded by this object's monitor.
  */
 final class UndoSegment {
   /** The records of an ended transaction. */
@@ -14,17 +14,17 @@ final class UndoSegment {
 
   final int number;
 
-  /** Where its directory entry is. */
+  /** The location of its directory entry. */
   final int entryPage;
 
   final int entryOffset;
 
-  /** Where the next record goes; changed by the leaseholder. */
+  /** The end of the stream. Changed by the leaseholder. */
   volatile int lastPage;
 
   int used;
 
-  /** The first page that is not freed yet; changed by purge. */
+  /** The first page that has not been freed. Changed by purge. */
   int headPage;
 
   private final ArrayDeque<Group> groups = new ArrayDeque<>();
@@ -76,7 +76,7 @@ final class UndoSegment {
     return groups.size();
   }
 
-  /** Where the oldest transaction that is not purged begins, or the end. */
+  /** The start of the oldest unpurged transaction, or else the end of the stream. */
   synchronized long firstPosition() {
     Group first = groups.peekFirst();
     return first != null ? first.start() : UndoLayout.position(lastPage, used);

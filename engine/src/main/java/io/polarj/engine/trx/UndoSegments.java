@@ -13,18 +13,18 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * All rollback segments of a tablespace. A segment is leased by one transaction at a time and the
- * one given back last is leased first, so that its page is still cached; there are as many as
- * transactions ever wrote at once. Any thread.
+ * The rollback segments of the undo tablespace. A segment is leased by one transaction at a time.
+ * The most recently released one is leased first, because its page is still cached. There are as
+ * many segments as there have ever been concurrent writers. Thread-safe.
  */
 public final class UndoSegments {
   /** A transaction that had not ended when the engine stopped. */
   public record Loser(long trxId, UndoSegment segment, long start, int records) {}
 
-  /** What the undo of a stopped engine says. */
+  /** The transactions that recovery finds in undo. */
   public record Recovered(long maxTrxId, List<Loser> losers, List<Ended> ended) {}
 
-  /** A transaction that ended and whose undo is still there. */
+  /** A transaction that has ended and is not purged yet. */
   public record Ended(long trxId, long endLsn) {}
 
   private final UndoLog log;
@@ -36,7 +36,7 @@ public final class UndoSegments {
     this.log = log;
   }
 
-  /** Makes the directory in a new undo tablespace; returns its page number. */
+  /** Creates the directory in a new undo tablespace and returns its page number. */
   public static int create(UndoLog log) {
     Mtr mtr = log.begin();
     try {
@@ -55,7 +55,7 @@ public final class UndoSegments {
     return PageId.pageNo(page.pageId());
   }
 
-  /** Reads the directory and every stream; {@code found} gets what they say. */
+  /** Reads the directory and every stream, and adds the transactions in them to {@code found}. */
   public static UndoSegments open(UndoLog log, int directoryPage, List<Recovered> found) {
     UndoSegments segments = new UndoSegments(log);
     long maxTrxId = 0;
@@ -172,7 +172,7 @@ public final class UndoSegments {
       int pageNo = PageId.pageNo(page.pageId());
       int last = directoryPages.get(directoryPages.size() - 1);
       if (number > 0 && within == 0) {
-        int added = directoryPageBeside(mtr, page);
+        int added = newDirectoryPageFor(mtr, page);
         PageRef before = log.fix(mtr, last, PageType.UNDO_HEADER, Latch.EXCLUSIVE);
         mtr.putInt(before, PageLayout.NEXT, added);
         directoryPages.add(added);
@@ -193,8 +193,8 @@ public final class UndoSegments {
     }
   }
 
-  /** When there is no room for it the other new page is given back. */
-  private int directoryPageBeside(Mtr mtr, PageRef page) {
+  /** Allocates a directory page. If the volume is full, frees the segment's new page too. */
+  private int newDirectoryPageFor(Mtr mtr, PageRef page) {
     try {
       return newDirectoryPage(log, mtr);
     } catch (EngineException.NoSpace e) {
@@ -223,7 +223,7 @@ public final class UndoSegments {
     return new ArrayList<>(segments);
   }
 
-  /** Ended transactions that purge has not got to yet. */
+  /** The number of ended transactions that are not purged yet. */
   public int historyLength() {
     int length = 0;
     for (UndoSegment segment : all()) {
@@ -242,7 +242,7 @@ public final class UndoSegments {
     return pages;
   }
 
-  /** Walks every stream from its oldest transaction on; returns what is wrong. */
+  /** Verifies every stream from its oldest transaction on, and returns the findings. */
   public List<String> check() {
     List<String> findings = new ArrayList<>();
     for (UndoSegment segment : all()) {

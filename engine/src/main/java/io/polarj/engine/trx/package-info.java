@@ -1,2 +1,2 @@
-/** Transactions: ids and commit LSNs, snapshots, undo, rollback, purge. */
+/** Transactions: ids, commit LSNs, snapshots, undo, rollback and purge. */
 package io.polarj.engine.trx;

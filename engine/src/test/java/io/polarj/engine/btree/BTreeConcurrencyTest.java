@@ -67,7 +67,7 @@ class BTreeConcurrencyTest {
     KernelSettings settings = KernelSettings.small();
     try (LocalFileSystem fileSystem = new LocalFileSystem(directory, false)) {
       Kernel.format(fileSystem, settings, 1, 2);
-      try (Kernel kernel = Kernel.open(fileSystem, settings, Kernel.Environment.ALONE)) {
+      try (Kernel kernel = Kernel.open(fileSystem, settings, Kernel.Environment.STANDALONE)) {
         kernel.start();
         kernel.createSpace(1);
         stress(create(kernel, kernel.treeLatches()), 5_000, 6);

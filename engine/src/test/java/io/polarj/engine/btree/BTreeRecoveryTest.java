@@ -35,7 +35,7 @@ class BTreeRecoveryTest {
   }
 
   private static Kernel open(LocalFileSystem fileSystem) {
-    Kernel kernel = Kernel.open(fileSystem, SETTINGS, Kernel.Environment.ALONE);
+    Kernel kernel = Kernel.open(fileSystem, SETTINGS, Kernel.Environment.STANDALONE);
     kernel.start();
     return kernel;
   }

@@ -45,7 +45,7 @@ class ReadAheadTest {
   @BeforeEach
   void fillTree() {
     Kernel.format(volume, SETTINGS, 1, 2);
-    kernel = Kernel.open(volume, SETTINGS, Kernel.Environment.ALONE);
+    kernel = Kernel.open(volume, SETTINGS, Kernel.Environment.STANDALONE);
     kernel.createSpace(SPACE);
     Mtr mtr = kernel.begin();
     root = BTree.create(mtr, SPACE, INDEX);
@@ -61,7 +61,7 @@ class ReadAheadTest {
 
   private BufferPool restart() {
     kernel.close();
-    kernel = Kernel.open(volume, SETTINGS, Kernel.Environment.ALONE);
+    kernel = Kernel.open(volume, SETTINGS, Kernel.Environment.STANDALONE);
     tree = new BTree(kernel, kernel.treeLatches(), SPACE, root, INDEX);
     return kernel.pool();
   }

@@ -92,7 +92,7 @@ public final class SmallVolume implements AutoCloseable {
   }
 
   /** Removes the filler file. */
-  public void makeRoom() throws IOException {
+  public void removeFiller() throws IOException {
     mounted.unlink(FILLER);
   }
 

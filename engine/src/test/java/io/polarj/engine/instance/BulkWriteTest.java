@@ -313,7 +313,7 @@ class BulkWriteTest {
     Transaction writer = begin(engine);
     Savepoint statement = writer.savepoint();
     change(writer, ROWS, null).finish();
-    engine.kernel().waitForRoomNoMore();
+    engine.kernel().abortSpaceWaits();
     assertThatThrownBy(() -> writer.rollbackTo(statement))
         .isInstanceOf(EngineException.StorageFailure.class);
     assertThat(writer.active()).isFalse();

@@ -145,7 +145,7 @@ final class ChangeBufferTest {
     transaction.rollback();
   }
 
-  private void assertSound() {
+  private void assertConsistent() {
     assertIndex(engine);
     assertThat(engine.check()).isEmpty();
     engine.diagnostics().purgeNow();
@@ -169,7 +169,7 @@ final class ChangeBufferTest {
       assertThat(counter("shadow_pages")).isPositive();
       assertThat(counter("merges")).isZero();
     });
-    assertSound();
+    assertConsistent();
     assertThat(counter("merged_changes")).isEqualTo(6);
   }
 
@@ -184,7 +184,7 @@ final class ChangeBufferTest {
       assertThat(Fixture.ids(engine, reader, BY_N, KeyRange.ALL, false, true)).isEqualTo(before);
     });
     reader.rollback();
-    assertSound();
+    assertConsistent();
   }
 
   @Test
@@ -196,7 +196,7 @@ final class ChangeBufferTest {
       assertThat(counter("changes")).isEqualTo(3);
       transaction.rollback();
     });
-    assertSound();
+    assertConsistent();
   }
 
   @Test
@@ -210,7 +210,7 @@ final class ChangeBufferTest {
       engine.diagnostics().purgeNow();
       assertThat(counter("changes")).isEqualTo(6);
     });
-    assertSound();
+    assertConsistent();
   }
 
   @Test
@@ -218,7 +218,7 @@ final class ChangeBufferTest {
     cold(() ->
         assertThatThrownBy(() -> run(engine, t -> insert(engine, t, ROWS, 500L, "u7")))
             .isInstanceOf(EngineException.DuplicateKey.class));
-    assertSound();
+    assertConsistent();
   }
 
   @Test
@@ -235,7 +235,7 @@ final class ChangeBufferTest {
       assertThat(counter("changes")).isBetween(10L, 200L);
       assertThat(counter("merges")).isEqualTo(1);
     });
-    assertSound();
+    assertConsistent();
     Transaction holdsPurge = begin(engine);
     Fixture.n(engine, holdsPurge, 0);
     long leaves = tree().check().leaves();
@@ -251,7 +251,7 @@ final class ChangeBufferTest {
       holdsPurge.rollback();
       engine.diagnostics().purgeNow();
     });
-    assertSound();
+    assertConsistent();
     assertThat(tree().check().leaves()).isLessThan(leaves - 1);
   }
 
@@ -284,7 +284,7 @@ final class ChangeBufferTest {
     assertThat(lock(holder, 5100, 5900, ReadMode.FOR_UPDATE)).isEmpty();
     cold(() -> assertInsertWaitsFor(holder, 5500));
     assertThat(counter("changes")).isZero();
-    assertSound();
+    assertConsistent();
   }
 
   @Test
@@ -300,7 +300,7 @@ final class ChangeBufferTest {
       expected.put(4500L, ROWS + 4500L);
       assertInsertWaitsFor(holder, 5500);
     });
-    assertSound();
+    assertConsistent();
   }
 
   @Test
@@ -318,7 +318,7 @@ final class ChangeBufferTest {
       assertThat(lock(reader, 400, 600, noWait)).containsExactly((long) ROWS);
       reader.commit();
     });
-    assertSound();
+    assertConsistent();
   }
 
   @Test
@@ -354,7 +354,7 @@ final class ChangeBufferTest {
             engine.changeBuffer().paused(engine.changeBuffer()::checkTree).orElseThrow().records()
                 == 0);
     assertThat(counter("merged_changes")).isGreaterThanOrEqualTo(5);
-    assertSound();
+    assertConsistent();
   }
 
   private void follow(ReplicaEngine replica) {
@@ -412,11 +412,11 @@ final class ChangeBufferTest {
       engine = PrimaryEngine.openHeld(fileSystem, ON, replica.kernel().warmStart(() -> {}));
       engine.bounds().flushBound(() -> Long.MAX_VALUE);
       engine.bounds().purgeBound(() -> Long.MAX_VALUE);
-      assertSound();
+      assertConsistent();
       assertThat(engine.kernel().pool().inheritedCount()).isPositive();
       cold(() -> changeRows(1));
       assertThat(counter("changes")).isGreaterThanOrEqualTo(4);
-      assertSound();
+      assertConsistent();
       engine.abandon();
     }
   }
@@ -458,7 +458,7 @@ final class ChangeBufferTest {
       evict();
       assertIndex(engine);
     });
-    assertSound();
+    assertConsistent();
   }
 
   @Test

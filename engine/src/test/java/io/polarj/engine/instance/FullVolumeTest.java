@@ -49,7 +49,7 @@ final class FullVolumeTest {
       engine.dropTable(Fixture.SCHEMA, "more", 2);
       Awaitility.await().until(() -> canCreateTable(engine));
       insertUntilRefused(engine);
-      volume.makeRoom();
+      volume.removeFiller();
       run(engine, transaction -> insertLong(engine, transaction, -1));
       assertThat(engine.check()).isEmpty();
       engine.close();
@@ -79,7 +79,7 @@ final class FullVolumeTest {
           .isInstanceOf(EngineException.NoSpace.class);
       assertThat(engine.catalog().tables(Fixture.SCHEMA)).containsExactly(table);
       assertThat(engine.diagnostics().unreachablePages()).isEmpty();
-      volume.makeRoom();
+      volume.removeFiller();
       engine.createIndex(Fixture.SCHEMA, Fixture.TABLE, index, 2);
       assertThat(engine.check()).isEmpty();
       engine.close();

@@ -8,8 +8,8 @@ import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.SmallVolume;
+import io.polarj.engine.redo.OutOfSpaceState.WriteKind;
 import io.polarj.engine.redo.RedoFormat;
-import io.polarj.engine.redo.Shortage;
 import io.polarj.engine.schema.TableDef;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class FullVolumeWorkloadTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void dropEndsTheShortage(long seed) throws Exception {
+  void dropEndsTheOutOfSpaceState(long seed) throws Exception {
     Random random = new Random(seed);
     try (SmallVolume volume = new SmallVolume(320 << 20)) {
       engine = PrimaryEngine.create(volume.mounted(), CONFIG);
@@ -66,7 +66,7 @@ final class FullVolumeWorkloadTest {
         for (CompletableFuture<Void> writer : writers) {
           writer.get(3, TimeUnit.MINUTES);
         }
-        assertThat(engine.kernel().log().shortage().of(Shortage.Of.REDO)).isFalse();
+        assertThat(engine.kernel().log().outOfSpaceState().isRefused(WriteKind.REDO)).isFalse();
 
         Fixture.later(() -> engine.dropTable(SCHEMA, "ballast", 2)).get(1, TimeUnit.MINUTES);
         engine.awaitRollbackOfLosers();

@@ -68,7 +68,7 @@ class OnlineDdlTest {
     return engine.catalog().table(SCHEMA, TABLE);
   }
 
-  private void assertSound(Ledger ledger) {
+  private void assertConsistent(Ledger ledger) {
     assertThat(Ledger.read(engine)).isEqualTo(ledger.committed);
     assertThat(engine.check()).isEmpty();
     engine.diagnostics().purgeNow();
@@ -101,14 +101,14 @@ class OnlineDdlTest {
     PHASES.forEach(phase -> assertThat(writable).anyMatch(state -> state.contains(phase)));
     assertThat(writable).anyMatch(state -> state.matches(".*reading rows \\([1-9]\\d%\\)"));
     assertThat(definition().indexes().size()).isGreaterThanOrEqualTo(5);
-    assertSound(ledger);
+    assertConsistent(ledger);
     Fixture.run(
         engine,
         t ->
             assertThat(Fixture.open(engine, t).rowCountEstimate())
                 .isEqualTo(ledger.committed.size()));
     ledger.tryWrites(100);
-    assertSound(ledger);
+    assertConsistent(ledger);
   }
 
   @ParameterizedTest
@@ -128,7 +128,7 @@ class OnlineDdlTest {
           }
         });
     assertThat(early.active()).isFalse();
-    assertSound(ledger);
+    assertConsistent(ledger);
   }
 
   @ParameterizedTest
@@ -143,7 +143,7 @@ class OnlineDdlTest {
           ledger.put(undone, new TreeMap<>(), 5, 6L);
           undone.rollback();
         });
-    assertSound(ledger);
+    assertConsistent(ledger);
   }
 
   @ParameterizedTest
@@ -161,7 +161,7 @@ class OnlineDdlTest {
         .hasMessageContaining("77");
     assertThat(definition()).isEqualTo(before);
     assertThat(files.readdir("/data")).hasSize(filesBefore);
-    assertSound(ledger);
+    assertConsistent(ledger);
   }
 
   @Test
@@ -177,7 +177,7 @@ class OnlineDdlTest {
             ledger.write(200L, 220L);
           }
         });
-    assertSound(ledger);
+    assertConsistent(ledger);
   }
 
   @ParameterizedTest
@@ -200,7 +200,7 @@ class OnlineDdlTest {
           .isInstanceOf(EngineException.Interrupted.class);
       assertThat(definition()).isEqualTo(before);
       assertThat(files.readdir("/data")).hasSize(filesBefore);
-      assertSound(ledger);
+      assertConsistent(ledger);
     }
   }
 
@@ -223,7 +223,7 @@ class OnlineDdlTest {
           }
         });
     assertThat(blocked).containsOnly(false);
-    assertSound(ledger);
+    assertConsistent(ledger);
   }
 
   @Test
@@ -238,7 +238,7 @@ class OnlineDdlTest {
             ledger.tryWrites(1500);
           }
         });
-    assertSound(ledger);
+    assertConsistent(ledger);
   }
 
   @Test
@@ -251,7 +251,7 @@ class OnlineDdlTest {
         new TableChange(Ledger.NAME, definition().withIndexes(indexes), row -> row),
         _ -> assertThat(ledger.writersBlocked()).isTrue());
     ledger.tryWrites(50);
-    assertSound(ledger);
+    assertConsistent(ledger);
   }
 
   @Test
@@ -272,7 +272,7 @@ class OnlineDdlTest {
           ran.set(true);
         });
     assertThat(ran).isTrue();
-    assertSound(ledger);
+    assertConsistent(ledger);
   }
 
   @Test
@@ -287,7 +287,7 @@ class OnlineDdlTest {
     alter(Change.ADD_INDEXES, _ -> {});
     assertThat(enough.writtenBytes()).isPositive();
     assertThat(enough.openFiles()).isZero();
-    assertSound(ledger);
+    assertConsistent(ledger);
   }
 
   @ParameterizedTest

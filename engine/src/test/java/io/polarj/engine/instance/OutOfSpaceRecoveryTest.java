@@ -72,7 +72,7 @@ final class OutOfSpaceRecoveryTest {
     return filler;
   }
 
-  private void assertSound() {
+  private void assertConsistent() {
     assertThat(engine.check()).isEmpty();
     assertThat(engine.diagnostics().unreachablePages()).isEmpty();
   }
@@ -93,7 +93,7 @@ final class OutOfSpaceRecoveryTest {
     filler.rollback();
     assertThat(engine.transactions().backgroundRollbacks().idle()).isTrue();
     assertThat(table.contents()).isEqualTo(before);
-    assertSound();
+    assertConsistent();
   }
 
   @Test
@@ -108,7 +108,7 @@ final class OutOfSpaceRecoveryTest {
     assertThat(engine.transactions().backgroundRollbacks().idle()).isTrue();
     filler.rollback();
     assertThat(table.contents()).isEqualTo(before);
-    assertSound();
+    assertConsistent();
   }
 
   @Test
@@ -136,7 +136,7 @@ final class OutOfSpaceRecoveryTest {
     assertThat(engine.transactions().backgroundRollbacks().idle()).isTrue();
     assertThat(table.on(engine).contents()).isEqualTo(before);
     assertThat(other.on(engine).contents()).isEqualTo(otherBefore);
-    assertSound();
+    assertConsistent();
   }
 
   @Test
@@ -150,7 +150,7 @@ final class OutOfSpaceRecoveryTest {
     engine.truncateTable(SCHEMA, "t", 2);
     await(() -> engine.status().writeFailure().isEmpty());
     table.putAll(1, BLOB, 2);
-    assertSound();
+    assertConsistent();
   }
 
   @Test
@@ -210,7 +210,7 @@ final class OutOfSpaceRecoveryTest {
     assertThat(kept.contents()).isEmpty();
     await(() -> engine.status().writeFailure().isEmpty());
     kept.putAll(1, 10, 3);
-    assertSound();
+    assertConsistent();
   }
 
   @Test

@@ -141,7 +141,8 @@ final class PageReclaimTest {
     leak(1000, PageType.OVERFLOW);
     engine.abandon();
 
-    try (Kernel reopened = Kernel.open(fileSystem, CONFIG.kernel(), Kernel.Environment.ALONE)) {
+    try (Kernel reopened =
+        Kernel.open(fileSystem, CONFIG.kernel(), Kernel.Environment.STANDALONE)) {
       PageReclaimer reclaimer = new PageReclaimer(reopened);
       Mtr detach = reopened.begin();
       detach.setType(detach.fix(PageId.of(1000, root), Latch.EXCLUSIVE), PageType.FREE);

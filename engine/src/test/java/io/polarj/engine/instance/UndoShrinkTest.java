@@ -45,7 +45,7 @@ final class UndoShrinkTest {
     return files.stat(Tablespaces.path(Tablespaces.UNDO)).size();
   }
 
-  private void assertSound() {
+  private void assertConsistent() {
     assertThat(engine.check()).isEmpty();
     assertThat(engine.diagnostics().unreachablePages()).isEmpty();
   }
@@ -61,19 +61,19 @@ final class UndoShrinkTest {
     }
     Blobs.shrinkUndo(engine);
     assertThat(undoBytes()).isGreaterThan(LARGE);
-    assertSound();
+    assertConsistent();
 
     writers.removeFirst().rollback();
     writers.forEach(Transaction::commit);
     Blobs.shrinkUndo(engine);
     assertThat(undoBytes()).isLessThanOrEqualTo(SMALL);
     assertThat(table.contents()).containsOnlyKeys(0L, 2L, 3L, 4L, 5L);
-    assertSound();
+    assertConsistent();
 
     table.fillUndo();
     Blobs.shrinkUndo(engine);
     assertThat(undoBytes()).isLessThanOrEqualTo(SMALL);
-    assertSound();
+    assertConsistent();
   }
 
   @Test
@@ -117,7 +117,7 @@ final class UndoShrinkTest {
       engine = PrimaryEngine.open(files, CONFIG);
       engine.awaitRollbackOfLosers();
       assertThat(table.on(engine).contents()).as("write %d", write).isEqualTo(rows);
-      assertSound();
+      assertConsistent();
       Blobs.shrinkUndo(engine);
       assertThat(undoBytes()).as("write %d", write).isLessThanOrEqualTo(SMALL);
       engine.abandon();

@@ -175,7 +175,8 @@ final class KernelGuaranteesTest {
       }
       kernel.abandon();
       Kernel again =
-          Kernel.open(fs.afterPowerLoss(random), KernelSettings.small(), Kernel.Environment.ALONE);
+          Kernel.open(
+              fs.afterPowerLoss(random), KernelSettings.small(), Kernel.Environment.STANDALONE);
       Mtr read = again.read();
       long difference =
           read.fix(left, Latch.SHARED)
@@ -241,7 +242,8 @@ final class KernelGuaranteesTest {
     kernel.waitDurable(pages.step(kernel));
     long durable = kernel.durableLsn();
     kernel.abandon();
-    Kernel again = Kernel.open(fs.afterPowerLoss(new Random(9)), TINY, Kernel.Environment.ALONE);
+    Kernel again =
+        Kernel.open(fs.afterPowerLoss(new Random(9)), TINY, Kernel.Environment.STANDALONE);
     assertThat(again.recoveredLsn()).isGreaterThanOrEqualTo(durable);
     again.abandon();
   }
@@ -291,7 +293,7 @@ final class KernelGuaranteesTest {
     assertThat(read.fix(other, Latch.SHARED).pageId()).isEqualTo(other);
     read.commit();
     kernel.close();
-    Kernel again = Kernel.open(fs, KernelSettings.small(), Kernel.Environment.ALONE);
+    Kernel again = Kernel.open(fs, KernelSettings.small(), Kernel.Environment.STANDALONE);
     Mtr recovered = again.read();
     assertThat(recovered.fix(pageId, Latch.SHARED).getLong(200)).isEqualTo(1);
     recovered.commit();
@@ -334,7 +336,7 @@ final class KernelGuaranteesTest {
     kernel.waitDurable(changed.commit());
     kernel.abandon();
     fs.failReads(1);
-    Kernel again = Kernel.open(fs, KernelSettings.small(), Kernel.Environment.ALONE);
+    Kernel again = Kernel.open(fs, KernelSettings.small(), Kernel.Environment.STANDALONE);
     again.start();
     await().until(() -> again.pagesToRecover() == 0);
     assertThat(again.flushAndCheckpoint()).isGreaterThanOrEqualTo(again.recoveredLsn());
@@ -352,7 +354,7 @@ final class KernelGuaranteesTest {
     try (var file = fs.open("/data/t10.pjt", java.util.Set.of(io.polarj.pfs.file.OpenMode.WRITE))) {
       file.write(16384 + 9000, java.lang.foreign.MemorySegment.ofArray(new byte[] {1}));
     }
-    Kernel again = Kernel.open(fs, KernelSettings.small(), Kernel.Environment.ALONE);
+    Kernel again = Kernel.open(fs, KernelSettings.small(), Kernel.Environment.STANDALONE);
     for (int i = 0; i < 2; i++) {
       Mtr read = again.read();
       assertThatThrownBy(() -> read.fix(pageId, Latch.SHARED))
@@ -378,7 +380,7 @@ final class KernelGuaranteesTest {
     assertThat(fs.exists("/data/t11.pjt")).isFalse();
     kernel.flushAndCheckpoint();
     kernel.abandon();
-    Kernel again = Kernel.open(fs, KernelSettings.small(), Kernel.Environment.ALONE);
+    Kernel again = Kernel.open(fs, KernelSettings.small(), Kernel.Environment.STANDALONE);
     assertThat(again.pagesToRecover()).isZero();
     again.abandon();
   }

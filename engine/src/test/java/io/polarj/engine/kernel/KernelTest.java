@@ -48,7 +48,7 @@ final class KernelTest {
     try (LocalFileSystem fs = new LocalFileSystem(directory, false)) {
       KernelSettings settings = KernelSettings.small();
       Kernel.format(fs, settings, 1, 2);
-      Kernel kernel = Kernel.open(fs, settings, Kernel.Environment.ALONE);
+      Kernel kernel = Kernel.open(fs, settings, Kernel.Environment.STANDALONE);
       kernel.createSpace(SPACE);
       RandomPages random = new RandomPages(new Random(seed), SPACE);
       long last = 0;
@@ -61,7 +61,7 @@ final class KernelTest {
       assertThat(kernel.durableLsn()).isGreaterThanOrEqualTo(last);
       kernel.abandon();
 
-      Kernel again = Kernel.open(fs, settings, Kernel.Environment.ALONE);
+      Kernel again = Kernel.open(fs, settings, Kernel.Environment.STANDALONE);
       assertThat(again.recoveredLsn()).isGreaterThanOrEqualTo(last);
       again.start();
       Map<Long, byte[]> after = contents(again, highWater);
@@ -70,7 +70,7 @@ final class KernelTest {
           assertThat(after.get(id)).as("page %x seed %d", id, seed).isEqualTo(bytes));
       again.close();
 
-      Kernel third = Kernel.open(fs, settings, Kernel.Environment.ALONE);
+      Kernel third = Kernel.open(fs, settings, Kernel.Environment.STANDALONE);
       assertThat(third.pagesToRecover()).isZero();
       Map<Long, byte[]> clean = contents(third, highWater);
       before.forEach((id, bytes) -> assertThat(clean.get(id)).isEqualTo(bytes));

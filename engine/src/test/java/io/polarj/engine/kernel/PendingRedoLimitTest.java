@@ -87,7 +87,8 @@ final class PendingRedoLimitTest {
 
   @Test
   void recoveryKeepsTheLimitAndFreesItsMemoryAfterwards() {
-    try (Kernel kernel = Kernel.open(volume(), settings(16, directory), Kernel.Environment.ALONE)) {
+    try (Kernel kernel =
+        Kernel.open(volume(), settings(16, directory), Kernel.Environment.STANDALONE)) {
       assertRecovers(kernel);
     }
   }
@@ -101,7 +102,7 @@ final class PendingRedoLimitTest {
       volume.unlink("/redo/redo-000000000005");
       WarmStart warm = replica.warmStart(() -> {});
       try (Kernel kernel =
-          Kernel.open(volume, settings(16, directory), Kernel.Environment.ALONE, warm)) {
+          Kernel.open(volume, settings(16, directory), Kernel.Environment.STANDALONE, warm)) {
         assertRecovers(kernel);
       }
     }
@@ -111,10 +112,11 @@ final class PendingRedoLimitTest {
   void anUnusableSpillDirectoryIsNamedAndLosesNothing() throws IOException {
     Path file = Files.createFile(directory.resolve("file"));
     FaultyFileSystem volume = volume();
-    assertThatThrownBy(() -> Kernel.open(volume, settings(16, file), Kernel.Environment.ALONE))
+    assertThatThrownBy(() -> Kernel.open(volume, settings(16, file), Kernel.Environment.STANDALONE))
         .isInstanceOf(EngineException.StorageFailure.class)
         .hasMessageContainingAll("redo.pending.memory", file.toString(), "spill.directory");
-    try (Kernel kernel = Kernel.open(volume, settings(16, directory), Kernel.Environment.ALONE)) {
+    try (Kernel kernel =
+        Kernel.open(volume, settings(16, directory), Kernel.Environment.STANDALONE)) {
       assertRecovers(kernel);
     }
   }

@@ -32,7 +32,7 @@ final class PoolPressureTest {
     List<Long> ids = new ArrayList<>();
     try (LocalFileSystem fs = new LocalFileSystem(directory, false)) {
       Kernel.format(fs, settings, 1, 2);
-      Kernel kernel = Kernel.open(fs, settings, Kernel.Environment.ALONE);
+      Kernel kernel = Kernel.open(fs, settings, Kernel.Environment.STANDALONE);
       kernel.start();
       kernel.createSpace(SPACE);
       for (int i = 0; i < PAGES; i++) {
@@ -54,7 +54,7 @@ final class PoolPressureTest {
       check(kernel, ids, model);
       kernel.waitDurable(kernel.newestLsn());
       kernel.abandon();
-      Kernel again = Kernel.open(fs, settings, Kernel.Environment.ALONE);
+      Kernel again = Kernel.open(fs, settings, Kernel.Environment.STANDALONE);
       check(again, ids, model);
       again.start();
       again.close();

@@ -176,7 +176,7 @@ class RedoFormatTest {
     if (kernel != null) {
       kernel.abandon();
     }
-    kernel = Kernel.open(files, SETTINGS, Kernel.Environment.ALONE);
+    kernel = Kernel.open(files, SETTINGS, Kernel.Environment.STANDALONE);
     kernel.waitDurable(kernel.newestLsn());
   }
 }

@@ -101,7 +101,7 @@ final class ReplicaKernelTest {
   void aReaderUnderTheTreeLatchNeverSeesHalfAStructureChange() throws Exception {
     FaultyFileSystem fs = new FaultyFileSystem();
     Kernel.format(fs, SETTINGS, 1, 2);
-    Kernel primary = Kernel.open(fs, SETTINGS, Kernel.Environment.ALONE);
+    Kernel primary = Kernel.open(fs, SETTINGS, Kernel.Environment.STANDALONE);
     primary.start();
     primary.createSpace(SPACE);
     Mtr mtr = primary.begin();
@@ -165,7 +165,7 @@ final class ReplicaKernelTest {
   void theAppliedLsnMovesOnlyWhenTheGroupsPagesAndRecordsAreApplied() throws Exception {
     FaultyFileSystem fs = new FaultyFileSystem();
     Kernel.format(fs, SETTINGS, 1, 2);
-    Kernel primary = Kernel.open(fs, SETTINGS, Kernel.Environment.ALONE);
+    Kernel primary = Kernel.open(fs, SETTINGS, Kernel.Environment.STANDALONE);
     primary.start();
     primary.createSpace(SPACE);
     Mtr mtr = primary.begin();

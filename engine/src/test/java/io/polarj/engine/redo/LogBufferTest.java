@@ -39,7 +39,7 @@ class LogBufferTest {
   void groupWaitingForSpaceInAnExactlyFullRingDoesNotCountAsPublished() {
     fill();
     long waiting = buffer.reserve(GROUP_BYTES);
-    assertThat(buffer.hasRoom(waiting, GROUP_BYTES)).isFalse();
+    assertThat(buffer.isFree(waiting, GROUP_BYTES)).isFalse();
     assertThat(buffer.published()).isEqualTo(waiting);
   }
 
@@ -52,7 +52,7 @@ class LogBufferTest {
     buffer.take(GROUP_BYTES + GROUP_BYTES / 2);
     assertThat(buffer.published()).isEqualTo(first);
     buffer.publish(first, group(1), GROUP_BYTES);
-    assertThat(buffer.hasRoom(second, GROUP_BYTES)).isFalse();
+    assertThat(buffer.isFree(second, GROUP_BYTES)).isFalse();
     // The second group's range is half zeroed, and half still holds a group that is not taken.
     assertThat(buffer.published()).isEqualTo(second);
     buffer.take(second);

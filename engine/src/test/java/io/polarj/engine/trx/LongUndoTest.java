@@ -45,7 +45,8 @@ final class LongUndoTest {
   void purgeResumesAPartlyFreedBodyAfterACrash() {
     FaultyFileSystem disks = new FaultyFileSystem();
     Kernel.format(disks, KernelSettings.small(), 1, 2);
-    try (Kernel kernel = Kernel.open(disks, KernelSettings.small(), Kernel.Environment.ALONE)) {
+    try (Kernel kernel =
+        Kernel.open(disks, KernelSettings.small(), Kernel.Environment.STANDALONE)) {
       kernel.start();
       kernel.createSpace(SPACE);
       UndoLog log = new UndoLog(SPACE, kernel);

@@ -19,7 +19,8 @@ final class UndoEndRecordTest {
   void everyRecordLeavesSpaceForItsTransactionsEndRecord() {
     FaultyFileSystem disks = new FaultyFileSystem();
     Kernel.format(disks, KernelSettings.small(), 1, 2);
-    try (Kernel kernel = Kernel.open(disks, KernelSettings.small(), Kernel.Environment.ALONE)) {
+    try (Kernel kernel =
+        Kernel.open(disks, KernelSettings.small(), Kernel.Environment.STANDALONE)) {
       kernel.start();
       kernel.createSpace(SPACE);
       UndoLog log = new UndoLog(SPACE, kernel);
@@ -28,9 +29,9 @@ final class UndoEndRecordTest {
       for (int keyBytes = 0; keyBytes < PageLayout.PAGE_BYTES; keyBytes += 22) {
         log.append(segment, UndoRecord.insert(1, 1, new byte[keyBytes]));
         endsWithoutAPage(kernel, log, segment);
-        log.makeRoomForEnd(segment);
+        log.reserveEndRecord(segment);
         endsWithoutAPage(kernel, log, segment); // The next transaction, which has written nothing.
-        log.makeRoomForEnd(segment);
+        log.reserveEndRecord(segment);
       }
     }
   }
