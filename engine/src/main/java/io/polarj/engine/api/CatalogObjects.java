@@ -38,7 +38,8 @@ public final class CatalogObjects {
 
   /** A copy of all definitions. */
   public SortedMap<ObjectKey, String> definitions() {
-    return from(new ObjectKey(ObjectKey.Kind.values()[0], "", ""), _ -> true);
+    return from(
+        new ObjectKey(Collections.min(List.of(ObjectKey.Kind.values())), "", ""), _ -> true);
   }
 
   /** The definitions from a key on, up to the first one whose key does not pass. */

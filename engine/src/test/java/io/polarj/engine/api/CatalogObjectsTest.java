@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 
 class CatalogObjectsTest {
   private static ObjectKey key(int number) {
-    return new ObjectKey(ObjectKey.Kind.values()[number % 2], "s" + number % 3, "n" + number);
+    return new ObjectKey(
+        number % 2 == 0 ? ObjectKey.Kind.VIEW : ObjectKey.Kind.FUNCTION,
+        "s" + number % 3,
+        "n" + number);
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.polarj.engine.schema.TypeKind;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.apache.calcite.sql.SqlCollation;
 import org.apache.calcite.sql.type.BasicSqlType;
 import org.apache.calcite.sql.type.SqlTypeName;
@@ -18,17 +19,36 @@ import org.apache.calcite.sql.type.SqlTypeName;
 public final class MySqlType extends BasicSqlType {
   private static final SqlCollation COLLATION =
       new SqlCollation("UTF-8$en_US$primary", SqlCollation.Coercibility.IMPLICIT);
-  private final transient ColumnType columnType;
 
-  MySqlType(ColumnType columnType, boolean nullable) {
+  /** A cache without locks, in which a type replaces the previous one with its hash. */
+  private static final AtomicReferenceArray<MySqlType> RECENT = new AtomicReferenceArray<>(4096);
+
+  private final transient ColumnType columnType;
+  private final int hash;
+
+  private MySqlType(ColumnType columnType, boolean nullable) {
     super(MySqlTypeSystem.INSTANCE, sqlTypeName(columnType), nullable);
     this.columnType = columnType;
+    this.hash = Objects.hash(typeName, nullable, columnType);
     computeDigest();
+  }
+
+  /** Types are reused by the identity of the column type, which also marks TRUTH and NULL. */
+  @SuppressWarnings("ReferenceEquality")
+  static MySqlType of(ColumnType columnType, boolean nullable) {
+    int slot =
+        (2 * System.identityHashCode(columnType) + (nullable ? 1 : 0)) & (RECENT.length() - 1);
+    MySqlType type = RECENT.get(slot);
+    if (type == null || type.columnType != columnType) {
+      type = new MySqlType(columnType, nullable);
+      RECENT.set(slot, type);
+    }
+    return type;
   }
 
   /** A truth value; as a column it is a BIGINT of width 1. */
   public static MySqlType truth(boolean nullable) {
-    return new MySqlType(MySqlTypes.TRUTH, nullable);
+    return of(MySqlTypes.TRUTH, nullable);
   }
 
   public ColumnType columnType() {
@@ -62,7 +82,7 @@ public final class MySqlType extends BasicSqlType {
 
   @Override
   public MySqlType createWithNullability(boolean nullable) {
-    return nullable == isNullable() ? this : new MySqlType(columnType, nullable);
+    return nullable == isNullable() ? this : of(columnType, nullable);
   }
 
   @Override
@@ -130,6 +150,7 @@ public final class MySqlType extends BasicSqlType {
   @Override
   public boolean equals(Object other) {
     return other instanceof MySqlType that
+        && hash == that.hash
         && typeName == that.typeName
         && isNullable() == that.isNullable()
         && columnType.equals(that.columnType);
@@ -137,6 +158,6 @@ public final class MySqlType extends BasicSqlType {
 
   @Override
   public int hashCode() {
-    return Objects.hash(typeName, isNullable(), columnType);
+    return hash;
   }
 }

@@ -4,14 +4,30 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.type.SqlTypeFactoryImpl;
 import org.apache.calcite.sql.type.SqlTypeMappingRule;
+import org.apache.calcite.sql.type.SqlTypeName;
 
 /** Keeps {@link MySqlType}s what they are when Calcite derives types from them. */
 public final class MySqlTypeFactory extends SqlTypeFactoryImpl {
+  /** Calcite asks for the same few types whenever it creates a validator or a builder. */
+  private static final Map<SqlTypeName, RelDataType> PLAIN_TYPES = new ConcurrentHashMap<>();
+
   public MySqlTypeFactory() {
     super(MySqlTypeSystem.INSTANCE);
+  }
+
+  @Override
+  public RelDataType createSqlType(SqlTypeName name) {
+    RelDataType type = PLAIN_TYPES.get(name);
+    if (type == null) {
+      type = super.createSqlType(name);
+      PLAIN_TYPES.put(name, type);
+    }
+    return type;
   }
 
   @Override

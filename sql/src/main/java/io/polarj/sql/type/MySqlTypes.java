@@ -71,7 +71,7 @@ public final class MySqlTypes {
 
   /** Calcite's type for a column type. */
   public static RelDataType of(ColumnType type, boolean nullable) {
-    return new MySqlType(type, nullable);
+    return MySqlType.of(type, nullable);
   }
 
   /** The MySQL column type of any type that stands in a bound tree. */

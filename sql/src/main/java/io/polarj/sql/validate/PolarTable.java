@@ -1,5 +1,7 @@
 package io.polarj.sql.validate;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.schema.ColumnDef;
@@ -25,6 +27,10 @@ import org.apache.calcite.sql2rel.InitializerContext;
 
 /** A table in a validated and a bound tree: {@code scan.getTable().unwrap(PolarTable.class)}. */
 public final class PolarTable extends RelOptAbstractTable implements Prepare.PreparingTable {
+  /** Keyed by identity, so an entry lives as long as its definition. */
+  private static final Cache<TableDef, RelDataType> ROW_TYPES =
+      Caffeine.newBuilder().weakKeys().build();
+
   private final TableDef def;
   private final boolean virtual;
   private final List<String> names;
@@ -34,7 +40,7 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
 
   /** {@code names}: database and table as they were looked up. */
   PolarTable(TableDef def, boolean virtual, RelDataTypeFactory types, List<String> names) {
-    super(null, def.name(), rowType(def, types));
+    super(null, def.name(), ROW_TYPES.get(def, _ -> rowType(def, types)));
     this.names = names;
     this.def = def;
     this.virtual = virtual;

@@ -203,9 +203,8 @@ class AccessPathsTest {
           state = 2 AND state;        3
           """)
   void subQueryNarrowsListsOfValues(String condition, long rows) throws SQLException {
-    String query =
-        "SELECT note FROM ticket WHERE %s IN (SELECT q.id FROM ticket q WHERE q.id IN (3, 4, 9999, 5000))";
-    assertThat(examinedBy(query.formatted(condition))).isEqualTo(rows);
+    String subQuery = " IN (SELECT q.id FROM ticket q WHERE q.id IN (3, 4, 9999, 5000))";
+    assertThat(examinedBy("SELECT note FROM ticket WHERE " + condition + subQuery)).isEqualTo(rows);
   }
 
   @Test
