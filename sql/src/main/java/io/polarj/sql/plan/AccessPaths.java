@@ -2,7 +2,6 @@ package io.polarj.sql.plan;
 
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
-import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.Expr;
@@ -75,6 +74,7 @@ final class AccessPaths {
   private final boolean updates;
   private final IndexChoice choice;
   private final TableDef def;
+  private final TableKeys keys;
   private final String alias;
   private final int offset;
   private final TableEstimates statistics;
@@ -88,6 +88,7 @@ final class AccessPaths {
     this.updates = context.locking().updates(scan);
     this.choice = IndexChoice.of(table);
     this.def = table.def();
+    this.keys = TableKeys.of(def);
     this.alias = table.alias();
     this.offset = offset;
     this.context = context;
@@ -115,7 +116,7 @@ final class AccessPaths {
 
   /** The B-tree indexes that the planner may use. */
   List<KeyLayout> indexes() {
-    return statistics.layouts().stream().filter(layout -> choice.allows(layout.index())).toList();
+    return keys.layouts().stream().filter(layout -> choice.allows(layout.index())).toList();
   }
 
   /** Whether the hints allow a loose index scan. */
@@ -132,7 +133,9 @@ final class AccessPaths {
     RestrictionFinder finder = new RestrictionFinder(def, offset, known, compilation);
     List<Term> terms = new ArrayList<>(finder.terms(conditions));
     terms.addAll(
-        finder.terms(IndexedExpressions.implied(conditions, def, offset, context, compilation)));
+        finder.terms(
+            IndexedExpressions.implied(
+                conditions, def, keys.indexedGenerated(), offset, context, compilation)));
     return new Goal(conditions, terms, needed, order);
   }
 
@@ -272,7 +275,8 @@ final class AccessPaths {
             : Math.max(0.1, priced * selectivity(ranges.filters(goal.conditions())));
     boolean covering =
         index.primary()
-            || covers(index, goal.needed().union(columns(rest)).union(ranges.skippedColumns()));
+            || keys.covers(
+                index, goal.needed().union(columns(rest)).union(ranges.skippedColumns()));
     boolean probes = ranges.skipped() > 0 || (ranges.subQuery() != null && !locks());
     double cost =
         Math.max(1, size.ranges()) * (probes ? PROBE_COST : DIVE_COST)
@@ -335,26 +339,9 @@ final class AccessPaths {
   }
 
   private ImmutableBitSet columns(List<RexNode> conditions) {
-    return Needs.evaluated(References.fields(conditions, compilation.outer()))
+    return Needs.evaluated(compilation.fields(conditions))
         .slice(offset, def.columns().size())
         .all();
-  }
-
-  private boolean covers(IndexDef index, ImmutableBitSet read) {
-    ImmutableBitSet.Builder has = ImmutableBitSet.builder();
-    index.columns().stream().filter(this::wholeInKey).forEach(c -> has.set(c.column()));
-    def.primary().columns().stream().filter(this::wholeInKey).forEach(c -> has.set(c.column()));
-    return has.build().contains(read);
-  }
-
-  /** Whether a key has the value: of characters it has what they sort by, which is less. */
-  private boolean wholeInKey(IndexColumn part) {
-    return part.prefixLength() == 0
-        && switch (def.columns().get(part.column()).type().kind()) {
-          case TINYINT, SMALLINT, MEDIUMINT, INT, BIGINT, DECIMAL, BIT, YEAR -> true;
-          case DATE, TIME, DATETIME, TIMESTAMP, BINARY, VARBINARY -> true;
-          default -> false;
-        };
   }
 
   /** 1 if the index gives the wanted order, -1 if backwards, 0 if not. */
@@ -402,14 +389,14 @@ final class AccessPaths {
 
   /** The physical form of a path. {@code wholeRows}: the stored rows are needed, to change them. */
   TableAccess access(AccessPath path, RowReader reader, Expr residual, boolean wholeRows) {
-    KeyPlan keys = path.ranges() == null ? null : path.ranges().compile(context, compilation);
+    KeyPlan ranges = path.ranges() == null ? null : path.ranges().compile(context, compilation);
     boolean impossible = path.size().ranges() == 0;
     if (checksContradictions(path)) {
       List<Term> terms = path.keyed() ? path.ranges().inexact() : path.ranges().conditions();
-      keys = RestrictionCompiler.unlessImpossible(keys, terms, def, compilation);
+      ranges = RestrictionCompiler.unlessImpossible(ranges, terms, def, compilation);
       impossible |=
           context.parametersKnown()
-              && keys instanceof UnlessImpossible check
+              && ranges instanceof UnlessImpossible check
               && check.isImpossible(context.peek());
     }
     return new TableAccess(
@@ -418,7 +405,7 @@ final class AccessPaths {
         alias,
         path.index(),
         path.type(),
-        keys,
+        ranges,
         path.match() == null ? null : path.match().compile(compilation),
         path.union().stream().map(branch -> access(branch, reader, residual, true)).toList(),
         path.reverse(),

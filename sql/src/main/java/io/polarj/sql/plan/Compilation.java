@@ -3,17 +3,22 @@ package io.polarj.sql.plan;
 import io.polarj.sql.expr.Converter;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.RexCompiler;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.util.ImmutableBitSet;
 
 /** Compiles the expressions of one query level, and knows what lies outside of it. */
 final class Compilation {
   private final RexCompiler compiler;
   private final SubQueries subQueries;
   private final Set<Integer> outer;
+  private final IdentityHashMap<RexNode, References> references = new IdentityHashMap<>();
 
   /** {@code outer}: the ids of correlation variables of the levels around this one. */
   Compilation(PlanContext context, Set<Integer> outer) {
@@ -47,16 +52,29 @@ final class Compilation {
 
   /** Whether its value is known while the statement is planned. */
   boolean peekable(RexNode node) {
-    References references = References.of(node, outer);
-    return references.constant() && !references.callsStoredFunction();
+    return references(node).constant() && !references(node).callsStoredFunction();
+  }
+
+  /** The fields that any of the expressions reads. */
+  ImmutableBitSet fields(List<RexNode> nodes) {
+    ImmutableBitSet all = ImmutableBitSet.of();
+    for (RexNode node : nodes) {
+      all = all.union(references(node).fields());
+    }
+    return all;
   }
 
   /** Fields that the expression reads, from within subqueries too. */
   References references(RexNode node) {
-    return References.of(node, outer);
+    References found = references.get(node);
+    if (found == null) {
+      found = References.of(node, outer);
+      references.put(node, found);
+    }
+    return found;
   }
 
-  Map<Integer, org.apache.calcite.util.ImmutableBitSet> free(org.apache.calcite.rel.RelNode rel) {
+  Map<Integer, ImmutableBitSet> free(RelNode rel) {
     return References.freeVariables(rel);
   }
 }

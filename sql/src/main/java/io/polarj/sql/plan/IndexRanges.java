@@ -36,7 +36,7 @@ final class IndexRanges {
   private final List<Term> terms = new ArrayList<>();
   private final Restriction all;
   private final int maxRanges;
-  private final Set<Term> exact = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<Term> exact = Collections.newSetFromMap(new IdentityHashMap<>(2));
   private KeyPlan compiled;
 
   /**
@@ -275,12 +275,15 @@ final class IndexRanges {
   }
 
   private static List<RexNode> without(List<RexNode> conditions, List<Term> removed) {
+    if (removed.isEmpty()) {
+      return conditions;
+    }
     Set<RexNode> origins = origins(removed);
     return conditions.stream().filter(condition -> !origins.contains(condition)).toList();
   }
 
   private static Set<RexNode> origins(List<Term> terms) {
-    Set<RexNode> origins = Collections.newSetFromMap(new IdentityHashMap<>());
+    Set<RexNode> origins = Collections.newSetFromMap(new IdentityHashMap<>(terms.size()));
     terms.forEach(term -> origins.add(term.origin()));
     return origins;
   }

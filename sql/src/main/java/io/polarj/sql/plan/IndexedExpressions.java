@@ -1,7 +1,6 @@
 package io.polarj.sql.plan;
 
 import io.polarj.engine.schema.ColumnType;
-import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.operator.Execution;
@@ -19,6 +18,7 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.util.ImmutableBitSet;
 
 /**
  * Recognizes the expression of an indexed generated column, or of a functional key part, in
@@ -47,17 +47,11 @@ final class IndexedExpressions extends RexShuttle {
   static List<RexNode> implied(
       List<RexNode> conditions,
       TableDef table,
+      ImmutableBitSet indexed,
       int offset,
       PlanContext context,
       Compilation compilation) {
     List<RexNode> implied = new ArrayList<>();
-    int[] indexed =
-        table.indexes().stream()
-            .flatMap(index -> index.columns().stream())
-            .mapToInt(IndexColumn::column)
-            .filter(column -> table.columns().get(column).generated())
-            .distinct()
-            .toArray();
     for (int column : indexed) {
       RexNode expression = context.generation(table, column);
       if (storesExactly(table.columns().get(column).type(), expression)) {

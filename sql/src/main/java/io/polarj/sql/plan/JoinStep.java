@@ -58,10 +58,13 @@ final class JoinStep {
   private final List<RexNode> afterwards;
 
   private final TableHints.JoinMethod hinted;
-  private final Planned own;
+  private final int position;
   private final Lookup lookup;
-  private final boolean hashed;
-  private final double matches;
+
+  /** What a hash join needs. A lookup of one row for one row is planned without it. */
+  private record Hashing(boolean hasKey, double matches) {}
+
+  private Hashing hashing;
 
   JoinStep(JoinPlanner joins, int position, ImmutableBitSet joined) {
     JoinGraph graph = joins.graph();
@@ -75,10 +78,24 @@ final class JoinStep {
     conditions.stream().filter(c -> !joins.readsOnly(c, input.fields())).forEach(shared::add);
     this.hinted =
         input.hints().map(TableHints::joinMethod).filter(Objects::nonNull).findFirst().orElse(null);
-    this.own = joins.alone(position);
+    this.position = position;
     this.lookup = hinted == TableHints.JoinMethod.HASH ? null : findLookup();
-    this.hashed = shared.stream().anyMatch(condition -> hashKey(condition) != null);
-    this.matches = estimateMatches(graph);
+  }
+
+  private Planned own() {
+    return joins.alone(position);
+  }
+
+  private Hashing hashing() {
+    if (hashing == null) {
+      boolean hasKey = shared.stream().anyMatch(condition -> hashKey(condition) != null);
+      hashing = new Hashing(hasKey, estimateMatches(hasKey));
+    }
+    return hashing;
+  }
+
+  private boolean joinsSingleRows(double leftRows) {
+    return leftRows <= 1 && lookup != null && lookup.single();
   }
 
   private Lookup findLookup() {
@@ -106,7 +123,7 @@ final class JoinStep {
         path.cost(),
         path.rows(),
         path.point(),
-        paths.locks() && path.cost() < own.cost(),
+        paths.locks() && path.cost() < own().cost(),
         (left, rows) ->
             new IndexJoinNode(
                 left,
@@ -146,7 +163,7 @@ final class JoinStep {
             Conditions.filter(input.rel(), local),
             correlation.variable(),
             joins.needs().slice(input.offset(), input.width()));
-    if (nested.cost() >= own.cost()) {
+    if (nested.cost() >= own().cost()) {
       return null;
     }
     return new Lookup(
@@ -164,7 +181,9 @@ final class JoinStep {
                 rows));
   }
 
-  private double estimateMatches(JoinGraph graph) {
+  private double estimateMatches(boolean hashed) {
+    JoinGraph graph = joins.graph();
+    Planned own = own();
     OptionalDouble selectivity =
         new JoinEstimates(planner.context(), graph.inputs(), graph.equalColumns())
             .selectivity(shared, known, input);
@@ -179,6 +198,7 @@ final class JoinStep {
   }
 
   private double joinedRows(double leftRows) {
+    double matches = joinsSingleRows(leftRows) ? 1 : hashing().matches();
     return Math.max(input.optional() ? leftRows : 0.1, leftRows * matches);
   }
 
@@ -190,6 +210,7 @@ final class JoinStep {
   Lookup choose(double leftRows) {
     return lookup != null
             && (lookup.locksLess()
+                || joinsSingleRows(leftRows)
                 || hinted == TableHints.JoinMethod.NESTED_LOOP
                 || cost(lookup, leftRows) < cost(null, leftRows))
         ? lookup
@@ -200,8 +221,9 @@ final class JoinStep {
     if (method != null) {
       return leftRows * method.cost();
     }
+    Planned own = own();
     return own.cost()
-        + (hashed
+        + (hashing().hasKey()
             ? own.rows() * HASH_BUILD_COST + leftRows + joinedRows(leftRows)
             : own.rows() + leftRows * own.rows() * ROW_PAIR_COST);
   }
@@ -229,7 +251,7 @@ final class JoinStep {
     Compilation compilation = planner.compilation();
     return new HashJoinNode(
         left,
-        own.node(),
+        own().node(),
         keys.stream().map(key -> key.compileLeft(compilation)).toArray(Expr[]::new),
         keys.stream().map(key -> key.compileRight(compilation)).toArray(Expr[]::new),
         keys.stream().map(EqualityKey::order).toArray(ValueOrder[]::new),

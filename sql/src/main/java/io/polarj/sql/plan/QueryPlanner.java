@@ -235,7 +235,7 @@ public final class QueryPlanner {
   }
 
   ImmutableBitSet fields(List<RexNode> nodes) {
-    return References.fields(nodes, compilation.outer());
+    return compilation.fields(nodes);
   }
 
   private Planned project(Project project, Request request) {

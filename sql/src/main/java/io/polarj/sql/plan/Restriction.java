@@ -78,17 +78,30 @@ sealed interface Restriction {
   }
 
   static Restriction and(List<Restriction> parts) {
-    List<Restriction> flat =
-        parts.stream()
-            .flatMap(part -> part instanceof And and ? and.parts.stream() : Stream.of(part))
-            .toList();
-    if (flat.contains(never())) {
-      return never();
+    if (parts.size() == 1) {
+      return parts.getFirst();
     }
-    if (!flat.isEmpty() && flat.stream().allMatch(Unknown.class::isInstance)) {
+    List<Restriction> flat = new ArrayList<>(parts.size());
+    boolean allUnknown = true;
+    for (Restriction part : parts) {
+      for (Restriction each : part instanceof And and ? and.parts : List.of(part)) {
+        if (each instanceof Or or && or.branches.isEmpty()) {
+          return each;
+        }
+        allUnknown &= each instanceof Unknown;
+        flat.add(each);
+      }
+    }
+    if (allUnknown && !flat.isEmpty()) {
       return unknown();
     }
     return flat.size() == 1 ? flat.getFirst() : new And(flat);
+  }
+
+  private static ImmutableBitSet columnsOf(List<Restriction> restrictions) {
+    ImmutableBitSet.Builder columns = ImmutableBitSet.builder();
+    restrictions.forEach(restriction -> columns.addAll(restriction.columns()));
+    return columns.build();
   }
 
   /** Stops at the first unknown branch, which makes the whole unknown. */
@@ -283,7 +296,7 @@ sealed interface Restriction {
   record And(List<Restriction> parts) implements Restriction {
     @Override
     public ImmutableBitSet columns() {
-      return ImmutableBitSet.union(parts.stream().map(Restriction::columns).toList());
+      return columnsOf(parts);
     }
 
     @Override
@@ -338,7 +351,7 @@ sealed interface Restriction {
 
     @Override
     public ImmutableBitSet columns() {
-      return ImmutableBitSet.union(branches.stream().map(Restriction::columns).toList());
+      return columnsOf(branches);
     }
 
     @Override

@@ -9,8 +9,6 @@ import io.polarj.engine.api.TableStatistics;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
-import io.polarj.engine.schema.IndexKind;
-import io.polarj.sql.range.KeyLayout;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +38,6 @@ final class TableEstimates {
   private final Map<Part, Double> rowsPerKey = new HashMap<>();
   private final TableStatistics stored;
   private RowSample sample;
-  private List<KeyLayout> layouts;
   private double rows = -1;
 
   /** {@code stored} is null if the table has no statistics. */
@@ -52,18 +49,6 @@ final class TableEstimates {
 
   Table table() {
     return table;
-  }
-
-  /** The layouts of the visible B-tree indexes, with the primary key first. */
-  List<KeyLayout> layouts() {
-    if (layouts == null) {
-      layouts =
-          table.def().indexes().stream()
-              .filter(index -> index.options().visible() && index.kind() == IndexKind.BTREE)
-              .map(index -> new KeyLayout(table.def(), index))
-              .toList();
-    }
-    return layouts;
   }
 
   StatisticsUsed.Entry basis() {

@@ -1,5 +1,6 @@
 package io.polarj.sql.plan;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rex.RexNode;
 
@@ -14,6 +15,8 @@ record Term(RexNode origin, Restriction restriction) {
   }
 
   static Restriction conjunction(List<Term> terms) {
-    return Restriction.and(terms.stream().map(Term::restriction).toList());
+    List<Restriction> parts = new ArrayList<>(terms.size());
+    terms.forEach(term -> parts.add(term.restriction));
+    return Restriction.and(parts);
   }
 }

@@ -17,7 +17,10 @@ public final class StoredCalls extends RexShuttle {
   public static boolean in(RelNode rel) {
     StoredCalls search = new StoredCalls();
     rel.accept(search);
-    return search.found || rel.getInputs().stream().anyMatch(StoredCalls::in);
+    for (RelNode input : rel.getInputs()) {
+      search.found = search.found || in(input);
+    }
+    return search.found;
   }
 
   /** A null expression calls nothing. */
@@ -34,7 +37,8 @@ public final class StoredCalls extends RexShuttle {
   @Override
   public RexNode visitCall(RexCall call) {
     found |= call.getOperator() instanceof ProgramOperator.FunctionCall;
-    return super.visitCall(call);
+    call.getOperands().forEach(operand -> operand.accept(this));
+    return call;
   }
 
   @Override
