@@ -7,6 +7,7 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.json.JsonPath;
 import io.polarj.sql.json.JsonText;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,6 +30,10 @@ final class JsonArguments {
 
   boolean isNull(int index) {
     return values[index] == null;
+  }
+
+  boolean anyNull() {
+    return Arrays.asList(values).contains(null);
   }
 
   boolean isJson(int index) {

@@ -139,12 +139,7 @@ final class JsonFunctions {
   /** A function that is NULL if any argument is. */
   private static void strict(
       String name, int min, int max, ColumnType type, Function<JsonArguments, Object> body) {
-    lenient(
-        name,
-        min,
-        max,
-        type,
-        a -> IntStream.range(0, a.count()).anyMatch(a::isNull) ? null : body.apply(a));
+    lenient(name, min, max, type, a -> a.anyNull() ? null : body.apply(a));
   }
 
   private static void lenient(

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -64,6 +65,11 @@ public final class JsonPath {
       return fromEnd ? size - 1 - from : from;
     }
 
+    /** The single cell that it names, or null. */
+    JsonNode only(JsonNode node) {
+      return node.isArray() ? node.get(first(node.size())) : first(1) == 0 ? node : null;
+    }
+
     int last(int size) {
       return toEnd ? size - 1 - to : to;
     }
@@ -72,6 +78,11 @@ public final class JsonPath {
   private record Descendants() implements Leg {}
 
   private static final Cells ALL = new Cells(-1, false, 0, true, false);
+
+  /** A statement asks for the same path in each row. A path replaces the one in its slot. */
+  private static final AtomicReferenceArray<JsonPath> RECENT = new AtomicReferenceArray<>(256);
+
+  private static final int MAX_CACHED_LENGTH = 256;
 
   private final String text;
   private final List<Leg> legs = new ArrayList<>();
@@ -82,8 +93,15 @@ public final class JsonPath {
   }
 
   public static JsonPath parse(String given) {
-    JsonPath path = new JsonPath(given.strip());
-    path.parse();
+    int slot = given.hashCode() & (RECENT.length() - 1);
+    JsonPath path = RECENT.get(slot);
+    if (path == null || !path.text.equals(given)) {
+      path = new JsonPath(given.strip());
+      path.parse();
+      if (given.length() <= MAX_CACHED_LENGTH) {
+        RECENT.set(slot, path);
+      }
+    }
     return path;
   }
 
@@ -195,17 +213,27 @@ public final class JsonPath {
 
   /** Whether it may mean several places. */
   public boolean wild() {
-    return legs.stream()
-        .anyMatch(leg ->
-            switch (leg) {
-              case Member member -> member.name() == null;
-              case Cells cells -> !cells.one();
-              case Descendants all -> true;
-            });
+    for (Leg leg : legs) {
+      if (!(leg instanceof Member(String name) && name != null)
+          && !(leg instanceof Cells cells && cells.one())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public List<JsonNode> find(JsonNode document) {
-    return locate(document).stream().map(Match::node).toList();
+    if (wild()) {
+      return locate(document).stream().map(Match::node).toList();
+    }
+    JsonNode node = document;
+    for (int i = 0; node != null && i < legs.size(); i++) {
+      node =
+          legs.get(i) instanceof Member(String name)
+              ? node.get(name)
+              : ((Cells) legs.get(i)).only(node);
+    }
+    return node == null ? List.of() : List.of(node);
   }
 
   /** The matches in document order, each only once. */

@@ -116,13 +116,13 @@ public final class JsonText {
   }
 
   private static JsonNode readNumber(JsonParser parser, boolean printed) throws IOException {
-    String digits = parser.getText();
     if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT) {
       BigInteger whole = parser.getBigIntegerValue();
       if (printed || whole.bitLength() <= (whole.signum() < 0 ? Long.SIZE - 1 : Long.SIZE)) {
         return NODES.numberNode(whole);
       }
     }
+    String digits = parser.getText();
     JsonNode real = NODES.numberNode(Double.parseDouble(digits));
     if (Double.isInfinite(real.doubleValue())) {
       throw new JsonParseException(parser, "number out of range");
@@ -214,6 +214,9 @@ public final class JsonText {
   }
 
   private static String number(JsonNode node) {
+    if (node.isIntegralNumber() && node.canConvertToLong()) {
+      return Long.toString(node.longValue());
+    }
     if (!node.isDouble() && !node.isFloat()) {
       return node.isBigDecimal() ? node.decimalValue().toPlainString() : node.asText();
     }
