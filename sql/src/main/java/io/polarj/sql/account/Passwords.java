@@ -1,5 +1,6 @@
 package io.polarj.sql.account;
 
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,6 +14,11 @@ public final class Passwords {
 
   /** Cuts a statement off where a password may begin. */
   public static String redact(String sql) {
+    // The pattern is slow, and few statements have one of its words.
+    String upper = sql.toUpperCase(Locale.ROOT);
+    if (!upper.contains("IDENTIFIED") && !upper.contains("PASSWORD")) {
+      return sql;
+    }
     Matcher found = INTRODUCER.matcher(sql);
     return found.find() ? sql.substring(0, found.end()) + " <secret>" : sql;
   }

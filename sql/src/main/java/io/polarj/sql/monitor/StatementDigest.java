@@ -27,7 +27,7 @@ public record StatementDigest(String schema, String text, StatusCounter command)
   private static final Pattern VALUE_LIST =
       Pattern.compile("\\((?:\\?|NULL)(?:, (?:\\?|NULL))*+\\)");
   private static final Pattern REPEATED_LISTS = Pattern.compile("(\\(\\.{3}\\))(?:, \\1)++");
-  private static final Pattern SIGN = Pattern.compile("(?<=\\(|[,=<>] )[-+] (?=\\?)");
+  private static final Pattern SIGN = Pattern.compile("[-+](?<=\\(.|[,=<>] .) (?=\\?)");
 
   public static StatementDigest of(String schema, String sql, LexerOptions options) {
     try {
@@ -67,8 +67,12 @@ public record StatementDigest(String schema, String text, StatusCounter command)
       text.append(needsSpace(text, token, lexer.start() == previousEnd) ? " " : "").append(token);
       previousEnd = lexer.end();
     }
-    String folded = VALUE_LIST.matcher(SIGN.matcher(text).replaceAll("")).replaceAll("(...)");
-    folded = Passwords.redact(REPEATED_LISTS.matcher(folded).replaceAll("$1"));
+    String folded = SIGN.matcher(text.toString()).replaceAll("");
+    if (folded.indexOf('(') >= 0) {
+      folded =
+          REPEATED_LISTS.matcher(VALUE_LIST.matcher(folded).replaceAll("(...)")).replaceAll("$1");
+    }
+    folded = Passwords.redact(folded);
     return new StatementDigest(
         schema,
         folded.length() > MAX_LENGTH ? folded.substring(0, MAX_LENGTH) + " ..." : folded,

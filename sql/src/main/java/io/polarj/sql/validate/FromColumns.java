@@ -51,6 +51,10 @@ record FromColumns(
       return table != null ? Resource.table(table.def()) : view != null ? view.resource() : null;
     }
 
+    boolean shows(int ordinal) {
+      return table == null || !table.def().columns().get(ordinal).hidden();
+    }
+
     boolean named(ColumnName column) {
       return alias.equals(column.table())
           && (column.schema() == null || schema.isEmpty() || column.schema().equals(schema));
@@ -60,7 +64,7 @@ record FromColumns(
   /** A column of an item. */
   record Column(Item item, int ordinal) {
     String name() {
-      return item.rowType().getFieldNames().get(ordinal);
+      return item.rowType().getFieldList().get(ordinal).getName();
     }
 
     /** Its full name. */
@@ -76,7 +80,7 @@ record FromColumns(
   static FromColumns of(Item item) {
     List<Column> star = new ArrayList<>();
     for (int i = 0; i < item.rowType().getFieldCount(); i++) {
-      if (item.table() == null || !item.table().def().columns().get(i).hidden()) {
+      if (item.shows(i)) {
         star.add(new Column(item, i));
       }
     }
@@ -109,12 +113,17 @@ record FromColumns(
   static FromColumns join(FromColumns first, FromColumns second, List<String> common) {
     List<Item> items = new ArrayList<>(first.items);
     items.addAll(second.items);
-    List<Column> kept = common.stream().map(first::joined).toList();
-    List<Column> hidden = common.stream().map(second::joined).toList();
-    List<Column> star = new ArrayList<>();
-    first.star.stream().filter(kept::contains).forEach(star::add);
-    first.star.stream().filter(c -> !kept.contains(c)).forEach(star::add);
-    second.star.stream().filter(c -> !hidden.contains(c)).forEach(star::add);
+    List<Column> star = new ArrayList<>(first.star.size() + second.star.size());
+    if (common.isEmpty()) {
+      star.addAll(first.star);
+      star.addAll(second.star);
+    } else {
+      List<Column> kept = common.stream().map(first::joined).toList();
+      List<Column> hidden = common.stream().map(second::joined).toList();
+      first.star.stream().filter(kept::contains).forEach(star::add);
+      first.star.stream().filter(c -> !kept.contains(c)).forEach(star::add);
+      second.star.stream().filter(c -> !hidden.contains(c)).forEach(star::add);
+    }
     return new FromColumns(items, star, Map.of(), List.of());
   }
 
@@ -142,11 +151,18 @@ record FromColumns(
           ? List.of(one)
           : star.stream().filter(c -> c.name().equalsIgnoreCase(name.name())).toList();
     }
-    return items.stream()
-        .filter(item -> item.named(name))
-        .flatMap(item -> of(item).star().stream())
-        .filter(c -> c.name().equalsIgnoreCase(name.name()))
-        .toList();
+    List<Column> found = new ArrayList<>(1);
+    for (Item item : items) {
+      if (!item.named(name)) {
+        continue;
+      }
+      for (RelDataTypeField field : item.rowType().getFieldList()) {
+        if (field.getName().equalsIgnoreCase(name.name()) && item.shows(field.getIndex())) {
+          found.add(new Column(item, field.getIndex()));
+        }
+      }
+    }
+    return found;
   }
 
   /** The column of a full name, or null when it is not here. */
