@@ -84,7 +84,7 @@ SHOW KEYS FROM t IN tools;
 EXPLAIN SELECT * FROM t WHERE id = 1;
 differs: EXPLAIN shows PolarJ's own plan
 = id | select_type | table | partitions | type | possible_keys | key | key_len | ref | rows | filtered | Extra
-= 1 | SIMPLE | t | NULL | const | PRIMARY | PRIMARY | NULL | NULL | 1 | 100 | NULL
+= 1 | SIMPLE | t | NULL | const | PRIMARY | PRIMARY | 4 | const | 1 | 100 | NULL
 EXPLAIN FORMAT=TREE SELECT * FROM t WHERE a = 'x';
 differs: EXPLAIN shows PolarJ's own plan
 = EXPLAIN

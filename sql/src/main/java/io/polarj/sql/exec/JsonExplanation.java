@@ -26,9 +26,16 @@ final class JsonExplanation {
     ObjectNode root = JsonNodeFactory.instance.objectNode();
     ObjectNode outermost = addBlock(blocks.remove(1L), root);
     for (List<Object[]> tables : blocks.values()) {
-      ObjectNode subQuery = outermost.withArrayProperty("attached_subqueries").addObject();
-      subQuery.put("dependent", !value(tables.getFirst(), "select_type").equals("SUBQUERY"));
-      addBlock(tables, subQuery);
+      String type = (String) value(tables.getFirst(), "select_type");
+      if (type.endsWith("SUBQUERY")) {
+        ObjectNode subQuery = outermost.withArrayProperty("attached_subqueries").addObject();
+        addBlock(tables, subQuery.put("dependent", !type.equals("SUBQUERY")));
+      } else if (type.equals("DERIVED")) {
+        addBlock(tables, outermost.withArrayProperty("materialized_from_subquery").addObject());
+      } else if (!type.endsWith("RESULT")) {
+        ObjectNode result = outermost.withObjectProperty(type.toLowerCase(Locale.ROOT) + "_result");
+        addBlock(tables, result.withArrayProperty("query_specifications").addObject());
+      }
     }
     return JsonText.pretty(root);
   }
@@ -60,6 +67,12 @@ final class JsonExplanation {
     }
     if (value(row, "key") instanceof String key) {
       table.put("key", key);
+    }
+    if (value(row, "key_len") instanceof String length) {
+      table.put("key_length", length);
+    }
+    if (value(row, "ref") instanceof String references) {
+      Stream.of(references.split(",")).forEach(table.putArray("ref")::add);
     }
     if (value(row, "rows") instanceof Long rows) {
       table.put("rows_examined_per_scan", rows);

@@ -82,10 +82,16 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read, boo
     return (row, context) -> value(row, context, rows -> rows.next() != null ? 1L : 0L);
   }
 
-  /** The values of the rows, to be looked through with a comparison. */
-  public Expr quantified(List<Expr> operands, Expr comparison, boolean all) {
+  /**
+   * ALL or ANY, by a comparison with each row. With {@code less}, which orders two rows of one
+   * column, only the lowest row, the highest one and a NULL are kept.
+   */
+  public Expr quantified(List<Expr> operands, Expr comparison, boolean all, Expr less) {
     return (row, context) -> {
-      RowBuffer rows = buffered(row, context);
+      RowBuffer rows =
+          less == null
+              ? buffered(row, context)
+              : (RowBuffer) value(row, context, source -> extremes(source, less, context));
       int width = operands.size();
       Object[] pair = new Object[width * 2];
       for (int i = 0; i < width; i++) {
@@ -103,6 +109,34 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read, boo
       }
       return unknown ? null : (Object) (all ? 1L : 0L);
     };
+  }
+
+  private static RowBuffer extremes(RowSource rows, Expr less, EvalContext context) {
+    Object lowest = null;
+    Object highest = null;
+    boolean hasNull = false;
+    for (Object[] row = rows.next(); row != null; row = rows.next()) {
+      Object value = row[0];
+      if (value == null) {
+        hasNull = true;
+      } else if (lowest == null) {
+        lowest = value;
+        highest = value;
+      } else if (less.holds(new Object[] {value, lowest}, context)) {
+        lowest = value;
+      } else if (less.holds(new Object[] {highest, value}, context)) {
+        highest = value;
+      }
+    }
+    RowBuffer kept = new RowBuffer((Execution) context);
+    if (lowest != null) {
+      kept.add(new Object[] {lowest});
+      kept.add(new Object[] {highest});
+    }
+    if (hasNull) {
+      kept.add(new Object[1]);
+    }
+    return kept;
   }
 
   private RowBuffer buffered(Object[] row, EvalContext context) {

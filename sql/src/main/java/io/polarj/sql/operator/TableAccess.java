@@ -46,6 +46,7 @@ public record TableAccess(
     RowReader reader,
     Expr residual,
     double estimatedRows,
+    KeyUse keyUse,
     boolean impossible) {
 
   public boolean point() {

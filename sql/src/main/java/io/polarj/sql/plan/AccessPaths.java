@@ -7,6 +7,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.AccessType;
 import io.polarj.sql.operator.KeyPlan;
+import io.polarj.sql.operator.KeyUse;
 import io.polarj.sql.operator.RowReader;
 import io.polarj.sql.operator.TableAccess;
 import io.polarj.sql.range.KeyLayout;
@@ -415,6 +416,7 @@ final class AccessPaths {
         reader,
         residual,
         path.rows(),
+        path.ranges() == null ? KeyUse.NONE : path.ranges().keyUse(path.type(), compilation),
         impossible);
   }
 }

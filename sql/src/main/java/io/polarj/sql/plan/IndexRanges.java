@@ -1,9 +1,11 @@
 package io.polarj.sql.plan;
 
+import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.AccessType;
 import io.polarj.sql.operator.KeyPlan;
+import io.polarj.sql.operator.KeyUse;
 import io.polarj.sql.range.KeyColumn;
 import io.polarj.sql.range.KeyLayout;
 import io.polarj.sql.range.KeyLookup;
@@ -16,6 +18,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlKind;
@@ -254,6 +257,36 @@ final class IndexRanges {
     return listedColumns() == used && dives() == 1 && subQuery() == null
         ? AccessType.LOOKUP
         : AccessType.RANGE;
+  }
+
+  KeyUse keyUse(AccessType type, Compilation compilation) {
+    boolean lookup = type == AccessType.POINT || type == AccessType.LOOKUP;
+    int count =
+        type == AccessType.SCAN ? index().columns().size() : Math.min(used, listedColumns() + 1);
+    List<IndexColumn> columns = new ArrayList<>(count);
+    List<Integer> sources = new ArrayList<>(count);
+    for (int position = 0; position < count; position++) {
+      columns.add(layout.column(position).part());
+      if (lookup) {
+        sources.add(source(position, compilation));
+      }
+    }
+    return new KeyUse(columns, sources);
+  }
+
+  private int source(int position, Compilation compilation) {
+    for (Term term : terms) {
+      if (term.restriction() instanceof Restriction.Comparison comparison
+          && comparison.column() == ordinal(position)
+          && comparison.isEquality()) {
+        RexNode value = comparison.value().node();
+        if (value instanceof RexInputRef field) {
+          return field.getIndex();
+        }
+        return compilation.peekable(value) ? KeyUse.CONSTANT : KeyUse.EXPRESSION;
+      }
+    }
+    return KeyUse.CONSTANT;
   }
 
   /** The conditions that a filter must still check. */

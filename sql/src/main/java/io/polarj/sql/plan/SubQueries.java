@@ -141,10 +141,17 @@ final class SubQueries implements SubQueryCompiler {
 
   /** Compares the operands with one row of the subquery after another. */
   private Expr compared(RexSubQuery subQuery, List<Expr> values, SqlKind operator) {
+    List<ComparisonType> types = comparisons(subQuery);
+    boolean all = subQuery.getKind() == SqlKind.ALL;
+    boolean extremesDecide =
+        types.size() == 1
+            && types.getFirst().hashable()
+            && operator != (all ? SqlKind.NOT_EQUALS : SqlKind.EQUALS);
     return allRows(subQuery)
         .quantified(
             operands(subQuery, values),
-            Comparisons.ofHalves(operator, comparisons(subQuery)),
-            subQuery.getKind() == SqlKind.ALL);
+            Comparisons.ofHalves(operator, types),
+            all,
+            extremesDecide ? Comparisons.ofHalves(SqlKind.LESS_THAN, types) : null);
   }
 }

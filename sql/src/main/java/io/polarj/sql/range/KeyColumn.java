@@ -47,6 +47,10 @@ public final class KeyColumn {
     return part.column();
   }
 
+  public IndexColumn part() {
+    return part;
+  }
+
   public boolean descending() {
     return part.descending();
   }

@@ -2,12 +2,14 @@ package io.polarj.sql.exec.ddl;
 
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.IndexColumn;
+import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
 import java.util.List;
 
 /** The sizes that MySQL counts towards its limits on rows and keys. PolarJ's own sizes differ. */
-final class StorageSizes {
+public final class StorageSizes {
   private static final int MAX_ROW_BYTES = 65535;
 
   /** A row holds only the length of a large value and a pointer to it. */
@@ -39,6 +41,18 @@ final class StorageSizes {
   /** {@code prefix} is 0 for the whole column. */
   static long keyBytes(ColumnType type, int prefix) {
     return prefix > 0 ? prefix * characterBytes(type) : valueBytes(type);
+  }
+
+  /** The key_len of EXPLAIN, which includes two bytes for a length and one for NULL. */
+  public static long searchKeyBytes(TableDef table, List<IndexColumn> parts) {
+    long bytes = 0;
+    for (IndexColumn part : parts) {
+      ColumnDef column = table.columns().get(part.column());
+      ColumnType type = column.type();
+      bytes += keyBytes(type, part.prefixLength());
+      bytes += (isVarying(type) || isLarge(type) ? 2 : 0) + (column.nullable() ? 1 : 0);
+    }
+    return bytes;
   }
 
   /** Whether MySQL keeps the values outside the row. Such a column has no literal default there. */
