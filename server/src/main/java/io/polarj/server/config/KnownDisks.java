@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -15,7 +16,8 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>{@code DIR/known-disks/N} records that ChunkServer N has had a disk.
  *   <li>A copy of the cluster's identity next to the disk file shows that the directory is the
- *       right one, and not an empty mount point. Only then does a missing file mean "replace".
+ *       right one, and not an empty mount point. Only then does a missing file mean "replace",
+ *       which the ChunkServer does once the other copies form a majority.
  *   <li>The file {@value #FORMAT_REQUEST} there is an operator's request to format in any case.
  * </ul>
  *
@@ -24,7 +26,7 @@ import java.util.stream.Stream;
 public final class KnownDisks {
   public static final String FORMAT_REQUEST = "format-disk";
 
-  private static final String DIRECTORY = "known-disks";
+  public static final String DIRECTORY = "known-disks";
 
   private final Path data;
   private final ClusterIdentity cluster;
@@ -121,42 +123,50 @@ public final class KnownDisks {
         .toList();
   }
 
-  /** Why the node must not format a disk in place of a missing one; empty if it has one or may. */
+  /** Why the node must not format a disk, whatever the other copies are; empty if it may. */
   public Optional<String> refusal(int node) {
-    if (!missing(node)) {
-      return Optional.empty();
-    }
-    String remedy =
-        "To replace it with an empty disk, create " + directory(node).resolve(FORMAT_REQUEST);
-    if (!Files.exists(directory(node).resolve(ClusterIdentity.FILE))) {
-      return Optional.of(
-          "disk %s is missing: mount or restore its directory. %s".formatted(file(node), remedy));
-    }
-    // Hosts keep the replicas of a chunk apart. On one host, any two disks may share a chunk.
-    boolean others =
-        !cluster.multiHost()
-            && cluster.localChunkServers().stream()
-                .anyMatch(other -> other != node && missing(other));
-    return others
+    return missing(node) && !Files.exists(directory(node).resolve(ClusterIdentity.FILE))
         ? Optional.of(
-            "disk %s is missing, and so is another: restore one, or chunks lose their majority. %s"
-                .formatted(file(node), remedy))
+            "disk %s is missing: mount or restore its directory. %s"
+                .formatted(file(node), remedy(node)))
         : Optional.empty();
   }
 
-  /** Refuses the start of a one-host cluster in which more than one disk would be refused. */
+  /** How an operator overrides a refusal. */
+  public String remedy(int node) {
+    return "To replace it with an empty disk, create " + directory(node).resolve(FORMAT_REQUEST);
+  }
+
+  /** Refuses at once the start of a one-host cluster that lacks more than one disk. */
   public void requireMajority() {
-    List<String> refusals =
-        cluster.localChunkServers().stream().flatMap(node -> refusal(node).stream()).toList();
-    if (refusals.size() > 1 && !cluster.multiHost()) {
-      throw new StartException(String.join("\n", refusals));
+    List<Integer> missing = cluster.localChunkServers().stream().filter(this::missing).toList();
+    if (missing.size() > 1 && !cluster.multiHost()) {
+      throw new StartException(
+          missing.stream()
+              .map(node ->
+                  "disk %s is missing, and so is another: mount or restore one, or chunks lose their majority. %s"
+                      .formatted(file(node), remedy(node)))
+              .collect(Collectors.joining("\n")));
     }
   }
 
-  private boolean missing(int node) {
+  /** Whether the node has had a disk that is not there, and no operator has asked for a new one. */
+  public boolean missing(int node) {
     return known(node)
         && !Files.exists(file(node))
         && !Files.exists(directory(node).resolve(FORMAT_REQUEST));
+  }
+
+  /**
+   * Whether the directory has a record that lists no disk, as in a bundle before its first start.
+   */
+  public static boolean emptyRecord(Path data) throws IOException {
+    if (Files.notExists(data.resolve(DIRECTORY))) {
+      return false;
+    }
+    try (Stream<Path> entries = Files.list(data.resolve(DIRECTORY))) {
+      return entries.allMatch(entry -> entry.endsWith(ClusterIdentity.FILE));
+    }
   }
 
   private boolean known(int node) {

@@ -7,7 +7,9 @@ import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Network;
 import io.polarj.platform.random.RandomStream;
+import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Keys;
 import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
@@ -32,8 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One ChunkServer with its disk file. Formats the file if {@link KnownDisks} allows it. One whose
- * disk is missing or refused does not end: it tells PolarCtrl, and serves nothing.
+ * One ChunkServer with its disk file. Formats the file if {@link KnownDisks} allows it, and in
+ * place of an earlier one only through a {@link DiskReplacement}. One whose disk is missing or
+ * refused does not end: it tells PolarCtrl, and serves nothing.
  */
 public final class ChunkServerRole implements Role {
   private static final Logger LOG = LoggerFactory.getLogger(ChunkServerRole.class);
@@ -53,7 +56,8 @@ public final class ChunkServerRole implements Role {
   private final Network network;
   private final ChunkServerConfig config;
   private final ArrayDeque<Runnable> ends = new ArrayDeque<>();
-  private String refusal = "";
+  private volatile String refusal = "";
+  private DiskReplacement replacement;
   private ChunkServer serving;
 
   private ChunkServerRole(
@@ -151,24 +155,61 @@ public final class ChunkServerRole implements Role {
     ChunkServerRole role = new ChunkServerRole(loop, shared == null, network, config);
     Path file = diskFile(cluster.diskDirectory(dataDirectory, node), node);
     KnownDisks known = new KnownDisks(dataDirectory, cluster);
-    Optional<String> missing = known.refusal(node);
-    if (missing.isPresent()) {
-      role.refuse(missing.get(), null);
-      return role;
-    }
+    Runnable open =
+        () -> {
+          try {
+            role.serve(openDisks(file, wal, cluster, node, settings, loop));
+            record(known, node);
+          } catch (DiskRefused e) {
+            role.refuse(replacementAdvice(file, node, e), e);
+          }
+        };
     try {
-      role.serve(openDisks(file, wal, cluster, node, settings, loop));
-      record(known, node);
-    } catch (DiskRefused e) {
-      role.refuse(replacementAdvice(file, node, e), e);
+      Optional<String> refusal = known.refusal(node);
+      if (refusal.isPresent()) {
+        role.refuse(refusal.get(), null);
+      } else if (known.missing(node)) {
+        role.replace(file, known, settings, open);
+      } else {
+        open.run();
+      }
+      return role;
     } catch (RuntimeException e) {
       role.close();
       throw e;
     }
-    return role;
+  }
+
+  private void replace(Path file, KnownDisks known, Settings settings, Runnable open) {
+    int node = config.node();
+    refuse(
+        "disk %s is missing, and is replaced only once the other copies of its chunks form a majority. Start them, or restore the file and restart. %s"
+            .formatted(file, known.remedy(node)),
+        null);
+    PolarCtrlClient polarCtrl =
+        new PolarCtrlClient(
+            loop, network, config.controllers().getFirst(), new SecureRandom().nextLong() >>> 1);
+    OtherCopies others = new OtherCopies(polarCtrl, node, settings.get(Keys.RAFT_ELECTION));
+    replacement =
+        new DiskReplacement(
+            file,
+            others,
+            () -> !known.missing(node),
+            () -> {
+              try {
+                open.run();
+              } catch (StartException e) {
+                if (!Thread.currentThread().isInterrupted()) {
+                  refuse(e.getMessage(), e);
+                }
+              }
+            });
+    replacement.awaitDecision();
   }
 
   private void serve(Disks disks) throws DiskRefused {
+    List<Runnable> reporters = takeEnds(1); // those of an earlier refusal
+    loop.execute(() -> reporters.forEach(Runnable::run));
     ends.push(disks::close);
     ChunkServer server =
         new ChunkServer(
@@ -192,6 +233,7 @@ public final class ChunkServerRole implements Role {
       throw new DiskRefused(error.getMessage(), error);
     }
     serving = server;
+    refusal = "";
   }
 
   /** A full host must still start, to free space. The next start tries again. */
@@ -350,6 +392,9 @@ public final class ChunkServerRole implements Role {
 
   @Override
   public void close() {
+    if (replacement != null) {
+      replacement.close();
+    }
     releaseSpace();
     stop(0);
     if (ownsLoop) {
@@ -372,12 +417,17 @@ public final class ChunkServerRole implements Role {
     }
   }
 
+  private List<Runnable> takeEnds(int left) {
+    List<Runnable> newest = new ArrayList<>();
+    while (ends.size() > left) {
+      newest.add(ends.pop());
+    }
+    return newest;
+  }
+
   /** Ends the newest parts on their loop, until so many are left. */
   private void stop(int left) {
-    List<Runnable> last = new ArrayList<>();
-    while (ends.size() > left) {
-      last.add(ends.pop());
-    }
+    List<Runnable> last = takeEnds(left);
     CompletableFuture<Void> closed = new CompletableFuture<>();
     loop.execute(() -> {
       last.forEach(Runnable::run);

@@ -1,12 +1,15 @@
 // PolarCtrl and ChunkServers as processes over real sockets on loopback, without a database on top.
 package io.polarj.server.trial;
 
+import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.ChunkServerRole;
 import io.polarj.server.role.Networks;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,9 +129,15 @@ final class StorageProcesses implements AutoCloseable {
     return all;
   }
 
-  /** Destroys what a killed ChunkServer had on its disk. */
+  /** Destroys what a killed ChunkServer had on its disk. Its next start formats one at once. */
   void wipe(int node) {
-    delete(ChunkServerRole.diskFile(data, node));
+    Path disk = ChunkServerRole.diskFile(data, node);
+    delete(disk);
+    try {
+      PrivateFiles.write(disk.resolveSibling(KnownDisks.FORMAT_REQUEST), "");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private void endAll() {

@@ -3,16 +3,22 @@ package io.polarj.server.role;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.platform.net.Address;
+import io.polarj.polarctrl.protocol.ChunkRoute;
+import io.polarj.polarctrl.protocol.NodeStatus;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.storage.protocol.DiskState;
+import io.polarj.storage.protocol.GroupMember;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,15 +88,40 @@ class MissingDiskTest {
   }
 
   @Test
-  void movedDiskFileIsReplacedOnlyWhileTheOthersAreThere() throws IOException {
+  void clusterDoesNotStartWithTwoMovedDiskFiles() throws IOException {
     Files.move(disk(1), away.resolve("1.img"));
     Files.move(disk(2), away.resolve("2.img"));
-    assertThat(start(1)).contains("and so is another");
-    assertThat(disk(1)).doesNotExist();
+    assertThatThrownBy(() -> new ClusterStart(data, 0, port, false).run(_ -> {}))
+        .hasMessageContainingAll(disk(1) + " is missing, and so is another", disk(2).toString());
+    assertThat(List.of(disk(1), disk(2))).noneMatch(Files::exists);
+  }
 
-    Files.move(away.resolve("2.img"), disk(2));
-    assertThat(start(1)).isEmpty();
-    assertThat(disk(1)).exists();
+  @Test
+  void chunkDoesWithoutADiskOnlyWhileAnotherCopyLeads() {
+    assertThat(verdict(2, DiskState.HEALTHY, 100)).isEqualTo(OtherCopies.Verdict.MAJORITY);
+    assertThat(verdict(0, DiskState.HEALTHY, 100))
+        .as("an empty replacement is healthy, but elects no leader")
+        .isEqualTo(OtherCopies.Verdict.UNKNOWN);
+    assertThat(verdict(1, DiskState.HEALTHY, 100))
+        .as("the missing copy led last")
+        .isEqualTo(OtherCopies.Verdict.UNKNOWN);
+    assertThat(verdict(2, DiskState.HEALTHY, 4_000))
+        .as("the leader is silent")
+        .isEqualTo(OtherCopies.Verdict.UNKNOWN);
+    assertThat(verdict(3, DiskState.FAILED, 100)).isEqualTo(OtherCopies.Verdict.NO_MAJORITY);
+  }
+
+  /** For node 1 of a chunk on nodes 1 to 3, given the disk and heartbeat age of node 2. */
+  private OtherCopies.Verdict verdict(int leader, DiskState disk, long ageMillis) {
+    Address any = cluster.polarCtrl();
+    List<GroupMember> members =
+        cluster.localChunkServers().stream().map(node -> new GroupMember(node, any)).toList();
+    return OtherCopies.judge(
+        1,
+        new ChunkRoute(0, leader, members),
+        Map.of(
+            2, new NodeStatus(2, any, "b", true, ageMillis, disk, "", 0, 0, 1, 0),
+            3, new NodeStatus(3, any, "c", true, 100, DiskState.HEALTHY, "", 0, 0, 1, 0)));
   }
 
   @ParameterizedTest
