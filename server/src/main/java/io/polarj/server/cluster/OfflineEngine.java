@@ -3,6 +3,7 @@ package io.polarj.server.cluster;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.replay.BaseCopy;
@@ -13,6 +14,7 @@ import io.polarj.replication.standby.StandbyRoles;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
+import io.polarj.server.role.Networks;
 import io.polarj.server.role.VolumeAccess;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,10 +22,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The database of a stopped cluster, opened in this process without any listener for clients. */
+/** A database that no node serves, opened in this process without any listener for clients. */
 public final class OfflineEngine {
 
   private static final int PAGES_PER_READ = 64;
+
+  /** The cluster's own node is using its buffer pool on this host meanwhile. */
+  private static final long MAX_CLONE_POOL_BYTES = 256L << 20;
 
   private OfflineEngine() {}
 
@@ -42,11 +47,8 @@ public final class OfflineEngine {
       Settings settings,
       Runnable treesSkipped,
       Consumer<Catalog> inspection) {
-    OfflineCtrl storage = OfflineCtrl.start(data, cluster, settings);
-    VolumeAccess access = null;
-    PrimaryEngine engine = null;
-    try {
-      access =
+    try (OfflineCtrl storage = OfflineCtrl.start(data, cluster, settings)) {
+      VolumeAccess access =
           VolumeAccess.readWrite(
               "check",
               cluster,
@@ -55,6 +57,39 @@ public final class OfflineEngine {
               settings.volumeBytes(),
               settings.chunkBytes(),
               () -> {});
+      return check(access, settings, settings.primaryEngine(data), treesSkipped, inspection);
+    }
+  }
+
+  /** Checks the database on a clone of a running cluster's volume, which it modifies. */
+  public static List<String> checkClone(
+      Path data,
+      ClusterIdentity clone,
+      Settings settings,
+      Networks networks,
+      Consumer<Catalog> inspection) {
+    VolumeAccess access = VolumeAccess.readWrite("check", clone, networks, null, 0, 0, () -> {});
+    access.waitNoLonger();
+    try {
+      StandbyRoles.detachClone(access.fileSystem());
+    } catch (IOException | EngineException e) {
+      RunningRoles.closeInOrder(access);
+      return List.of(e.getMessage());
+    }
+    EngineConfig config = settings.primaryEngine(data);
+    long poolBytes = Math.min(config.bufferPoolBytes(), MAX_CLONE_POOL_BYTES);
+    return check(access, settings, config.withBufferPoolBytes(poolBytes), () -> {}, inspection);
+  }
+
+  /** Closes {@code access}. */
+  private static List<String> check(
+      VolumeAccess access,
+      Settings settings,
+      EngineConfig config,
+      Runnable treesSkipped,
+      Consumer<Catalog> inspection) {
+    PrimaryEngine engine = null;
+    try {
       Optional<StandbyMarker> standby = StandbyMarker.read(access.fileSystem());
       if (standby.isPresent()) {
         treesSkipped.run();
@@ -65,7 +100,7 @@ public final class OfflineEngine {
       if (!PrimaryEngine.exists(access.fileSystem())) {
         return List.of();
       }
-      engine = PrimaryEngine.openHeld(access.fileSystem(), settings.primaryEngine(data));
+      engine = PrimaryEngine.openHeld(access.fileSystem(), config);
 
       engine.bounds().flushBound(FlushBound.NONE);
       engine.bounds().purgeBound(() -> Long.MAX_VALUE);
@@ -77,10 +112,10 @@ public final class OfflineEngine {
       engine.awaitRollbackOfLosers();
       inspection.accept(engine.catalog());
       return engine.check();
-    } catch (IOException e) {
+    } catch (IOException | EngineException.Corruption e) {
       return List.of(e.getMessage());
     } finally {
-      RunningRoles.closeInOrder(engine, access, storage);
+      RunningRoles.closeInOrder(engine, access);
     }
   }
 

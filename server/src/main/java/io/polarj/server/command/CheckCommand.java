@@ -47,12 +47,14 @@ import picocli.CommandLine.Option;
  * superblock, log, maps and block checksums; then, with storage running, the volume's metadata,
  * every page, every tree and every index of the database, and the files of the other volumes. A
  * cluster that crashed is recovered on the way, as its next start would do.
+ *
+ * <p>On a running cluster it checks the database in a clone of a snapshot instead. The ChunkServers
+ * scrub their disks themselves meanwhile.
  */
 @Command(
     name = "check",
     mixinStandardHelpOptions = true,
-    description =
-        "Check everything a stopped cluster has stored; exit code 1 when something is wrong.")
+    description = "Check a stopped cluster, or a snapshot of a running one; exit code 1 on damage.")
 public final class CheckCommand implements Callable<Integer> {
   private static final long DISK_LIMIT_MINUTES = 60;
   private static final int LISTED_CHUNKS = 10;
@@ -78,6 +80,9 @@ public final class CheckCommand implements Callable<Integer> {
     if (cluster == null) {
       throw new StartException("there is no cluster in " + path);
     }
+    if (DataDirectory.inUse(path)) {
+      return checkRunning(path, cluster);
+    }
     try (DataDirectory directory = DataDirectory.open(path)) {
       Settings settings = Settings.read(path);
       int wrong = 0;
@@ -87,7 +92,7 @@ public final class CheckCommand implements Callable<Integer> {
       if (cluster.multiHost()) {
         System.out.println(
             wrong == 0
-                ? "this host's disks are valid; the volumes span hosts and are not checked"
+                ? "this host's disks are valid; to check the database, start the hosts and repeat"
                 : wrong + " findings");
         return wrong == 0 ? 0 : 1;
       }
@@ -110,6 +115,39 @@ public final class CheckCommand implements Callable<Integer> {
       }
       System.out.println(wrong == 0 ? "all is well: " + checked : wrong + " findings");
       return wrong == 0 ? 0 : 1;
+    }
+  }
+
+  private int checkRunning(Path path, ClusterIdentity cluster) {
+    if (volume != null && !volume.equals(ClusterIdentity.VOLUME)) {
+      throw new StartException(
+          "while the cluster runs, check that volume with `polarj pfs fsck --volume "
+              + volume
+              + "`");
+    }
+    Settings settings = Settings.read(path);
+    Networks networks = Networks.separate(cluster, settings);
+    try (TemporaryClone clone = new TemporaryClone(path);
+        ThreadLoop loop = ThreadLoop.start("check");
+        VolumeCheck files = new VolumeCheck(cluster, networks, loop)) {
+      String name = clone.create();
+      System.out.println("checking a snapshot of the running database, in volume " + name);
+      int wrong = print(files.offline(name, false, false).findings());
+      wrong +=
+          print(
+              OfflineEngine.checkClone(
+                  path,
+                  cluster.onVolume(name),
+                  settings,
+                  networks,
+                  CheckCommand::listOutdatedIndexes));
+      System.out.println(
+          wrong == 0
+              ? "all is well: the snapshot's volume, pages, trees and indexes are valid"
+              : wrong + " findings");
+      return wrong == 0 ? 0 : 1;
+    } catch (IOException e) {
+      throw new StartException("checking a snapshot: " + e.getMessage(), e);
     }
   }
 
