@@ -25,6 +25,7 @@ import io.polarj.server.ctl.HostCommand;
 import io.polarj.server.history.HistoryCommand;
 import io.polarj.server.pfs.PfsCommand;
 import io.polarj.server.security.CertsCommand;
+import io.polarj.server.setup.InitCommand;
 import io.polarj.server.sql.SqlCommand;
 import io.polarj.server.trial.FailoverCommand;
 import io.polarj.server.trial.FaultsCommand;
@@ -47,6 +48,7 @@ import picocli.CommandLine.Command;
     version = "PolarJ 0.1.0",
     description = "A shared-storage relational database that MySQL clients talk to.",
     subcommands = {
+      InitCommand.class,
       UpCommand.class,
       DownCommand.class,
       StatusCommand.class,

@@ -50,7 +50,11 @@ final class HostLossTest implements Sandbox.Scenario {
       for (int i = 0; i < 3; i++) {
         site.addHost();
       }
-      createCluster("1a", true, "backup.archive = " + root.resolve("backups"));
+      site.init("backup.archive = " + root.resolve("backups"));
+      site.editTopology("\\[host h2]", "$0\nbind = 0.0.0.0");
+      site.install(site.hosts);
+      site.start(site.hosts);
+      site.log("the cluster is up");
       load = new TransferLoad(site);
       strangersAreRefused(site.hosts.getFirst());
       site.hosts.getLast().tool("backup", "create").done();
@@ -64,17 +68,6 @@ final class HostLossTest implements Sandbox.Scenario {
     }
   }
 
-  private void createCluster(String id, boolean withProxy, String settings) throws Exception {
-    String database = site.postgres.createDatabase("polarctrl_" + id);
-    site.writeTopology(
-        "cluster.id = %s\nctrl.database = %s\n%s%s".formatted(id, database, Tool.SMALL, settings),
-        "",
-        "bind = 0.0.0.0\n" + (withProxy ? "roles = polarctrl, storage, database, proxy" : ""),
-        "");
-    site.start(site.hosts);
-    site.log("cluster " + id + " is up");
-  }
-
   private void onEachHost(Fault fault) throws Exception {
     List<TestHost> remaining = new ArrayList<>(site.hosts);
     while (!remaining.isEmpty()) {
@@ -85,16 +78,14 @@ final class HostLossTest implements Sandbox.Scenario {
       load.awaitEveryWriter();
       String description =
           victim.name + (victim == active ? " (primary, active PolarCtrl)" : " (primary)");
-      TestHost proxyHost = site.hosts.get(1);
+      TestHost proxyHost = site.others(victim).getFirst();
       try (SqlSession idle = SqlSession.open(site.url(proxyHost, PROXY_PORT))) {
         idle.run("SET @kept = 7");
         fault.inject(victim, description);
-        if (victim != proxyHost) {
-          assertThat(idle.run("UPDATE bank.account SET balance = balance", "SELECT @kept"))
-              .as("an idle session of the proxy")
-              .isEqualTo("7");
-          load.verify(idle);
-        }
+        assertThat(idle.run("UPDATE bank.account SET balance = balance", "SELECT @kept"))
+            .as("an idle session of the proxy")
+            .isEqualTo("7");
+        load.verify(idle);
       }
     }
   }
@@ -106,7 +97,7 @@ final class HostLossTest implements Sandbox.Scenario {
     site.start(List.of(victim));
   }
 
-  /** Clients and PolarCtrl's database still reach the victim, so nothing else stops it. */
+  /** Clients still reach the victim, so nothing else stops it. */
   private void partition(TestHost victim, String description) throws Exception {
     try (SqlSession deposed = SqlSession.open(site.url(victim, TestSite.PORT))) {
       long faultNanos = System.nanoTime();
@@ -197,8 +188,10 @@ final class HostLossTest implements Sandbox.Scenario {
     for (TestHost host : site.hosts) {
       host.lose();
       Directories.delete(host.data);
-      site.install(host);
+      host.useThreads();
     }
+    site.init("proxy = off");
+    site.install(site.hosts);
     founder
         .tool(
             "restore",
@@ -207,7 +200,7 @@ final class HostLossTest implements Sandbox.Scenario {
             "--until",
             beforeDrop.toString())
         .done();
-    createCluster("2b", false, "");
+    site.start(site.hosts);
     for (TestHost host : site.hosts) {
       try (SqlSession sql = SqlSession.open(site.url(host, TestSite.PORT + 1))) {
         assertThat(sql.run(CHECKSUM)).isEqualTo(expected);

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class HostMaintenanceTest implements Sandbox.Scenario {
   private TestSite site;
   private TransferLoad load;
-  private String common;
 
   @Test
   void hostsAreRestartedAddedAndDrainedOnline(@TempDir Path root) throws Exception {
@@ -34,12 +33,9 @@ final class HostMaintenanceTest implements Sandbox.Scenario {
       for (int i = 0; i < 3; i++) {
         site.addHost();
       }
-      common =
-          "cluster.id = 3c\nctrl.database = "
-              + site.postgres.createDatabase("polarctrl")
-              + "\n"
-              + Tool.SMALL;
-      site.writeTopology(common, "", "", "");
+      site.others(site.hosts.getFirst()).forEach(TestHost::useThreads);
+      site.init("proxy = off");
+      site.install(site.hosts);
       site.start(site.hosts);
       load = new TransferLoad(site);
       toolsWorkOnEveryHost();
@@ -104,18 +100,19 @@ final class HostMaintenanceTest implements Sandbox.Scenario {
     long startNanos = System.nanoTime();
     TestHost added = site.addHost();
     Path disk = Files.createDirectory(site.root.resolve("disk"));
-    String section = "roles = storage, database\ndisk.2 = " + disk;
-    site.writeTopology(common, "", "", "", section);
+    site.init(List.of(added), "--disk", disk.toString());
+    site.install(List.of(added));
     site.start(List.of(added));
-    assertThat(disk.resolve("chunkserver-402/disk.img")).exists();
+    assertThat(disk.resolve("chunkserver-401/disk.img")).exists();
 
     site.makePrimary(old);
     assertThat(added.tool("host", "drain", old.name).done().out()).contains("is drained");
     assertThat(replicasOn(101, added)).isZero();
-    assertThat(replicasOn(402, added)).isEqualTo(4);
+    assertThat(replicasOn(401, added)).isEqualTo(4);
     old.stop();
     site.hosts.remove(old);
-    site.writeTopology(common, "", "", "", section);
+    site.editTopology("\\[host h1][^\\[]*", "");
+    site.install(site.hosts);
     site.awaitHealthy(added);
     site.makePrimary(added);
     verify("h1 replaced by h4", startNanos);
@@ -127,7 +124,7 @@ final class HostMaintenanceTest implements Sandbox.Scenario {
       site.log(host.name + " has stopped");
     }
     assertThat(hosts.getLast().tool("check").done().out())
-        .contains("chunkserver 402", "disks are valid");
+        .contains("chunkserver 401", "disks are valid");
     site.start(hosts);
     try (SqlSession sql = site.sql(hosts.getFirst())) {
       site.log("full restart: all " + load.verify(sql) + " acknowledged commits are present");

@@ -19,6 +19,7 @@ final class TestHost {
   final Path data;
   private final Path output;
   private Process up;
+  private boolean processes = true;
 
   TestHost(int id, Path root) throws IOException, InterruptedException {
     this.id = id;
@@ -42,10 +43,15 @@ final class TestHost {
     return "node-" + id;
   }
 
+  /** Runs the roles as threads from the next start on, which saves four JVMs. */
+  void useThreads() {
+    processes = false;
+  }
+
   /** The command is the same on every host, except for the directory. */
-  void start(Path topology) throws IOException, InterruptedException {
+  void start() throws IOException, InterruptedException {
     ip("link set " + name + " master " + TestSite.BRIDGE);
-    ProcessBuilder builder = polarj("up", "--topology", topology.toString());
+    ProcessBuilder builder = polarj("up", processes ? "--processes" : "--no-processes");
     builder.environment().put("POLARJ_LOG_LEVEL", "INFO");
     up = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
   }

@@ -1,9 +1,12 @@
 package io.polarj.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.config.Settings;
+import io.polarj.server.config.TopologyFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,8 +19,8 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /**
- * Hosts on a bridge inside a {@link Sandbox}. Clients, tools and PolarCtrl's database have the
- * bridge's own address, so they outlive every host.
+ * Hosts on a bridge inside a {@link Sandbox}. Clients and tools have the bridge's own address, so
+ * they outlive every host.
  */
 final class TestSite {
   static final String SUBNET = "10.0.0.";
@@ -27,10 +30,11 @@ final class TestSite {
   static final Duration LIMIT = Duration.ofMinutes(4);
   private static final int LOG_LINES = 40;
 
-  /** A dozen JVMs share the processors. Failure detection of the database keeps its defaults. */
+  /**
+   * Over a dozen JVMs share the processors. Failure detection of the database keeps its defaults.
+   */
   private static final String SHARED_MACHINE =
       """
-
       replica.buffer.pool.size = 16M
       loop.idle = block
       raft.election = 1s
@@ -38,54 +42,58 @@ final class TestSite {
 
   final List<TestHost> hosts = new ArrayList<>();
   final Path root;
-  final Path topology;
-  final PostgresServer postgres;
+  private Path bundles;
   private final long startNanos = System.nanoTime();
 
   TestSite(Path root) throws IOException, InterruptedException {
     this.root = root;
-    topology = root.resolve("topology.conf");
+
     Program.run("mount", "-t", "tmpfs", "none", "/run"); // for the names of the namespaces
     TestHost.ip("link set lo up");
     TestHost.ip("link add " + BRIDGE + " address 02:00:00:00:00:fe type bridge");
     TestHost.ip("addr add " + OUTSIDE + "/24 dev " + BRIDGE);
     TestHost.ip("link set " + BRIDGE + " up");
-    postgres = new PostgresServer(root.resolve("postgres"), OUTSIDE);
   }
 
+  /** Connects another machine, which has no data directory yet. */
   TestHost addHost() throws IOException, InterruptedException {
     TestHost host = new TestHost(hosts.size() + 1, root);
     hosts.add(host);
-    Tool.run("certs", "--dir", root.resolve("ca").toString(), host.name + "=" + host.address)
-        .done();
-    install(host);
     return host;
   }
 
-  /** Prepares an empty data directory with the host's certificates. */
-  void install(TestHost host) throws IOException, InterruptedException {
-    PrivateFiles.createDirectories(host.data);
-    Program.run(
-        "cp",
-        "-a",
-        root.resolve("ca").resolve(host.name).toString(),
-        host.data.resolve("security").toString());
+  /** Writes the bundles of a new cluster on all hosts. {@code settings} has one on each line. */
+  void init(String settings) throws IOException {
+    bundles = Files.createTempDirectory(root, "bundles");
+    init(hosts, Tool.asOptions(Tool.SMALL + SHARED_MACHINE + settings));
   }
 
-  /** Writes the topology, with a section for each host that ends with its entry of {@code more}. */
-  void writeTopology(String common, String... more) throws IOException {
-    StringBuilder text = new StringBuilder(common).append(SHARED_MACHINE);
-    for (TestHost host : hosts) {
-      text.append(
-          "[host %s]\nid = %d\naddress = %s\n%s\n"
-              .formatted(host.name, host.id, host.address, more[host.id - 1]));
+  /** Runs {@code polarj init} on this cluster's directory, for these new hosts. */
+  void init(List<TestHost> added, String... options) {
+    List<String> line = new ArrayList<>(List.of("init", "--dir", bundles.toString()));
+    added.forEach(host -> line.add(host.name + "=" + host.address));
+    Tool.run(line.toArray(String[]::new), options).done();
+  }
+
+  /** Replaces the first match in the topology, and writes the bundles again. */
+  void editTopology(String regex, String replacement) throws IOException {
+    Path file = bundles.resolve(TopologyFile.FILE);
+    String text = Files.readString(file);
+    assertThat(text).containsPattern(regex);
+    PrivateFiles.write(file, text.replaceFirst(regex, replacement));
+    init(List.of());
+  }
+
+  /** Copies each host's bundle to its data directory. */
+  void install(List<TestHost> some) throws IOException, InterruptedException {
+    for (TestHost host : some) {
+      Program.run("cp", "-aT", bundles.resolve(host.name).toString(), host.data.toString());
     }
-    PrivateFiles.write(topology, text.toString());
   }
 
   void start(List<TestHost> some) throws IOException, InterruptedException {
     for (TestHost host : some) {
-      host.start(topology);
+      host.start();
     }
     for (TestHost host : some) {
       host.awaitReady();

@@ -48,6 +48,14 @@ record Tool(int code, String out, String err) {
     }
   }
 
+  /** The options with which {@code polarj init} takes these lines of a settings file. */
+  static String[] asOptions(String settings) {
+    return settings
+        .lines()
+        .map(line -> "--set=" + line.replaceFirst(" *= *", "="))
+        .toArray(String[]::new);
+  }
+
   /** The line with more behind it. */
   static Tool run(String[] line, String... more) {
     String[] all = Arrays.copyOf(line, line.length + more.length);

@@ -37,8 +37,13 @@ final class TransferLoad {
 
   /** Creates the tables, and starts one writer on each host. */
   TransferLoad(TestSite site) throws SQLException {
-    urls = site.hosts.stream().map(host -> site.url(host, TestSite.PORT) + TIMEOUTS).toList();
-    try (SqlSession sql = site.sql(site.hosts.getFirst())) {
+    this(site.hosts.stream().map(host -> site.url(host, TestSite.PORT)).toList());
+  }
+
+  /** Starts one writer on each of the URLs. */
+  TransferLoad(List<String> hosts) throws SQLException {
+    urls = hosts.stream().map(url -> url + TIMEOUTS).toList();
+    try (SqlSession sql = SqlSession.open(hosts.getFirst())) {
       sql.run(
           "CREATE DATABASE bank",
           "CREATE TABLE bank.account (id INT PRIMARY KEY, balance BIGINT NOT NULL)",

@@ -6,10 +6,13 @@ import io.polarj.engine.replay.LogSummary;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.disk.ByteSize;
 import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.SecurityDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.config.TopologyFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +35,14 @@ public final class RestoredDatabase {
           "lost+found",
           RestoredFiles.PARTIAL);
 
+  private static final Set<String> BUNDLE_ENTRIES =
+      Set.of(
+          TopologyFile.FILE,
+          ClusterIdentity.FILE,
+          KnownDisks.DIRECTORY,
+          "polarj.service",
+          "install");
+
   private final Path data;
   private final RestoredFiles files;
 
@@ -40,16 +51,22 @@ public final class RestoredDatabase {
     files = new RestoredFiles(data);
   }
 
-  /** Refuses a directory that holds more than settings or an interrupted restore. */
+  /**
+   * Refuses a directory that holds more than settings, an unused bundle or an interrupted restore.
+   */
   public void requireUnused() throws IOException {
     if (Files.notExists(data)) {
       return;
     }
+    boolean bundle = Files.exists(data.resolve(TopologyFile.FILE)) && KnownDisks.emptyRecord(data);
     try (Stream<Path> entries = Files.list(data)) {
-      if (!entries.allMatch(entry -> ALLOWED_ENTRIES.contains(entry.getFileName().toString()))) {
+      if (!entries
+          .map(entry -> entry.getFileName().toString())
+          .allMatch(name ->
+              ALLOWED_ENTRIES.contains(name) || (bundle && BUNDLE_ENTRIES.contains(name)))) {
         throw new IOException(
             data
-                + " is not empty; restore into a new directory, which may hold a polarj.conf and certificates");
+                + " is not empty; restore into a new directory, which may hold a polarj.conf and certificates, or be an unused bundle");
       }
     }
   }

@@ -71,8 +71,8 @@ final class ProcessLauncher implements Launcher {
     long heap = settings.processHeap();
     List<String> options =
         List.of(
-            "-Xmx" + (heap + dataHeap >> 20) + "m",
-            "-XX:MaxNewSize=" + (heap / 3 >> 20) + "m", // the same for every role
+            "-Xmx" + ((heap + dataHeap) >> 20) + "m",
+            "-XX:MaxNewSize=" + ((heap / 3) >> 20) + "m", // the same for every role
             "-XX:+UseSerialGC",
             "-XX:MaxDirectMemorySize=" + ((poolBytes + heap + (512L << 20)) >> 20) + "m",
             "-D" + Background.OWN_GROUP + "=true");

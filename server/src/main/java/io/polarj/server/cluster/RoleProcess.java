@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class RoleProcess implements Role {
   private static final Logger LOG = LoggerFactory.getLogger(RoleProcess.class);
   private static final long READY_LIMIT_SECONDS = 300;
-  private static final Duration STOP_STALL_LIMIT = Duration.ofSeconds(30);
+  static final Duration STOP_STALL_LIMIT = Duration.ofSeconds(30);
   private static final String READY = "ready ";
 
   /** Leaves the processors to a database node's successor before the node restarts. */

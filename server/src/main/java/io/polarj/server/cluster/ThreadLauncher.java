@@ -3,6 +3,7 @@ package io.polarj.server.cluster;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
+import io.polarj.server.config.StopProgress;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.Role;
 import io.polarj.server.route.ClientAcceptor;
@@ -12,9 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs roles in this process, where they exchange messages in memory. */
 final class ThreadLauncher implements Launcher {
+  private static final Logger LOG = LoggerFactory.getLogger(ThreadLauncher.class);
+
   private final Map<String, ClientAcceptor> nodes = new ConcurrentHashMap<>();
   private final RoleContext context;
 
@@ -26,7 +31,36 @@ final class ThreadLauncher implements Launcher {
 
   @Override
   public Role launch(RoleSpec spec, LongConsumer onExit) {
-    return spec.start(context);
+    Role role = spec.start(context);
+    return spec instanceof RoleSpec.Node && context.cluster().multiHost()
+        ? new Abandonable(spec.name(), role, context.data().resolve("log"))
+        : role;
+  }
+
+  /**
+   * A node cannot flush once most storage hosts have stopped. A process would be killed then; a
+   * thread is left behind, and the next start recovers from the redo log.
+   */
+  private record Abandonable(String name, Role role, Path logs) implements Role {
+    @Override
+    public String describe() {
+      return role.describe();
+    }
+
+    @Override
+    public void close() {
+      Thread stop = Thread.ofPlatform().daemon().name("stop-" + name).start(role::close);
+      try {
+        if (!StopProgress.await(logs, stop::join, RoleProcess.STOP_STALL_LIMIT, _ -> {})) {
+          LOG.error(
+              "{} has made no progress towards stopping for {} s and is abandoned",
+              name,
+              RoleProcess.STOP_STALL_LIMIT.toSeconds());
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
   }
 
   @Override

@@ -44,9 +44,9 @@ public final class TopologyFile {
   private final List<Assignment> common;
   private final Map<Host, List<Assignment>> hosts = new LinkedHashMap<>();
 
-  private TopologyFile(Path file) throws IOException {
+  private TopologyFile(Path file, String text) throws IOException {
     this.file = file;
-    text = SettingsFile.text(file);
+    this.text = text;
     List<SettingsFile.Section> sections = SettingsFile.sections(file, text);
     HostSection head = new HostSection(sections.getFirst());
     clusterId =
@@ -72,10 +72,23 @@ public final class TopologyFile {
 
   public static TopologyFile read(Path file) {
     try {
-      return new TopologyFile(file);
+      return new TopologyFile(file, SettingsFile.text(file));
     } catch (IOException e) {
       throw new StartException("cannot read the topology in " + file + ": " + e, e);
     }
+  }
+
+  /** Validates a text that is about to be stored in the file. */
+  public static TopologyFile parse(Path file, String text) throws IOException {
+    return new TopologyFile(file, text);
+  }
+
+  public String text() {
+    return text;
+  }
+
+  public List<Host> hosts() {
+    return List.copyOf(hosts.keySet());
   }
 
   private void requireDistinct(List<Host> all, String key, Function<Host, Object> value) {

@@ -60,7 +60,7 @@ public final class CertificateAuthority {
     }
   }
 
-  static boolean exists(Path directory) {
+  public static boolean exists(Path directory) {
     return Files.exists(directory.resolve(KEY_FILE));
   }
 
@@ -104,7 +104,7 @@ public final class CertificateAuthority {
   /**
    * Records hosts for later certificates. A known host without addresses keeps its present ones.
    */
-  void add(Map<String, List<String>> added) {
+  public void add(Map<String, List<String>> added) {
     Map<String, List<String>> hosts = hosts();
     added.forEach((host, addresses) ->
         hosts.merge(host, addresses, (old, given) -> given.isEmpty() ? old : given));
@@ -160,7 +160,7 @@ public final class CertificateAuthority {
     return hosts;
   }
 
-  private static void checkNames(String host, List<String> addresses) {
+  public static void checkNames(String host, List<String> addresses) {
     if (!host.matches("\\p{Alnum}[\\w.-]{0,63}") || OWN_FILES.contains(host)) {
       throw new StartException(
           "'" + host + "' is not a host name: use up to 64 letters, digits, dots and dashes");

@@ -1,0 +1,190 @@
+package io.polarj.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.server.cluster.Cluster;
+import io.polarj.server.cluster.ClusterStart;
+import io.polarj.server.cluster.TestPorts;
+import io.polarj.server.cluster.TopologySource;
+import io.polarj.server.config.Settings;
+import io.polarj.server.config.TopologyFile;
+import io.polarj.server.role.ChunkServerRole;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The bundles of {@code polarj init}, started in this process on three loopback addresses. */
+final class ThreeHostsTest {
+  private static final List<Integer> ALL = List.of(1, 2, 3);
+
+  @TempDir Path root;
+  private final Map<Integer, Cluster> running = new ConcurrentHashMap<>();
+  private final ExecutorService starts = Executors.newCachedThreadPool();
+  private int port;
+  private TransferLoad load;
+
+  @AfterEach
+  void stopAll() throws InterruptedException {
+    if (load != null) {
+      load.stop();
+    }
+    starts.shutdownNow();
+    starts.close();
+    // The primary's host comes first, because its node needs the storage of the others to flush.
+    ALL.stream().map(running::remove).filter(Objects::nonNull).forEach(Cluster::close);
+  }
+
+  @Test
+  void clusterServesEverywhereAndOutlivesAHostAndItsDisk() throws Exception {
+    port = TestPorts.freeBase();
+    String[] init = {
+      "init",
+      "--dir",
+      root.toString(),
+      "--port",
+      "" + port,
+      "h1=127.0.0.1",
+      "h2=127.0.0.2",
+      "h3=127.0.0.3"
+    };
+    Tool.run(init, Tool.asOptions(Tool.SMALL + "replica.buffer.pool.size = 16M\nloop.idle = block"))
+        .done();
+    start(ALL);
+    load = new TransferLoad(ALL.stream().map(host -> url(host, port)).toList());
+    everyPortOfEveryHostServes();
+    aSnapshotIsChecked();
+    thePrimarysHostStopsAndReturnsWithoutItsDiskDirectory();
+    load.stop();
+    nodesAreRemovedAndAdded();
+    movedDiskFilesWaitForAMajority();
+  }
+
+  private void everyPortOfEveryHostServes() throws SQLException {
+    load.awaitEveryWriter();
+    for (int host : ALL) {
+      for (int offset : List.of(0, 1, 2, 99)) {
+        try (SqlSession sql = SqlSession.open(url(host, port + offset))) {
+          assertThat(sql.run("SELECT @@read_only"))
+              .isEqualTo(offset == 1 || offset == 2 ? "1" : "0");
+        }
+      }
+      verify(host);
+    }
+  }
+
+  private void aSnapshotIsChecked() {
+    assertThat(tool(2, "check").done().out()).contains("all is well: the snapshot's");
+    assertThat(tool(2, "ctl", "volumes").done().out()).doesNotContain("check-");
+    assertThat(tool(2, "ctl", "snapshot", "list", "db").done().out()).doesNotContain("check by");
+  }
+
+  private void thePrimarysHostStopsAndReturnsWithoutItsDiskDirectory() throws Exception {
+    makePrimary(3);
+    running.remove(3).close();
+    load.awaitEveryWriter();
+    verify(1);
+
+    Path directory = disk(3).getParent();
+    Path away = Files.move(directory, root.resolve("unmounted"));
+    start(List.of(3));
+    assertThat(running.get(3).endpoints())
+        .anyMatch(line -> line.contains("FAILED: disk " + disk(3) + " is missing: mount"));
+    assertThat(directory).doesNotExist();
+    verify(3);
+
+    running.remove(3).close();
+    Files.move(away, directory);
+    start(List.of(3));
+    TestSite.await("the cluster is healthy", () -> tool(3, "host", "wait").code() == 0);
+  }
+
+  private void nodesAreRemovedAndAdded() throws Exception {
+    makePrimary(1);
+    tool(1, "reader", "remove", "node-2").done();
+    assertThat(tool(1, "reader", "add").done().out()).startsWith("node-2");
+    for (int host : List.of(2, 3)) {
+      tool(1, "reader", "remove", "node-" + host).done();
+    }
+  }
+
+  /** Neither host can see that the other lacks its disk. They return without a database node. */
+  private void movedDiskFilesWaitForAMajority() throws Exception {
+    for (int host : List.of(2, 3)) {
+      running.remove(host).close();
+      Path topology = data(host).resolve(TopologyFile.FILE);
+      Files.writeString(
+          topology,
+          Files.readString(topology).replaceAll("(?s)(\\[host h[23]].*?), database, proxy", "$1"));
+    }
+    Path saved = Files.move(disk(2), root.resolve("2.img"));
+    Files.delete(disk(3));
+    start(List.of(2, 3));
+    for (int host : List.of(2, 3)) {
+      assertThat(running.get(host).endpoints())
+          .anyMatch(line ->
+              line.contains("FAILED: disk " + disk(host) + " is missing, and is replaced only"));
+      assertThat(disk(host)).doesNotExist();
+    }
+
+    running.remove(2).close();
+    Files.move(saved, disk(2));
+    start(List.of(2));
+    TestSite.await("the disk of h3 is replaced", () -> Files.exists(disk(3)));
+    verify(3);
+  }
+
+  private void makePrimary(int host) {
+    TestSite.await(
+        "h" + host + " is the primary",
+        () ->
+            tool(host, "switchover", "--to", "node-" + host).err().contains("already the primary"));
+    TestSite.await("a node takes writes", () -> tool(host, "status").code() == 0);
+  }
+
+  private void start(List<Integer> hosts) throws Exception {
+    for (Future<?> start : hosts.stream().map(this::launch).toList()) {
+      start.get(TestSite.LIMIT.toSeconds(), TimeUnit.SECONDS);
+    }
+  }
+
+  private Future<?> launch(int host) {
+    TopologySource bundle = TopologySource.file(data(host), Optional.empty(), Optional.empty());
+    ClusterStart start = new ClusterStart(data(host), bundle, false, Optional.empty());
+    return starts.submit(() -> running.put(host, start.run(_ -> {})));
+  }
+
+  private void verify(int host) throws SQLException {
+    try (SqlSession sql = SqlSession.open(url(host, port))) {
+      assertThat(load.verify(sql)).isPositive();
+    }
+  }
+
+  private Path data(int host) {
+    return root.resolve("h" + host);
+  }
+
+  private Path disk(int host) {
+    return ChunkServerRole.diskFile(data(host), 100 * host + 1);
+  }
+
+  private Tool tool(int host, String... line) {
+    return Tool.run(line, "--data", data(host).toString());
+  }
+
+  private String url(int host, int sqlPort) {
+    return "jdbc:mariadb://127.0.0.%d:%d/?user=root&password=%s"
+        .formatted(host, sqlPort, Settings.read(data(1)).users().get("root"));
+  }
+}
