@@ -13,6 +13,7 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.replication.Cluster.Replica;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -21,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -171,6 +173,13 @@ class DdlBarrierTest {
       CompletableFuture<Void> created =
           CompletableFuture.runAsync(() -> before.createTable(Accounts.definition(TABLE)));
       gate.arrived.acquire();
+      // The engine may be abandoned only when the statement uses no page or redo any more.
+      Awaitility.await()
+          .atMost(Duration.ofNanos(LONG_NANOS))
+          .until(() ->
+              before.catalog().table(SCHEMA, TABLE) != null
+                  && before.metadataLocks().isEmpty()
+                  && before.kernel().durableLsn() == before.kernel().newestLsn());
       cluster.restartPrimary(
           true,
           () ->

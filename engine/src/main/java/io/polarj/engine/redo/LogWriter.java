@@ -398,10 +398,18 @@ public final class LogWriter implements AutoCloseable {
     threads.fail(cause);
   }
 
-  /** Stops without writing the remaining redo. The log must no longer be in use. */
+  /**
+   * Stops without writing the remaining redo. Waits for a write in flight, which may be that of a
+   * committing thread. The log must have failed or be unused, so that no other write begins.
+   */
   @Override
   public void close() {
     background.close();
-    arena.close();
+    writing.lock();
+    try {
+      arena.close();
+    } finally {
+      writing.unlock();
+    }
   }
 }

@@ -1,0 +1,52 @@
+package io.polarj.engine.redo;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.polarj.engine.fault.FaultyFileSystem;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Test;
+
+final class LogWriterTest {
+  private static final Executor NEW_THREAD = task -> Thread.ofPlatform().daemon().start(task);
+
+  /** With group commit, a committing thread may be writing from the log's memory. */
+  @Test
+  void closeWaitsForTheWriteOfAnotherThread() throws Exception {
+    FaultyFileSystem volume = new FaultyFileSystem();
+    CompletableFuture<Void> writing = new CompletableFuture<>();
+    CompletableFuture<Void> resume = new CompletableFuture<>();
+    volume.observe((path, _, _) -> {
+      if (path.equals(RedoFormat.fileName(0))) {
+        writing.complete(null);
+        resume.join();
+      }
+    });
+    try (RedoFiles files = new RedoFiles(volume, 256 << 10, 0)) {
+      LogWriter log = new LogWriter(files, 4 << 20, 1, RedoFormat.FIRST_LSN, new byte[0]);
+      CompletableFuture<Void> commit = CompletableFuture.runAsync(() -> commit(log), NEW_THREAD);
+      writing.get(60, SECONDS);
+      log.fail(new IllegalStateException("the engine was stopped"));
+      CompletableFuture<Void> close = CompletableFuture.runAsync(log::close, NEW_THREAD);
+      try {
+        assertThatThrownBy(() -> close.get(300, MILLISECONDS)).isInstanceOf(TimeoutException.class);
+      } finally {
+        resume.complete(null);
+      }
+      close.get(60, SECONDS);
+      commit.exceptionally(_ -> null).get(60, SECONDS); // It fails if it was not the writer.
+      assertThat(log.durableLsn()).isEqualTo(log.newestLsn());
+    }
+  }
+
+  private static void commit(LogWriter log) {
+    byte[] group = new byte[64];
+    RedoGroup.seal(group, group.length);
+    log.publish(log.reserve(group.length), group, group.length);
+    log.waitDurable(log.newestLsn());
+  }
+}
