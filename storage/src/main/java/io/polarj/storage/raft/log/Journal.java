@@ -1,5 +1,6 @@
 package io.polarj.storage.raft.log;
 
+import io.polarj.platform.Invariant;
 import io.polarj.platform.disk.IoCallback;
 import java.io.IOException;
 import java.util.function.Consumer;

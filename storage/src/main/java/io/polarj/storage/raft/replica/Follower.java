@@ -1,12 +1,12 @@
 package io.polarj.storage.raft.replica;
 
+import io.polarj.platform.Invariant;
 import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.RaftProbe;
 import io.polarj.storage.raft.copy.CopyReceiver;
 import io.polarj.storage.raft.log.EntryHeader;
 import io.polarj.storage.raft.log.EntryKind;
 import io.polarj.storage.raft.log.HardState;
-import io.polarj.storage.raft.log.Invariant;
 import io.polarj.storage.raft.log.Journal;
 import io.polarj.storage.raft.log.LogEntry;
 import io.polarj.storage.raft.log.Membership;

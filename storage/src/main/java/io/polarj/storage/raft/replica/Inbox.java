@@ -1,10 +1,10 @@
 package io.polarj.storage.raft.replica;
 
+import io.polarj.platform.Invariant;
 import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.RaftProbe;
 import io.polarj.storage.raft.log.EntryCollector;
 import io.polarj.storage.raft.log.HardState;
-import io.polarj.storage.raft.log.Invariant;
 import io.polarj.storage.raft.message.RaftMessage;
 import java.io.IOException;
 import java.util.ArrayList;

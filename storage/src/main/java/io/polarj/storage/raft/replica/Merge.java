@@ -1,10 +1,10 @@
 package io.polarj.storage.raft.replica;
 
+import io.polarj.platform.Invariant;
 import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.RaftProbe;
 import io.polarj.storage.raft.log.EntryHeader;
 import io.polarj.storage.raft.log.EntryKind;
-import io.polarj.storage.raft.log.Invariant;
 import io.polarj.storage.raft.log.LogEntry;
 import io.polarj.storage.raft.log.Membership;
 import io.polarj.storage.raft.log.Slot;
