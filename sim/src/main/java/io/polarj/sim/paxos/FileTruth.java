@@ -62,12 +62,12 @@ final class FileTruth {
     moment++;
     if (change.resolved) {
       if (!change.happened) {
-        throw new Violation("F2 what was acknowledged is kept", "the next owner did not find it");
+        throw new Violation("F4 what was acknowledged is kept", "the next owner did not find it");
       }
       return;
     }
     if (change != open) {
-      throw new Violation("F2", "a former owner's operation was acknowledged");
+      throw new Violation("F4", "a former owner's operation was acknowledged");
     }
     acknowledged++;
     files = change.after;
@@ -129,7 +129,7 @@ final class FileTruth {
     }
     if (!sound) {
       throw new Violation(
-          "F1 F2 nothing is lost",
+          "F1 F4 nothing is lost",
           what
               + " "
               + Arrays.toString(found)
