@@ -101,6 +101,7 @@ public final class NodeAgent {
   private final Candidacy candidacy;
   private final ReplicationSettings settings;
   private final NodeHost host;
+  private final FailoverTimeout timeout;
   private volatile Member self;
   private TopologyView view;
   private Tenure tenure;
@@ -123,6 +124,9 @@ public final class NodeAgent {
     this.settings = settings;
     this.host = host;
     this.self = candidacy.self();
+    this.timeout =
+        new FailoverTimeout(
+            Math.ceilDiv(candidacy.timeoutMillis() * 1_000_000, TopologyMessage.TICK_NANOS));
     this.polarCtrl = network.connect(polarCtrl, (_, message) -> received(message));
   }
 
@@ -154,6 +158,7 @@ public final class NodeAgent {
       return;
     }
     tick++;
+    timeout.tick();
     loop.schedule(TopologyMessage.TICK_NANOS, this::tick);
     heartbeat();
     if (tenure != null && tenure.state != MemberState.PROMOTING) {
@@ -166,6 +171,9 @@ public final class NodeAgent {
     boolean primaryReachable =
         progress.heardAtNanos() != 0 && progress.heardAtNanos() != heardAtNanos;
     heardAtNanos = progress.heardAtNanos();
+    if (primaryReachable) {
+      timeout.primaryHeard();
+    }
     MemberState following = progress.serving() ? MemberState.REPLICA : MemberState.JOINING;
     polarCtrl.send(
         new MemberHeartbeat(
@@ -177,7 +185,7 @@ public final class NodeAgent {
             servedEpoch,
             progress.appliedLsn(),
             candidacy.promotable() && tick >= promotableFromTick,
-            (int) Math.ceilDiv(candidacy.timeoutMillis() * 1_000_000, TopologyMessage.TICK_NANOS),
+            timeout.ticks(),
             primaryReachable,
             tenure != null && tenure.probing && tick - tenure.probeTick > 1));
   }
@@ -188,6 +196,10 @@ public final class NodeAgent {
     }
     TopologyView previous = view;
     view = next;
+    timeout.polarCtrlHeard();
+    if (next.topology().appointment().term() != term) {
+      timeout.primaryChanged();
+    }
     if (tenure != null) {
       checkTenure();
     }

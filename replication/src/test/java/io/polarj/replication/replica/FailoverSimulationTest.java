@@ -118,6 +118,25 @@ final class FailoverSimulationTest {
   }
 
   @Test
+  void takeoverOfPolarCtrlOverlapsTheTimeoutWhenBothAreLost() {
+    world.kill(first, false);
+    world.ctrl.kill();
+    world.run(2_000);
+    world.restartCtrl();
+    world.run(700);
+    assertThat(world.term()).as("before the timeout of 3 s").isOne();
+    assertReplacedWithin(1_900);
+  }
+
+  @Test
+  void replicasThatWereCutOffDoNotReplaceARunningPrimary() {
+    world.isolate(world.nodes.subList(1, 3));
+    world.run(10_000);
+    world.heal();
+    assertNoElectionDuring(10_000);
+  }
+
+  @Test
   void switchoverPromotesTheChosenNodeAndPassesTheLeasesOn() {
     world.switchOver(world.nodes.get(2));
     world.run(300);
