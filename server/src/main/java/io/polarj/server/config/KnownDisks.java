@@ -152,9 +152,11 @@ public final class KnownDisks {
 
   /** Whether the node has had a disk that is not there, and no operator has asked for a new one. */
   public boolean missing(int node) {
-    return known(node)
-        && !Files.exists(file(node))
-        && !Files.exists(directory(node).resolve(FORMAT_REQUEST));
+    return known(node) && !Files.exists(file(node)) && !formatRequested(node);
+  }
+
+  public boolean formatRequested(int node) {
+    return Files.exists(directory(node).resolve(FORMAT_REQUEST));
   }
 
   /**

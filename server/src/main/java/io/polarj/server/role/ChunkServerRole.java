@@ -194,10 +194,11 @@ public final class ChunkServerRole implements Role {
         new DiskReplacement(
             file,
             others,
-            () -> !known.missing(node),
+            () -> known.formatRequested(node),
             () -> {
               try {
-                open.run();
+                // The directory may have been unmounted during the wait.
+                known.refusal(node).ifPresentOrElse(reason -> refuse(reason, null), open);
               } catch (StartException e) {
                 if (!Thread.currentThread().isInterrupted()) {
                   refuse(e.getMessage(), e);
