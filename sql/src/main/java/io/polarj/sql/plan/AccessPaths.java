@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
@@ -162,7 +163,19 @@ final class AccessPaths {
           goal.terms().stream().filter(term -> term.restriction().columns().isEmpty()).toList();
       paths.add(path(new IndexRanges(new KeyLayout(def, def.primary()), constants, 0), goal));
     }
-    indexes.forEach(ranges -> paths.addAll(pathsOf(ranges, goal)));
+    boolean readsAll = order.isEmpty() && Double.isInfinite(rowsRead);
+    double leastScanCost = statistics.rows() * INDEX_ENTRY_COST;
+    ImmutableBitSet restricted = Term.conjunction(goal.terms()).columns();
+    for (IndexRanges ranges : indexes) {
+      // Estimating the rows of a scan that cannot win would evaluate its filter on the sample.
+      boolean loses =
+          readsAll
+              && !canSearch(ranges.layout(), restricted)
+              && paths.stream().anyMatch(path -> rank(path, order, rowsRead) < leastScanCost);
+      if (!loses) {
+        paths.addAll(pathsOf(ranges, goal));
+      }
+    }
     paths.addAll(new IndexUnions(this, goal).paths());
     AccessPath best =
         Collections.min(paths, Comparator.comparingDouble(path -> rank(path, order, rowsRead)));
@@ -171,6 +184,12 @@ final class AccessPaths {
     }
     // Queries rely on the relevance order of a search, so only a lookup is preferred to it.
     return known.isEmpty() ? search(conditions).orElse(best) : best;
+  }
+
+  private boolean canSearch(KeyLayout layout, ImmutableBitSet restricted) {
+    return IntStream.range(0, layout.size())
+        .anyMatch(
+            at -> restricted.get(layout.column(at).ordinal()) && !leadsPrimaryKey(layout, at));
   }
 
   /** Whether other values could make this path cheaper than the best one. */
@@ -216,7 +235,7 @@ final class AccessPaths {
     int columns = updates || first >= plain.searchableColumns() ? 0 : canSkip(layout);
     for (int skipped = first; skipped <= columns; skipped++) {
       if (skipped < plain.searchableColumns()
-          && !(skipped == layout.index().columns().size() && leadsPrimaryKey(layout, skipped))
+          && !leadsPrimaryKey(layout, skipped)
           && Term.conjunction(goal.plainTerms()).restricts(layout.column(skipped).ordinal())) {
         IndexRanges ranges = new IndexRanges(layout, goal.plainTerms(), skipped);
         return choice.requiresSkipScan(layout.index())
@@ -229,9 +248,10 @@ final class AccessPaths {
     return Optional.empty();
   }
 
-  /** The primary key gives the ranges of its first column without skipping. */
+  /** Whether the primary key's suffix starts here. Its own index gives those ranges directly. */
   private boolean leadsPrimaryKey(KeyLayout layout, int position) {
-    return layout.column(position).ordinal() == def.primary().columns().getFirst().column();
+    return position == layout.index().columns().size()
+        && layout.column(position).ordinal() == def.primary().columns().getFirst().column();
   }
 
   /** The number of the index's leading columns whose distinct values can be read from it. */
