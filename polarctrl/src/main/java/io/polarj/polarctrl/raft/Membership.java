@@ -62,7 +62,8 @@ record Membership(
     return members.stream()
         .filter(member -> running(member) && !MemberDirectory.hostOf(member).equals(self))
         .map(member -> statuses.get(MemberDirectory.hostOf(member)))
-        .max(Comparator.comparing(PeerStatus::eligible).thenComparing(PeerStatus::appliedIndex));
+        .max(
+            Comparator.comparing(PeerStatus::eligible).thenComparingLong(PeerStatus::appliedIndex));
   }
 
   /** A host whose member has been succeeded by one with a new directory. */

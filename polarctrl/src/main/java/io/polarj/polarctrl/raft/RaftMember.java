@@ -33,6 +33,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.LifeCycle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -328,6 +329,11 @@ final class RaftMember implements AutoCloseable {
         requests
             .submit(() -> {
               server.close();
+              // If Ratis began to stop by itself, it may still hold the directory's lock.
+              while (division != null
+                  && division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSING) {
+                TimeUnit.MILLISECONDS.sleep(10);
+              }
               return null;
             })
             .get(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
@@ -337,6 +343,6 @@ final class RaftMember implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    requests.shutdown();
+    requests.shutdownNow();
   }
 }

@@ -18,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.ratis.protocol.RaftClientReply;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -334,18 +335,14 @@ public final class ReplicatedStore implements AutoCloseable {
     replacement =
         leader
             .reconfigure(now.members(), now.with(host))
-            .handle((_, failed) -> {
-              if (failed == null) {
-                return CompletableFuture.<Void>completedFuture(null);
-              }
+            .exceptionallyCompose(failed -> {
               LOG.warn(
                   "replacing the member on {} failed and will be retried: {}",
                   host,
                   failed.toString());
-              return new CompletableFuture<Void>()
+              return new CompletableFuture<RaftClientReply>()
                   .completeOnTimeout(null, RESTART_MILLIS, TimeUnit.MILLISECONDS);
-            })
-            .thenCompose(Function.identity());
+            });
   }
 
   private void commitImport(RaftMember leader) {

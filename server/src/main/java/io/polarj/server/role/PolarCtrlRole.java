@@ -152,7 +152,7 @@ public final class PolarCtrlRole implements Role {
     ThreadLoop loop = ThreadLoop.start("ctrl-store");
     running.push(loop);
     Network network = networks.forNode(loop);
-    running.push(network::close);
+    running.push(network);
     ReplicatedStore store =
         Await.done(
             "polarctrl's store at " + settings.instances().get(settings.host()),
@@ -184,7 +184,7 @@ public final class PolarCtrlRole implements Role {
     ThreadLoop loop = ThreadLoop.start("polarctrl");
     running.push(loop);
     Network network = networks.forNode(loop);
-    running.push(network::close);
+    running.push(network);
     server =
         Await.done(
             "polarctrl at " + cluster.localPolarCtrl(), start.apply(loop, network), PATIENCE);
