@@ -127,7 +127,7 @@ final class CtlToolsTest {
         .contains("raw has 128 MiB");
     assertThat(tool("ctl", "volume", "grow", "raw", "192M").done().out())
         .contains("raw has 192 MiB");
-    assertThat(tool("ctl", "volume", "grow", "raw", "64M").err()).contains("does not shrink");
+    assertThat(tool("ctl", "volume", "grow", "raw", "64M").err()).contains("cannot shrink");
     tool("ctl", "volume", "delete", "raw", "--yes").done();
   }
 }

@@ -33,15 +33,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * HTTP server of the admin API; docs/ADMIN_API.md lists its routes. GET never changes anything;
- * POST wants {@code Content-Type: application/json}, which a foreign web page can not send unasked.
- * {@link TokenPolicy} authenticates requests.
+ * The HTTP server of the admin API; docs/ADMIN_API.md lists its routes. A GET changes nothing. A
+ * POST requires {@code Content-Type: application/json}, which a foreign web page cannot send
+ * without a preflight request. {@link TokenPolicy} authenticates requests.
  */
 public final class AdminServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AdminServer.class);
-  private static final int MOST_BODY_BYTES = 64 << 10;
+  private static final int MAX_BODY_BYTES = 64 << 10;
   private static final int BACKLOG = 16;
-  private static final long ANSWER_SECONDS = 10;
+  private static final long TIMEOUT_SECONDS = 10;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final PolarCtrlServer ctrl;
@@ -296,7 +296,7 @@ public final class AdminServer implements AutoCloseable {
     }
     if (what.equals("chunks") && path.length == 4 && path[3].equals("remake")) {
       int node = intNumber(body, "node");
-      return json(operator -> operator.remake(path[2], node));
+      return json(operator -> operator.rebuild(path[2], node));
     }
     if (what.equals("plans") && path.length == 2) {
       String chunk = body.path("chunk").asText("");
@@ -325,7 +325,7 @@ public final class AdminServer implements AutoCloseable {
     return error(404, CtrlStatus.NOT_FOUND, "there is no /" + String.join("/", path));
   }
 
-  /** {@code volumes/NAME/snapshots}, or one of them and what is to be done to it. */
+  /** Handles {@code volumes/NAME/snapshots}, and the operations on a single snapshot. */
   private Answer postSnapshots(String[] path, String name) throws IOException {
     String volume = path[2];
     if (path.length == 4) {
@@ -366,14 +366,14 @@ public final class AdminServer implements AutoCloseable {
 
   private <T> T await(Function<Operator, T> question) throws IOException {
     try {
-      return ctrl.ask(question).get(ANSWER_SECONDS, TimeUnit.SECONDS);
+      return ctrl.ask(question).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RefusedException refused) {
         throw refused;
       }
       throw new IOException(e.getCause().getMessage(), e.getCause());
     } catch (TimeoutException e) {
-      throw new IOException("PolarCtrl is busy: no answer in " + ANSWER_SECONDS + " s", e);
+      throw new IOException("PolarCtrl is busy: no answer in " + TIMEOUT_SECONDS + " s", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("PolarCtrl is being stopped", e);
@@ -399,8 +399,8 @@ public final class AdminServer implements AutoCloseable {
   }
 
   private static JsonNode body(HttpExchange exchange) throws IOException {
-    byte[] bytes = exchange.getRequestBody().readNBytes(MOST_BODY_BYTES + 1);
-    if (bytes.length > MOST_BODY_BYTES) {
+    byte[] bytes = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
+    if (bytes.length > MAX_BODY_BYTES) {
       throw new RefusedException(CtrlStatus.INVALID, "the body is longer than 64 KiB");
     }
     if (bytes.length == 0) {
@@ -414,11 +414,11 @@ public final class AdminServer implements AutoCloseable {
     }
   }
 
-  /** Split before it is decoded: a volume's name may have a slash. */
+  /** Splits before decoding, because a volume's name may contain a slash. */
   private static String[] path(String raw) {
     String[] parts = raw.substring(1).split("/");
     for (int i = 0; i < parts.length; i++) {
-      parts[i] = decode(parts[i].replace("+", "%2B")); // a plus is a space in queries alone
+      parts[i] = decode(parts[i].replace("+", "%2B")); // A plus means a space only in a query.
     }
     return parts;
   }
@@ -447,7 +447,7 @@ public final class AdminServer implements AutoCloseable {
     }
   }
 
-  /** Refuses what an int would cut off to another number. */
+  /** Refuses a number that an int would truncate. */
   private static int intNumber(String text) {
     long number = number(text);
     if (number != (int) number) {

@@ -21,12 +21,9 @@ import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 
-/**
- * The cluster as gauges, brought up to date when they are read. One reader at a time; the caller
- * sees to that.
- */
+/** The cluster's gauges, which are updated at each scrape. The caller must serialize scrapes. */
 final class CtrlMetrics implements AutoCloseable {
-  /** All that is measured at one moment. */
+  /** The inputs of one scrape. */
   record Snapshot(
       ClusterView cluster,
       List<NodeView> nodes,
@@ -84,23 +81,23 @@ final class CtrlMetrics implements AutoCloseable {
     register("polarj.ctrl.moves.waiting", "replicas to be moved without a plan yet", waiting);
     register(
         "polarj.ctrl.chunks.unknown",
-        "chunks that no volume of the database has",
+        "reported chunks that belong to no known volume",
         List.of(Row.of(Tags.empty(), cluster.unknownChunks())));
     register(
         "polarj.ctrl.disk.bytes",
-        "of all ChunkServers that are not lost",
+        "capacity of all ChunkServers that are not lost",
         List.of(Row.of(Tags.empty(), cluster.diskBytes())));
     register(
         "polarj.ctrl.disk.used.bytes",
-        "of those",
+        "used space of all ChunkServers that are not lost",
         List.of(Row.of(Tags.empty(), cluster.usedBytes())));
     register(
         "polarj.ctrl.promised.bytes",
-        "what the volumes need of the disks when they are full",
+        "provisioned size of all replicas",
         List.of(Row.of(Tags.empty(), cluster.promisedBytes())));
     register(
         "polarj.ctrl.leftovers",
-        "replicas that are to be deleted",
+        "orphaned replicas that await deletion",
         List.of(Row.of(Tags.empty(), cluster.leftovers())));
   }
 
@@ -117,20 +114,25 @@ final class CtrlMetrics implements AutoCloseable {
         node -> node.state() == NodeState.LOST ? 1 : 0);
     perNode(
         "polarj.node.silent.seconds",
-        "since its last heartbeat",
+        "time since the node's last heartbeat",
         nodes,
         node -> node.silentMillis() / 1e3);
-    perNode("polarj.node.disk.bytes", "size of its disk", nodes, NodeView::totalBytes);
-    perNode("polarj.node.disk.free.bytes", "free on its disk", nodes, NodeView::freeBytes);
-    perNode("polarj.node.promised.bytes", "of its chunks, full", nodes, NodeView::promisedBytes);
-    perNode("polarj.node.replicas", "replicas on it", nodes, NodeView::replicas);
-    perNode("polarj.node.leads", "chunks it leads", nodes, NodeView::leads);
+    perNode("polarj.node.disk.bytes", "capacity of the node's disk", nodes, NodeView::totalBytes);
+    perNode(
+        "polarj.node.disk.free.bytes", "free space on the node's disk", nodes, NodeView::freeBytes);
+    perNode(
+        "polarj.node.promised.bytes",
+        "provisioned size of the node's replicas",
+        nodes,
+        NodeView::promisedBytes);
+    perNode("polarj.node.replicas", "replicas on the node", nodes, NodeView::replicas);
+    perNode("polarj.node.leads", "chunks that the node leads", nodes, NodeView::leads);
     disk(nodes);
     events(nodes);
     io("polarj.node", nodes, node -> Tags.of("node", String.valueOf(node.node())), NodeView::io);
   }
 
-  /** What the servers say of their disks; the sums grow from each server's start. */
+  /** The disk metrics of the ChunkServers. Counters start at each server's start. */
   private void disk(List<NodeView> nodes) {
     List<Row<?>> states = new ArrayList<>();
     for (NodeView node : nodes) {
@@ -155,33 +157,37 @@ final class CtrlMetrics implements AutoCloseable {
                 + node.metrics().flushErrors());
     perNode(
         "polarj.disk.read.p99.seconds",
-        "99 % of reads of the last one to two minutes take less",
+        "99th percentile of read latency over one to two minutes",
         nodes,
         node -> node.metrics().read().p99Micros() / 1e6);
     perNode(
         "polarj.disk.write.p99.seconds",
-        "99 % of writes of the last one to two minutes take less",
+        "99th percentile of write latency over one to two minutes",
         nodes,
         node -> node.metrics().write().p99Micros() / 1e6);
     perNode(
         "polarj.disk.flush.p99.seconds",
-        "99 % of flushes of the last one to two minutes take less",
+        "99th percentile of flush latency over one to two minutes",
         nodes,
         node -> node.metrics().flush().p99Micros() / 1e6);
-    perNode("polarj.disk.wal.bytes", "size of the log", nodes, node -> node.metrics().walBytes());
+    perNode(
+        "polarj.disk.wal.bytes",
+        "size of the write-ahead log",
+        nodes,
+        node -> node.metrics().walBytes());
     perNode(
         "polarj.disk.wal.used.bytes",
-        "of the log in use",
+        "used part of the write-ahead log",
         nodes,
         node -> node.metrics().walUsedBytes());
     perNode(
         "polarj.disk.damaged.sectors",
-        "found damaged",
+        "sectors found damaged",
         nodes,
         node -> node.metrics().damagedSectors());
     perNode(
         "polarj.disk.repaired.sectors",
-        "repaired from other members",
+        "sectors repaired from other replicas",
         nodes,
         node -> node.metrics().repairedSectors());
     perNode(
@@ -191,7 +197,7 @@ final class CtrlMetrics implements AutoCloseable {
         node -> node.metrics().openDamage());
     perNode(
         "polarj.disk.divergent.blocks",
-        "that differ from a member's",
+        "blocks that differ from another replica's",
         nodes,
         node -> node.metrics().divergentBlocks());
     perNode(
@@ -208,17 +214,16 @@ final class CtrlMetrics implements AutoCloseable {
           .events()
           .forEach((event, count) -> events.add(Row.of(place(node).and("event", event), count)));
     }
-    register(
-        "polarj.node.events", "how often it happened since the server's start, if ever", events);
+    register("polarj.node.events", "occurrences of the event since the server started", events);
   }
 
   private void perNode(
-      String name, String what, List<NodeView> nodes, ToDoubleFunction<NodeView> value) {
+      String name, String description, List<NodeView> nodes, ToDoubleFunction<NodeView> value) {
     List<Row<?>> rows = new ArrayList<>();
     for (NodeView node : nodes) {
       rows.add(Row.of(place(node), value.applyAsDouble(node)));
     }
-    register(name, what, rows);
+    register(name, description, rows);
   }
 
   private static Tags place(NodeView node) {
@@ -235,28 +240,28 @@ final class CtrlMetrics implements AutoCloseable {
       allocated.add(Row.of(tags, volume.allocatedBytes()));
       unavailable.add(Row.of(tags, volume.unavailable()));
     }
-    register("polarj.volume.bytes", "size", sizes);
-    register("polarj.volume.allocated.bytes", "written at least once", allocated);
+    register("polarj.volume.bytes", "size of the volume", sizes);
+    register("polarj.volume.allocated.bytes", "bytes written at least once", allocated);
     register("polarj.volume.chunks.unavailable", "chunks without a majority", unavailable);
     io("polarj.volume", volumes, volume -> Tags.of("volume", volume.name()), VolumeView::io);
   }
 
   private interface TagsOf<T> {
-    Tags of(T thing);
+    Tags of(T subject);
   }
 
   private interface IoOf<T> {
-    IoView of(T thing);
+    IoView of(T subject);
   }
 
-  private <T> void io(String prefix, List<T> things, TagsOf<T> tags, IoOf<T> io) {
+  private <T> void io(String prefix, List<T> subjects, TagsOf<T> tags, IoOf<T> io) {
     List<Row<?>> rates = new ArrayList<>();
     List<Row<?>> bytes = new ArrayList<>();
     List<Row<?>> latencies = new ArrayList<>();
-    for (T thing : things) {
-      IoView view = io.of(thing);
-      Tags reads = tags.of(thing).and("op", "read");
-      Tags writes = tags.of(thing).and("op", "write");
+    for (T subject : subjects) {
+      IoView view = io.of(subject);
+      Tags reads = tags.of(subject).and("op", "read");
+      Tags writes = tags.of(subject).and("op", "write");
       rates.add(Row.of(reads, view.readsPerSecond()));
       rates.add(Row.of(writes, view.writesPerSecond()));
       bytes.add(Row.of(reads, view.readBytesPerSecond()));
@@ -285,9 +290,10 @@ final class CtrlMetrics implements AutoCloseable {
         List.of(Row.of(Tags.empty(), refused)));
   }
 
-  private void register(String name, String what, List<Row<?>> rows) {
+  private void register(String name, String description, List<Row<?>> rows) {
     gauges
-        .computeIfAbsent(name, key -> MultiGauge.builder(key).description(what).register(registry))
+        .computeIfAbsent(
+            name, key -> MultiGauge.builder(key).description(description).register(registry))
         .register(rows, true);
   }
 

@@ -1,5 +1,5 @@
 /**
- * The admin API of PolarCtrl: JSON over HTTP for operators and their tools, and metrics for
- * Prometheus. Every request is put to the state machine on its loop; nothing here keeps state.
+ * PolarCtrl's admin API: JSON over HTTP for operators and their tools, and metrics for Prometheus.
+ * It keeps no state of its own.
  */
 package io.polarj.polarctrl.admin;

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * {@link PolarCtrlClient} for callers that wait: tools, mounts, launchers. Never on an event loop.
- * Every call ends, at the latest at the client's own timeout, with a {@link CtrlException}.
+ * A blocking {@link PolarCtrlClient} for tools, mounts and launchers. It must not be used on an
+ * event loop. A call throws {@link CtrlException} after the client's timeout at the latest.
  */
 public final class BlockingPolarCtrl {
   private final PolarCtrlClient client;
@@ -62,10 +62,10 @@ public final class BlockingPolarCtrl {
       if (e.getCause() instanceof CtrlException refused) {
         throw new CtrlException(refused);
       }
-      throw new IOException("asking PolarCtrl failed", e.getCause());
+      throw new IOException("the request to PolarCtrl failed", e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while PolarCtrl was asked");
+      throw new InterruptedIOException("interrupted while waiting for PolarCtrl");
     }
   }
 }

@@ -35,14 +35,14 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /**
- * Asks PolarCtrl. Any thread may call; futures end on the client's loop, with a {@link
- * CtrlException} when PolarCtrl refuses or stays silent until the timeout. Until then a request is
- * sent again and again under its id, which PolarCtrl takes as one request.
+ * PolarCtrl's client. Thread-safe. Futures complete on the client's loop, and fail with {@link
+ * CtrlException} after a refusal or a timeout. Until then, a request is resent with the same ID,
+ * which PolarCtrl treats as one request.
  */
 public final class PolarCtrlClient {
   private static final long RESEND_NANOS = 500_000_000L;
 
-  /** Longer than PolarCtrl's own patience, so that its reason arrives first. */
+  /** Longer than PolarCtrl's own timeout, so that its explanation arrives first. */
   private static final long LONG_TIMEOUT_NANOS = 75_000_000_000L;
 
   private static final long SHORT_TIMEOUT_NANOS = 10_000_000_000L;
@@ -71,8 +71,8 @@ public final class PolarCtrlClient {
   private long nextRequestId;
 
   /**
-   * A client on that loop; the network must be the loop's. {@code nonce} is a random number that no
-   * other client, and no earlier start of this one, has drawn.
+   * The network must belong to the loop. {@code nonce} must be random, so that request IDs differ
+   * from those of other clients and earlier runs.
    */
   public PolarCtrlClient(EventLoop loop, Network network, Address polarCtrl, long nonce) {
     this.loop = loop;
@@ -108,21 +108,22 @@ public final class PolarCtrlClient {
   }
 
   /**
-   * Has changed routes of a volume told to {@code changed}, on the client's loop, until the result
-   * is run. News may get lost: whoever watches still asks when a route proves wrong.
+   * Calls {@code changed} on the client's loop when the volume's routes change, until the result is
+   * run. Delivery is best-effort, so the caller must still refresh a route that proves wrong.
    */
   public Runnable watchRoutes(long volume, Consumer<RouteReply> changed) {
     return watch(new Watch(volume, false, changed));
   }
 
   /**
-   * The same for a volume's files, when its writer tells of them. News of routes may come as well.
+   * Like {@link #watchRoutes}, for the file changes that the writer announces. Route changes also
+   * trigger the callback.
    */
   public Runnable watchFiles(long volume, Runnable changed) {
-    return watch(new Watch(volume, true, news -> changed.run()));
+    return watch(new Watch(volume, true, update -> changed.run()));
   }
 
-  /** For those who watch the volume's files. Nobody knows whether it arrives. */
+  /** Notifies the subscribers to the volume's files. Delivery is best-effort. */
   public void tellFilesChanged(long volume) {
     loop.execute(() -> link.send(new FilesChanged(nextRequestId++, volume)));
   }
@@ -147,7 +148,7 @@ public final class PolarCtrlClient {
     return acquireWriter(volume, owner, force, AcquireWriter.ANY_EPOCH);
   }
 
-  /** Fails with STALE_EPOCH when the volume's epoch is not {@code onlyAfter} any more. */
+  /** Fails with STALE_EPOCH unless the volume's epoch is {@code onlyAfter}. */
   public CompletableFuture<WriterReply> acquireWriter(
       long volume, String owner, boolean force, long onlyAfter) {
     return ask(
@@ -241,12 +242,12 @@ public final class PolarCtrlClient {
   }
 
   private void onMessage(Link from, Message message) {
-    if (message instanceof RouteReply news && watches.containsKey(news.requestId())) {
-      watches.get(news.requestId()).changed.accept(news);
+    if (message instanceof RouteReply update && watches.containsKey(update.requestId())) {
+      watches.get(update.requestId()).changed.accept(update);
     } else if (message instanceof CtrlReply reply) {
-      Pending asked = pending.remove(reply.requestId());
-      if (asked != null) {
-        asked.answer().complete(reply);
+      Pending request = pending.remove(reply.requestId());
+      if (request != null) {
+        request.answer().complete(reply);
       }
     }
   }

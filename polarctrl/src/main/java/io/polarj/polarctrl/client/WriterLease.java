@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A volume's writer, kept up: renews the lease three times in its length for as long as PolarCtrl
- * answers. Silence of PolarCtrl is no loss, for the chunks and not the lease keep a deposed writer
- * out; being told of a newer epoch is. Any thread may call; {@code onLost} runs once, on the loop.
+ * A writer's lease on a volume, renewed three times per lease period. The lease is lost only when
+ * PolarCtrl reports a newer epoch. An unreachable PolarCtrl does not end it, because the chunks
+ * fence a deposed writer. Thread-safe; {@code onLost} runs once, on the loop.
  */
 public final class WriterLease {
   private static final Logger LOG = LoggerFactory.getLogger(WriterLease.class);
@@ -37,7 +37,7 @@ public final class WriterLease {
     this.onLost = onLost;
   }
 
-  /** Becomes the volume's writer; the future ends when every chunk knows the new epoch. */
+  /** Becomes the volume's writer. The future completes when every chunk has the new epoch. */
   public static CompletableFuture<WriterLease> acquire(
       EventLoop loop,
       PolarCtrlClient client,
@@ -48,7 +48,7 @@ public final class WriterLease {
     return acquire(loop, client, volume, owner, force, AcquireWriter.ANY_EPOCH, onLost);
   }
 
-  /** The same, refused when the volume's epoch is not {@code onlyAfter} any more. */
+  /** Becomes the volume's writer only if the volume's epoch is {@code onlyAfter}. */
   public static CompletableFuture<WriterLease> acquire(
       EventLoop loop,
       PolarCtrlClient client,
@@ -66,12 +66,12 @@ public final class WriterLease {
         });
   }
 
-  /** What every write of the volume carries from now on. */
+  /** The epoch that every write to the volume must carry. */
   public long epoch() {
     return epoch;
   }
 
-  /** Stops renewing and gives the volume back, if it is not another's already. */
+  /** Stops renewing and releases the volume, unless another writer has taken it. */
   public CompletableFuture<Void> release() {
     CompletableFuture<Void> released = new CompletableFuture<>();
     loop.execute(() -> {

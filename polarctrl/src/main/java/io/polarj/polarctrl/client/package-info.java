@@ -1,2 +1,2 @@
-/** PolarCtrl as its clients see it. */
+/** PolarCtrl's clients. */
 package io.polarj.polarctrl.client;

@@ -1,7 +1,7 @@
 package io.polarj.polarctrl.jdbc;
 
 import io.polarj.polarctrl.state.CtrlStore;
-import io.polarj.polarctrl.state.Leftover;
+import io.polarj.polarctrl.state.OrphanedReplica;
 import io.polarj.polarctrl.state.PlanKind;
 import io.polarj.polarctrl.state.PlanState;
 import io.polarj.polarctrl.state.StoredChunk;
@@ -101,7 +101,7 @@ record ChunkRows(Sql sql) {
     sql.update(
         "DELETE FROM chunk_plan WHERE id = ? OR (id < ? AND state <> 'OPEN')",
         plan.id(),
-        plan.id() - CtrlStore.KEPT_PLANS);
+        plan.id() - CtrlStore.RETAINED_PLANS);
     sql.update(
         "INSERT INTO chunk_plan (id, volume, chunk, kind, source_node, target_node, state,"
             + " cancelled, created_millis, ended_millis, outcome)"
@@ -119,16 +119,16 @@ record ChunkRows(Sql sql) {
         plan.truncated().outcome());
   }
 
-  List<Leftover> loadOrphans() throws SQLException {
+  List<OrphanedReplica> loadOrphans() throws SQLException {
     return sql.query(
         "SELECT volume, chunk, node, up_to_generation FROM leftover_replica"
             + " ORDER BY volume, chunk, node",
         row ->
-            new Leftover(
+            new OrphanedReplica(
                 new ChunkId(row.getLong(1), row.getInt(2)), row.getInt(3), row.getLong(4)));
   }
 
-  void replaceOrphan(Leftover orphan) throws SQLException {
+  void replaceOrphan(OrphanedReplica orphan) throws SQLException {
     deleteOrphan(orphan);
     sql.update(
         "INSERT INTO leftover_replica (volume, chunk, node, up_to_generation) VALUES (?, ?, ?, ?)",
@@ -138,7 +138,7 @@ record ChunkRows(Sql sql) {
         orphan.upToGeneration());
   }
 
-  void deleteOrphan(Leftover orphan) throws SQLException {
+  void deleteOrphan(OrphanedReplica orphan) throws SQLException {
     sql.update(
         "DELETE FROM leftover_replica WHERE volume = ? AND chunk = ? AND node = ?",
         orphan.chunk().volume(),

@@ -10,15 +10,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The tables of PolarCtrl's database, by version. An older database is brought up to date when it
- * is opened, one step per version; a newer one is refused. The SQL is what databases have in
- * common, but for the character set that two of them must be told.
+ * The versioned schema of PolarCtrl's database. An older database is migrated when it is opened,
+ * one step per version, and a newer one is refused. The SQL is portable, except for the character
+ * set of MariaDB and MySQL.
  */
 final class CtrlSchema {
-  /** Begins a step that adds a column, as table, name and type, unless it is there. */
+  /** Marks a step that adds a missing column. The table, the name and the type follow. */
   private static final String ADD_COLUMN = "+ ";
 
-  /** Their own default takes 'db' and 'DB' for one volume, and may not have every character. */
+  /**
+   * The default collation would equate 'db' and 'DB', and the default character set may be
+   * incomplete.
+   */
   private static final String ALL_CHARACTERS = " CHARACTER SET utf8mb4 COLLATE utf8mb4_bin";
 
   private static final Set<String> NEED_CHARACTER_SET = Set.of("MariaDB", "MySQL");
@@ -85,7 +88,7 @@ final class CtrlSchema {
     return version(connection, clusterId);
   }
 
-  /** Makes or updates the tables, for the one PolarCtrl that may write them. */
+  /** Creates or migrates the tables. Only the owner may call this. */
   static void prepare(Connection connection, long clusterId) throws SQLException {
     int found = requireCluster(connection, clusterId);
     if (found == MIGRATED) {
@@ -110,8 +113,7 @@ final class CtrlSchema {
   }
 
   /**
-   * Makes the table that a CREATE TABLE names, unless it is there: not every database takes {@code
-   * IF NOT EXISTS}.
+   * Runs a CREATE TABLE unless the table exists. Not every database supports {@code IF NOT EXISTS}.
    */
   static void create(Connection connection, String sql) throws SQLException {
     String table = sql.split(" ", 4)[2];
@@ -124,7 +126,7 @@ final class CtrlSchema {
     } catch (SQLException e) {
       if (!connection.getAutoCommit() || !hasTable(connection, table)) {
         throw e;
-      } // else another PolarCtrl that starts now was faster
+      } // Otherwise a concurrently starting PolarCtrl has created it.
     }
   }
 
@@ -141,7 +143,7 @@ final class CtrlSchema {
     }
   }
 
-  /** Every step may be repeated: databases commit each of them by itself. */
+  /** Every step is idempotent, because some databases commit each DDL statement separately. */
   private static void step(Connection connection, String sql) throws SQLException {
     if (!sql.startsWith(ADD_COLUMN)) {
       create(connection, sql);

@@ -2,7 +2,7 @@ package io.polarj.polarctrl.jdbc;
 
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.state.CtrlStore;
-import io.polarj.polarctrl.state.Leftover;
+import io.polarj.polarctrl.state.OrphanedReplica;
 import io.polarj.polarctrl.state.StoreChange;
 import io.polarj.polarctrl.state.StoreException;
 import io.polarj.polarctrl.state.StoredChunk;
@@ -202,11 +202,11 @@ public final class JdbcCtrlStore implements CtrlStore {
     for (VolumeOrder order : change.orders()) {
       volumes.replaceOrder(order);
     }
-    for (Leftover leftover : change.leftovers()) {
-      chunks.replaceOrphan(leftover);
+    for (OrphanedReplica orphan : change.orphans()) {
+      chunks.replaceOrphan(orphan);
     }
-    for (Leftover leftover : change.clearedLeftovers()) {
-      chunks.deleteOrphan(leftover);
+    for (OrphanedReplica orphan : change.clearedOrphans()) {
+      chunks.deleteOrphan(orphan);
     }
   }
 

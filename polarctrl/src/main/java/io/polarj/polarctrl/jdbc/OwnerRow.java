@@ -30,7 +30,7 @@ record OwnerRow(long generation, String holder, long asked, long answered) {
       } catch (SQLException e) {
         if (read(connection) == null) {
           throw e;
-        } // Otherwise another instance has just inserted it.
+        } // A concurrent insert by another instance is not an error.
       }
     }
   }

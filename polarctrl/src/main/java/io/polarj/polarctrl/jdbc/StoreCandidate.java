@@ -1,6 +1,6 @@
 package io.polarj.polarctrl.jdbc;
 
-/** One of several PolarCtrl instances that compete for a database. Thread-safe. */
+/** One of several PolarCtrl instances that compete for a store. Thread-safe. */
 public interface StoreCandidate {
   /** The host at which clients reach this instance. */
   String name();
@@ -8,6 +8,6 @@ public interface StoreCandidate {
   /** Whether this instance hears no majority of the storage hosts. */
   boolean isolated();
 
-  /** Reports the instance that owns the database while this one waits. */
+  /** Reports the instance that owns the store while this one waits. */
   void ownerSeen(String owner);
 }

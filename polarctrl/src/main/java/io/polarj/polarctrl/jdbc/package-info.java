@@ -1,6 +1,5 @@
 /**
- * What PolarCtrl must not forget, in a database that JDBC leads to: {@link
- * io.polarj.polarctrl.jdbc.JdbcCtrlStore}. It blocks, which is allowed because PolarCtrl is not in
- * the way of any I/O.
+ * PolarCtrl's store in an SQL database: {@link io.polarj.polarctrl.jdbc.JdbcCtrlStore}. It may
+ * block, because PolarCtrl is not on the I/O path.
  */
 package io.polarj.polarctrl.jdbc;

@@ -3,13 +3,13 @@ package io.polarj.polarctrl.protocol;
 import java.util.Objects;
 
 /**
- * Asks to become a volume's one writer. Answered by {@link WriterReply} once the new epoch is
- * durable and every chunk of the volume refuses the older ones (S6).
+ * Requests to become a volume's only writer. Answered by {@link WriterReply} once the new epoch is
+ * durable and every chunk of the volume rejects older ones (S6).
  *
- * @param owner names the asker; whoever has the same name has its lease
- * @param force takes the volume even while another writer's lease lives
- * @param onlyAfter refused when the volume's epoch is another one than this; {@link #ANY_EPOCH}
- *     grants after any
+ * @param owner the requester's name; requesters with the same name share a lease
+ * @param force takes the volume even while another writer holds the lease
+ * @param onlyAfter the request is refused unless the volume has this epoch; {@link #ANY_EPOCH}
+ *     disables the check
  */
 public record AcquireWriter(
     long requestId, long volume, String owner, boolean force, long onlyAfter)

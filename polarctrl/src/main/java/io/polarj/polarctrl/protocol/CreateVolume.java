@@ -3,8 +3,8 @@ package io.polarj.polarctrl.protocol;
 import java.util.Objects;
 
 /**
- * Makes a volume and all its chunks; answered by {@link VolumeReply} when they are there. Repeated
- * with the same parameters it answers the same volume.
+ * Creates a volume and all its chunks; answered by {@link VolumeReply} when they exist. Idempotent
+ * for the same parameters.
  *
  * @param sizeBytes rounded up to whole chunks
  * @param chunkBytes a multiple of 64 KiB

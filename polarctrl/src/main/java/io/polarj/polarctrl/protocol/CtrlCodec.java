@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Bytes of PolarCtrl's protocol, type ids from 0x0400: the fields in record order, little-endian,
- * texts and lists behind an int count. Stateless, thread-safe.
+ * Encodes PolarCtrl's protocol, with type IDs from 0x0400. Fields are little-endian and in record
+ * order, and an int count precedes each text and list. Stateless.
  */
 public final class CtrlCodec implements MessageCodec {
   public static final int TYPE_BASE = 0x0400;
@@ -346,7 +346,9 @@ public final class CtrlCodec implements MessageCodec {
     return new Address(text(in), in.getInt());
   }
 
-  /** Texts are for people or checked where they enter: one that is too long is cut. */
+  /**
+   * Truncates a long text. Only messages can be that long, because names are validated on entry.
+   */
   private static void putText(MessageWriter out, String text) {
     String cut = text.length() > MAX_TEXT_BYTES / 4 ? text.substring(0, MAX_TEXT_BYTES / 4) : text;
     out.putString(cut);

@@ -4,6 +4,6 @@ import io.polarj.platform.net.Message;
 
 /** The messages of PolarCtrl's protocol. */
 public sealed interface CtrlMessage extends Message permits CtrlRequest, CtrlReply {
-  /** Chosen by the asker, unique among all its requests over all its starts; answers repeat it. */
+  /** Chosen by the client and unique across all its runs. The reply repeats it. */
   long requestId();
 }

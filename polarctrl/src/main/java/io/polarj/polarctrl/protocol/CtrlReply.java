@@ -1,6 +1,6 @@
 package io.polarj.polarctrl.protocol;
 
-/** An answer of PolarCtrl. Unless the status is OK only the message means something. */
+/** A reply from PolarCtrl. Unless the status is OK, only the message is meaningful. */
 public sealed interface CtrlReply extends CtrlMessage
     permits Refusal, VolumeReply, RouteReply, WriterReply, ServiceHeartbeatReply, StatusReply {
   default CtrlStatus status() {

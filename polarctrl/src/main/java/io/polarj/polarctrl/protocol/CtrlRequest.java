@@ -1,6 +1,6 @@
 package io.polarj.polarctrl.protocol;
 
-/** Something PolarCtrl is asked. */
+/** A request to PolarCtrl. */
 public sealed interface CtrlRequest extends CtrlMessage
     permits CreateVolume,
         GrowVolume,

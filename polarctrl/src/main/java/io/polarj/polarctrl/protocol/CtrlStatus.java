@@ -6,17 +6,17 @@ public enum CtrlStatus {
   NOT_FOUND(1),
   /** A volume of that name exists with other parameters. */
   ALREADY_EXISTS(2),
-  /** Another writer's lease is alive; force takes the volume all the same. */
+  /** Another writer holds the lease; {@code force} overrides it. */
   WRITER_BUSY(3),
-  /** The epoch is not the newest one: the asker is deposed. */
+  /** The epoch is not the newest, so the requester is deposed. */
   STALE_EPOCH(4),
   /** Too few live ChunkServers to place the replicas, or too small ones. */
   NOT_ENOUGH_NODES(5),
   INVALID(6),
-  /** It could not be finished in time; what was begun goes on; ask again. */
+  /** The operation continues in the background; the client may retry. */
   TIMED_OUT(7),
   ERROR(8),
-  /** The database does not know volumes that the ChunkServers hold; it is to be rebuilt first. */
+  /** The store does not know some volumes that the ChunkServers hold, and must be rebuilt first. */
   NEEDS_RECOVERY(9);
 
   private static final CtrlStatus[] BY_CODE = values();

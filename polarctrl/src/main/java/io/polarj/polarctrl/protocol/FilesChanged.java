@@ -1,7 +1,7 @@
 package io.polarj.polarctrl.protocol;
 
 /**
- * A volume's writer says that its files have changed, for {@link WatchRoutes} who care for that. It
- * is not answered, and may get lost: nothing rests on it.
+ * A writer's notification that its volume's files have changed, for subscribers of {@link
+ * WatchRoutes}. It has no reply, and delivery is best-effort.
  */
 public record FilesChanged(long requestId, long volume) implements CtrlRequest {}

@@ -7,7 +7,8 @@ import java.util.Objects;
 /**
  * A ChunkServer as PolarCtrl sees it.
  *
- * @param ageMillis since its last heartbeat, -1 when none came since PolarCtrl started
+ * @param ageMillis the time since its last heartbeat, or -1 if none has arrived since PolarCtrl
+ *     started
  */
 public record NodeStatus(
     int node,

@@ -3,7 +3,7 @@ package io.polarj.polarctrl.protocol;
 import java.util.List;
 import java.util.Objects;
 
-/** The routes of the asked-for chunks that exist, in chunk order. */
+/** The routes of the requested chunks that exist, in chunk order. */
 public record RouteReply(long requestId, VolumeInfo volume, List<ChunkRoute> routes)
     implements CtrlReply {
   public RouteReply {

@@ -2,7 +2,7 @@ package io.polarj.polarctrl.protocol;
 
 import java.util.Objects;
 
-/** A service's sign of life; answered by {@link ServiceHeartbeatReply}. */
+/** A service's periodic report; answered by {@link ServiceHeartbeatReply}. */
 public record ServiceHeartbeat(long requestId, long clusterId, ServiceInfo service)
     implements CtrlRequest {
   public ServiceHeartbeat {

@@ -1,4 +1,4 @@
 package io.polarj.polarctrl.protocol;
 
-/** The service counts as alive for so long from the moment it sent its heartbeat. */
+/** The service counts as alive for {@code leaseMillis} from the time it sent its heartbeat. */
 public record ServiceHeartbeatReply(long requestId, long leaseMillis) implements CtrlReply {}

@@ -1,6 +1,6 @@
 package io.polarj.polarctrl.protocol;
 
-/** What a service that reports to PolarCtrl is. ChunkServers have a heartbeat of their own. */
+/** The kinds of service that report to PolarCtrl. ChunkServers have their own heartbeat. */
 public enum ServiceKind {
   POLARSWITCH(0),
   PRIMARY(1),

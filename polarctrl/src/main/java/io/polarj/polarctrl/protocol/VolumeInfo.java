@@ -3,15 +3,16 @@ package io.polarj.polarctrl.protocol;
 import java.util.Objects;
 
 /**
- * A volume.
+ * The record of a volume.
  *
- * @param sizeBytes usable now; a multiple of {@code chunkBytes}
- * @param targetBytes what it grows to while chunks are being made, else {@code sizeBytes}
- * @param epoch the newest fencing epoch handed out, 0 before the first
- * @param writer who holds it, empty when nobody ever did or it was released
- * @param snapshot the newest number of a snapshot that was begun, 0 before the first
- * @param parent the volume that it was cloned from, 0 for none
- * @param parentSnapshot the snapshot of that one which it began as
+ * @param sizeBytes the usable size; a multiple of {@code chunkBytes}
+ * @param targetBytes exceeds {@code sizeBytes} while chunks are being created
+ * @param epoch the newest fencing epoch issued, or 0 before the first
+ * @param writer the holder of that epoch; empty if there never was one or it has released the
+ *     volume
+ * @param snapshot the newest number of a started snapshot, or 0 before the first
+ * @param parent the volume that it was cloned from, or 0
+ * @param parentSnapshot the parent's snapshot that it was cloned from
  */
 public record VolumeInfo(
     long id,
@@ -25,7 +26,7 @@ public record VolumeInfo(
     int snapshot,
     long parent,
     int parentSnapshot) {
-  /** A volume that was never cloned, and of which no snapshot was taken. */
+  /** A volume that is no clone and has no snapshot. */
   public VolumeInfo(
       long id,
       String name,
@@ -43,7 +44,7 @@ public record VolumeInfo(
     Objects.requireNonNull(writer, "writer");
   }
 
-  /** Whether every chunk it was asked to have is there. */
+  /** Whether all requested chunks have been created. */
   public boolean complete() {
     return sizeBytes == targetBytes;
   }

@@ -3,9 +3,9 @@ package io.polarj.polarctrl.protocol;
 import java.util.Objects;
 
 /**
- * A volume as it is now.
+ * The current record of a volume.
  *
- * @param warning what whoever made or grew it should know, or empty
+ * @param warning for the client that created or grew it, or empty
  */
 public record VolumeReply(long requestId, VolumeInfo volume, String warning) implements CtrlReply {
   public VolumeReply(long requestId, VolumeInfo volume) {

@@ -1,5 +1,5 @@
 package io.polarj.polarctrl.protocol;
 
-/** The asker's epoch, and how long its lease lasts from the moment it asked. */
+/** The requester's epoch, and the length of its lease from the time it sent the request. */
 public record WriterReply(long requestId, long volume, long epoch, long leaseMillis)
     implements CtrlReply {}

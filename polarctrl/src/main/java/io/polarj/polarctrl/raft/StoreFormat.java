@@ -4,8 +4,8 @@ import io.polarj.platform.net.Address;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
 import io.polarj.polarctrl.protocol.VolumeInfo;
-import io.polarj.polarctrl.state.Leftover;
 import io.polarj.polarctrl.state.NodeAdmin;
+import io.polarj.polarctrl.state.OrphanedReplica;
 import io.polarj.polarctrl.state.PlanKind;
 import io.polarj.polarctrl.state.PlanState;
 import io.polarj.polarctrl.state.SnapshotState;
@@ -51,8 +51,8 @@ final class StoreFormat {
         out,
         change.orders(),
         (_, order) -> out.putLong(order.volume()).putString(order.kind().name()));
-    putAll(out, change.leftovers(), StoreFormat::putLeftover);
-    putAll(out, change.clearedLeftovers(), StoreFormat::putLeftover);
+    putAll(out, change.orphans(), StoreFormat::putOrphan);
+    putAll(out, change.clearedOrphans(), StoreFormat::putOrphan);
     putAll(out, write.newChunks(), StoreFormat::putPlacement);
     putAll(
         out,
@@ -80,8 +80,8 @@ final class StoreFormat {
     all(in, MessageReader::getLong).forEach(change::done);
     all(in, _ -> new VolumeOrder(in.getLong(), VolumeOrder.Kind.valueOf(in.getString())))
         .forEach(change::order);
-    all(in, StoreFormat::leftover).forEach(change::leftover);
-    all(in, StoreFormat::leftover).forEach(change::cleared);
+    all(in, StoreFormat::orphan).forEach(change::orphan);
+    all(in, StoreFormat::orphan).forEach(change::cleared);
     List<StoredChunk> newChunks = all(in, StoreFormat::placement);
     Map<Long, Long> requests = new TreeMap<>();
     all(in, _ -> Map.entry(in.getLong(), in.getLong()))
@@ -181,13 +181,13 @@ final class StoreFormat {
         in.getInt());
   }
 
-  private static void putLeftover(MessageWriter out, Leftover leftover) {
-    putChunkId(out, leftover.chunk());
-    out.putInt(leftover.node()).putLong(leftover.upToGeneration());
+  private static void putOrphan(MessageWriter out, OrphanedReplica orphan) {
+    putChunkId(out, orphan.chunk());
+    out.putInt(orphan.node()).putLong(orphan.upToGeneration());
   }
 
-  private static Leftover leftover(MessageReader in) {
-    return new Leftover(chunkId(in), in.getInt(), in.getLong());
+  private static OrphanedReplica orphan(MessageReader in) {
+    return new OrphanedReplica(chunkId(in), in.getInt(), in.getLong());
   }
 
   private static void putTopology(MessageWriter out, Topology topology) {

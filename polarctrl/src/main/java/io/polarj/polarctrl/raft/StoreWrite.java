@@ -31,7 +31,7 @@ record StoreWrite(
     state.volumes().forEach(change::volume);
     state.chunks().forEach(change::placement);
     state.plans().forEach(change::plan);
-    state.leftovers().forEach(change::leftover);
+    state.orphans().forEach(change::orphan);
     state.snapshots().forEach(change::snapshot);
     state.orders().forEach(change::order);
     return new StoreWrite(change, List.of(), state.writerRequests(), store.loadTopologies());

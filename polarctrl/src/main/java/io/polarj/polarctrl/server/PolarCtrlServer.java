@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The control plane on a loop and a network of its own. The loop waits for the store, so nothing
- * else should live on it. Does not close the loop, the network or the store it was given.
+ * The control plane on its own loop and network. The loop blocks on the store, so it must run
+ * nothing else. The caller closes the loop, the network and the store.
  *
  * <p>A server without a store is a standby. It listens, so that its clients' connections are
  * established before a takeover, but it answers nothing.
@@ -63,7 +63,7 @@ public final class PolarCtrlServer implements AutoCloseable {
     this.settings = settings;
   }
 
-  /** Loads the store on the loop; the future ends when the server listens, or says why not. */
+  /** Loads the store on the loop. The future completes when the server listens. */
   public static CompletableFuture<PolarCtrlServer> start(
       EventLoop loop, Network network, Address address, CtrlStore store, CtrlSettings settings) {
     PolarCtrlServer server = new PolarCtrlServer(loop, network, settings);
@@ -143,8 +143,8 @@ public final class PolarCtrlServer implements AutoCloseable {
   }
 
   /**
-   * Has the operator's question answered on the loop. The future fails with {@code
-   * RefusedException}, or with whatever else went wrong. Any thread may call.
+   * Runs an operator's query or command on the loop. If it is refused, the future fails with {@code
+   * RefusedException}. Thread-safe.
    */
   public <T> CompletableFuture<T> ask(Function<Operator, T> question) {
     return askPlane(plane -> question.apply(plane.operator()));
@@ -201,7 +201,8 @@ public final class PolarCtrlServer implements AutoCloseable {
     try {
       dispatch(term.plane(), from, message);
     } catch (StoreException e) {
-      LOG.error("{} from {} is put off", message.getClass().getSimpleName(), from.remote(), e);
+      LOG.error(
+          "{} from {} was not processed", message.getClass().getSimpleName(), from.remote(), e);
     }
   }
 

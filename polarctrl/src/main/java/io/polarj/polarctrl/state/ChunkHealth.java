@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Judges how well a chunk is protected, from what was stored and what is reported. A replica is
- * <em>sound</em> when its node is up and reports it in order; it is <em>lost</em> when its node is
- * lost, when its node is there but has been without it for a while, or when it has been failed for
- * as long as a silent node is waited for. Everything between is waited for.
+ * Assesses a chunk's redundancy from the stored placement and the reports. A replica is
+ * <em>healthy</em> when its node is up and reports no failure. It is <em>lost</em> when its node is
+ * lost, when its node is up but has not reported it for a while, or when it has been failed for
+ * {@code ctrl.node.loss}. PolarCtrl waits for a replica in any other state.
  */
 final class ChunkHealth {
   private static final long ABSENCE_NANOS = 10_000_000_000L;
 
   /**
-   * A chunk at this moment.
+   * The current state of a chunk.
    *
-   * @param voters as the leader says; as stored when no leader is known
-   * @param leader null when unknown; may be on a node that was called lost and lives
+   * @param voters as reported by the leader, or as stored if no leader is known
+   * @param leader null if unknown; may be on a running node that was declared lost
    */
   record Assessment(
       ChunkId chunk,
@@ -28,30 +28,32 @@ final class ChunkHealth {
       List<Integer> voters,
       List<Integer> learners,
       ReportTable.Leader leader,
-      List<Integer> sound,
+      List<Integer> healthy,
       List<Integer> lost) {
-    boolean majoritySound() {
-      return sound.size() * 2 > voters.size();
+    boolean majorityHealthy() {
+      return healthy.size() * 2 > voters.size();
     }
 
-    /** How many sound replicas may still go before the chunk stands still; below 0: it does. */
+    /**
+     * The number of further replica failures that the chunk tolerates; negative if it is stalled.
+     */
     int margin() {
-      return sound.size() - (voters.size() / 2 + 1);
+      return healthy.size() - (voters.size() / 2 + 1);
     }
 
-    /** Whether the members can be changed: somebody leads and a majority can agree. */
+    /** Whether a membership change can commit: the chunk has a leader and a healthy majority. */
     boolean changeable() {
-      return leader != null && majoritySound();
+      return leader != null && majorityHealthy();
     }
 
     ChunkState state() {
-      if (!majoritySound()) {
+      if (!majorityHealthy()) {
         return ChunkState.UNAVAILABLE;
       }
       if (!lost.isEmpty() || voters.size() < wanted) {
         return ChunkState.UNDER_REPLICATED;
       }
-      return sound.size() < voters.size() ? ChunkState.DEGRADED : ChunkState.HEALTHY;
+      return healthy.size() < voters.size() ? ChunkState.DEGRADED : ChunkState.HEALTHY;
     }
   }
 
@@ -67,29 +69,29 @@ final class ChunkHealth {
   }
 
   /**
-   * {@code stored}: the voters in the database. To be called about once a second for every chunk.
+   * Must be called about once per second for every chunk. {@code stored} lists the stored voters.
    */
   Assessment assess(ChunkId chunk, List<Integer> stored, int wanted, long nowNanos) {
     ReportTable.Leader leader = reports.leader(chunk);
-    if (leader != null && !nodes.answers(leader.node(), nowNanos)) {
+    if (leader != null && !nodes.responds(leader.node(), nowNanos)) {
       leader = null;
     }
     List<Integer> voters = leader == null ? stored : leader.report().voters();
     List<Integer> learners = leader == null ? List.of() : leader.report().learners();
-    List<Integer> sound = new ArrayList<>();
+    List<Integer> healthy = new ArrayList<>();
     List<Integer> lost = new ArrayList<>();
     for (int node : voters) {
-      if (sound(chunk, node, nowNanos)) {
-        sound.add(node);
+      if (healthy(chunk, node, nowNanos)) {
+        healthy.add(node);
       }
       if (lost(chunk, node, nowNanos)) {
         lost.add(node);
       }
     }
-    return new Assessment(chunk, wanted, voters, learners, leader, sound, lost);
+    return new Assessment(chunk, wanted, voters, learners, leader, healthy, lost);
   }
 
-  boolean sound(ChunkId chunk, int node, long nowNanos) {
+  boolean healthy(ChunkId chunk, int node, long nowNanos) {
     ReportTable.Replica replica = reports.replica(chunk, node);
     return nodes.up(node, nowNanos) && replica != null && !replica.failed();
   }

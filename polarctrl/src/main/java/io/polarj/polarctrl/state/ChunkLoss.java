@@ -16,61 +16,63 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way out for a chunk whose majority is lost for good: the best replica that is left goes on
- * alone, and the planner gives it company again. Only on an operator's word, once for each: a
- * request is never repeated by itself, for the others might be back by then. ({@link UnbornChunks}
- * have nothing to lose.)
+ * Recovers a chunk that has permanently lost its majority: the best surviving replica forces a
+ * single-member configuration, and the planner then adds replicas.
+ *
+ * <p>Each attempt needs an operator's command. It is never repeated automatically, because the
+ * other replicas may have returned. {@link PartialChunks} is the exception, because those hold no
+ * data.
  */
 final class ChunkLoss {
   private static final Logger LOG = LoggerFactory.getLogger(ChunkLoss.class);
 
   private final ControlParts parts;
   private final PlanTable plans;
-  private final LeftoverTable leftovers;
+  private final OrphanTable orphans;
   private final BiConsumer<Address, StorageMessage> send;
-  private final TreeMap<Long, ChunkId> asked = new TreeMap<>();
+  private final TreeMap<Long, ChunkId> requests = new TreeMap<>();
   private final TreeMap<ChunkId, String> refusals = new TreeMap<>();
 
   ChunkLoss(
       ControlParts parts,
       PlanTable plans,
-      LeftoverTable leftovers,
+      OrphanTable orphans,
       BiConsumer<Address, StorageMessage> send) {
     this.parts = parts;
     this.plans = plans;
-    this.leftovers = leftovers;
+    this.orphans = orphans;
     this.send = send;
   }
 
   /**
-   * Begins it, or does nothing when the chunk has a leader already. Refused while a majority, or
-   * one more that is needed for it, may still come back.
+   * Starts the recovery, or does nothing if the chunk has a leader. Refused while any missing
+   * replica may still return.
    */
   void accept(ChunkId chunk, long nowNanos) {
     ChunkHealth.Assessment found = parts.volumes().assess(chunk, nowNanos);
     if (found.changeable()) {
       return;
     }
-    if (found.majoritySound()) {
+    if (found.majorityHealthy()) {
       throw refusal("chunk " + chunk + " has a majority of its replicas; wait for its leader");
     }
-    List<Integer> waited =
+    List<Integer> pending =
         found.voters().stream()
-            .filter(node -> !found.sound().contains(node) && !found.lost().contains(node))
+            .filter(node -> !found.healthy().contains(node) && !found.lost().contains(node))
             .toList();
-    if (!waited.isEmpty()) {
+    if (!pending.isEmpty()) {
       throw refusal(
           "the replicas of chunk %s on nodes %s may come back; if not, run `polarj ctl lost NODE`"
-              .formatted(chunk, waited));
+              .formatted(chunk, pending));
     }
-    if (found.sound().isEmpty()) {
+    if (found.healthy().isEmpty()) {
       throw refusal("no replica of chunk " + chunk + " is left");
     }
     String refused = refusals.remove(chunk);
     if (refused != null) {
       throw refusal(refused);
     }
-    int best = goOnWithOneOf(found.sound(), found);
+    int best = continueWithBest(found.healthy(), found);
     LOG.warn(
         "chunk {}: node {} continues alone; writes that only {} held are lost",
         chunk,
@@ -78,42 +80,42 @@ final class ChunkLoss {
         found.lost());
   }
 
-  /** Asks the best of these nodes to go on without all others. */
-  int goOnWithOneOf(List<Integer> left, ChunkHealth.Assessment found) {
+  /** Asks the best of these nodes to continue alone, and returns it. */
+  int continueWithBest(List<Integer> survivors, ChunkHealth.Assessment found) {
     ChunkId chunk = found.chunk();
-    int best = best(chunk, left);
-    giveUp(chunk, found.voters(), best);
+    int best = best(chunk, survivors);
+    recordOrphans(chunk, found.voters(), best);
     long id = parts.calls().newId();
-    asked.put(id, chunk);
+    requests.put(id, chunk);
     send.accept(parts.nodes().address(best), new AcceptLoss(id, chunk));
     return best;
   }
 
-  /** The one that has stored the newest members, and of these the one with the longest log. */
-  private int best(ChunkId chunk, List<Integer> sound) {
+  /** The replica with the newest configuration, and among those the longest log. */
+  private int best(ChunkId chunk, List<Integer> healthy) {
     Comparator<ChunkReport> newest =
         Comparator.comparingLong(ChunkReport::configIndex)
             .thenComparingLong(ChunkReport::term)
             .thenComparingLong(ChunkReport::lastIndex);
-    return sound.stream()
+    return healthy.stream()
         .max(Comparator.comparing(node -> parts.reports().replica(chunk, node).report(), newest))
         .orElseThrow();
   }
 
-  /** Should the others be heard of again, their replicas are deleted before they do harm. */
-  private void giveUp(ChunkId chunk, List<Integer> voters, int best) {
+  /** If the other replicas return, they are deleted before they can do harm. */
+  private void recordOrphans(ChunkId chunk, List<Integer> voters, int best) {
     for (int node : voters) {
-      if (node != best && !leftovers.has(chunk, node)) {
-        Leftover leftover = new Leftover(chunk, node, plans.newestGeneration());
-        parts.store().save(new StoreChange().leftover(leftover));
-        leftovers.add(leftover);
+      if (node != best && !orphans.has(chunk, node)) {
+        OrphanedReplica orphan = new OrphanedReplica(chunk, node, plans.newestGeneration());
+        parts.store().save(new StoreChange().orphan(orphan));
+        orphans.add(orphan);
       }
     }
   }
 
-  /** False when the answer is not to one of these requests. */
+  /** Returns false if the reply is not for one of these requests. */
   boolean replied(ControlReply reply) {
-    ChunkId chunk = asked.remove(reply.requestId());
+    ChunkId chunk = requests.remove(reply.requestId());
     if (chunk == null) {
       return false;
     }
@@ -123,7 +125,7 @@ final class ChunkLoss {
     return true;
   }
 
-  private static RefusedException refusal(String why) {
-    return new RefusedException(CtrlStatus.INVALID, why);
+  private static RefusedException refusal(String reason) {
+    return new RefusedException(CtrlStatus.INVALID, reason);
   }
 }

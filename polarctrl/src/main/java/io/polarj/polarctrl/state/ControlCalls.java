@@ -17,29 +17,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Requests to ChunkServers that are repeated until they succeed: to the one node they are for, or
- * round the members of a group until its leader takes them. While no member is known, nothing is
- * sent.
+ * Requests to ChunkServers that are retried until they succeed. A request goes to one node, or to
+ * the members of a group in turn until the leader accepts it. Nothing is sent while no member is
+ * known.
  *
- * <p>Only so many are under way at a time, and what is refused or not answered makes room for
- * others before it is repeated: a ChunkServer that is full or gone keeps nobody from getting a
- * volume.
+ * <p>The number in flight is limited. A refused or unanswered request yields its slot before it is
+ * retried, so a full or dead ChunkServer cannot delay the requests for other volumes.
  */
 final class ControlCalls {
   private static final Logger LOG = LoggerFactory.getLogger(ControlCalls.class);
 
-  /** What was refused so often is not repeated more slowly any more. */
-  private static final int SLOWEST = 16;
+  /** The backoff stops growing after this many refusals. */
+  private static final int MAX_BACKOFF_STEPS = 16;
 
-  /** Who misses so many in a row is not only slow. */
-  private static final int SILENT = 10;
+  /** A node that misses more requests in a row is reported as not responding. */
+  private static final int MAX_UNANSWERED = 10;
 
   private enum State {
-    /** For its turn. */
+    /** Queued for a slot. */
     WAITING,
     /** Sent, and not answered yet. */
-    UNDER_WAY,
-    /** Until it is due again. */
+    IN_FLIGHT,
+    /** Backing off after a refusal. */
     REFUSED
   }
 
@@ -60,7 +59,7 @@ final class ControlCalls {
     private State state = State.WAITING;
     private boolean ended;
 
-    /** {@code members} may be none yet: those of a chunk that no ChunkServer has reported. */
+    /** {@code members} is empty while no ChunkServer has reported the chunk. */
     Call(
         ChunkId chunk,
         Supplier<List<Integer>> members,
@@ -75,12 +74,12 @@ final class ControlCalls {
       this.done = done;
     }
 
-    /** Whom it is sent to, 0 for nobody. */
+    /** The current recipient, or 0 if there is none. */
     int node() {
       return nodes.isEmpty() ? 0 : nodes.get(at);
     }
 
-    private void turnToNext() {
+    private void advance() {
       if (nodes.isEmpty()) {
         nodes.addAll(members.get());
       } else {
@@ -92,9 +91,9 @@ final class ControlCalls {
       return chunk;
     }
 
-    /** Why it has not succeeded yet, or empty when it only takes its time. */
-    String trouble() {
-      return unanswered > SILENT ? "ChunkServer " + node() + " does not answer" : refusal;
+    /** The reason why it has not succeeded, or empty if it is merely slow. */
+    String problem() {
+      return unanswered > MAX_UNANSWERED ? "ChunkServer " + node() + " does not answer" : refusal;
     }
 
     boolean ended() {
@@ -113,12 +112,12 @@ final class ControlCalls {
   private final ArrayDeque<Call> waiting = new ArrayDeque<>();
   private final ArrayDeque<Call> waitingInBackground = new ArrayDeque<>();
   private final TreeMap<Long, Call> open = new TreeMap<>();
-  private int underWay;
+  private int inFlight;
   private long nextId;
 
   /**
-   * @param limit how many are under way at a time
-   * @param firstId must lie above every id of earlier starts
+   * @param limit the maximum number in flight
+   * @param firstId must exceed every request ID of earlier runs
    */
   ControlCalls(
       NodeTable nodes,
@@ -133,13 +132,13 @@ final class ControlCalls {
     this.nextId = firstId;
   }
 
-  /** For requests that others send and hear the answers of. */
+  /** Allocates an ID for a request that the caller sends and tracks itself. */
   long newId() {
     return nextId++;
   }
 
-  /** Sends what is neither answered nor repeated. */
-  void tell(int node, StorageMessage message) {
+  /** Sends a message that has no reply and is not retried. */
+  void sendOnce(int node, StorageMessage message) {
     send.accept(nodes.address(node), message);
   }
 
@@ -149,20 +148,20 @@ final class ControlCalls {
     fill(nowNanos);
   }
 
-  /** For what comes in thousands, and can wait until nothing else does. */
+  /** Starts a bulk request, which is sent only when no other request is waiting. */
   void startInBackground(Call call, long nowNanos) {
     call.background = true;
     start(call, nowNanos);
   }
 
-  /** Sends again what got no answer, or was refused. */
+  /** Retries the requests that timed out or were refused. */
   void tick(long nowNanos) {
     for (Call call : new ArrayList<>(open.values())) {
       if (call.ended) {
         end(call);
       } else if (call.state != State.WAITING && nowNanos - call.dueNanos >= 0) {
-        call.unanswered += call.state == State.UNDER_WAY ? 1 : 0;
-        call.turnToNext();
+        call.unanswered += call.state == State.IN_FLIGHT ? 1 : 0;
+        call.advance();
         queue(call);
       }
     }
@@ -178,7 +177,7 @@ final class ControlCalls {
     if (done) {
       end(call);
       call.done.accept(reply);
-    } else if (call.state == State.UNDER_WAY) { // else it is repeated already
+    } else if (call.state == State.IN_FLIGHT) { // Otherwise a retry is already scheduled.
       refused(call, reply, nowNanos);
     }
     fill(nowNanos);
@@ -191,26 +190,26 @@ final class ControlCalls {
         int hinted = call.nodes.indexOf(reply.leaderHint());
         if (hinted < 0 && call.nodes.size() > 1 && nodes.address(reply.leaderHint()) != null) {
           hinted = call.nodes.size();
-          call.nodes.add(reply.leaderHint()); // a member that came in since
+          call.nodes.add(reply.leaderHint()); // It joined after the call was created.
         }
         boolean elsewhere = hinted >= 0 && hinted != call.at;
         if (elsewhere) {
           call.at = hinted;
           send(call, nowNanos);
         } else {
-          rest(call, nowNanos + retryNanos / 4);
+          backOff(call, nowNanos + retryNanos / 4);
         }
       }
-      case BUSY, IN_DOUBT -> rest(call, nowNanos + retryNanos);
+      case BUSY, IN_DOUBT -> backOff(call, nowNanos + retryNanos);
       default -> {
         call.refusal =
             "ChunkServer %d answers %s (%s)"
                 .formatted(reply.node(), reply.status(), reply.message());
         if (call.refusals == 0) {
-          LOG.warn("chunk {}: {}; asked again until it does not", call.chunk, call.refusal);
+          LOG.warn("chunk {}: {}; retrying until it succeeds", call.chunk, call.refusal);
         }
-        call.refusals = Math.min(call.refusals + 1, SLOWEST);
-        rest(call, nowNanos + call.refusals * retryNanos);
+        call.refusals = Math.min(call.refusals + 1, MAX_BACKOFF_STEPS);
+        backOff(call, nowNanos + call.refusals * retryNanos);
       }
     }
   }
@@ -220,7 +219,7 @@ final class ControlCalls {
     (call.background ? waitingInBackground : waiting).add(call);
   }
 
-  private void rest(Call call, long dueNanos) {
+  private void backOff(Call call, long dueNanos) {
     enter(call, State.REFUSED);
     call.dueNanos = dueNanos;
   }
@@ -232,12 +231,12 @@ final class ControlCalls {
   }
 
   private void enter(Call call, State state) {
-    underWay += (state == State.UNDER_WAY ? 1 : 0) - (call.state == State.UNDER_WAY ? 1 : 0);
+    inFlight += (state == State.IN_FLIGHT ? 1 : 0) - (call.state == State.IN_FLIGHT ? 1 : 0);
     call.state = state;
   }
 
   private void fill(long nowNanos) {
-    while (underWay < limit && !(waiting.isEmpty() && waitingInBackground.isEmpty())) {
+    while (inFlight < limit && !(waiting.isEmpty() && waitingInBackground.isEmpty())) {
       Call call = (waiting.isEmpty() ? waitingInBackground : waiting).poll();
       if (!call.ended) {
         send(call, nowNanos);
@@ -247,7 +246,7 @@ final class ControlCalls {
 
   private void send(Call call, long nowNanos) {
     open.put(call.id, call);
-    enter(call, State.UNDER_WAY);
+    enter(call, State.IN_FLIGHT);
     call.dueNanos = nowNanos + retryNanos;
     Address address = nodes.address(call.node());
     if (address != null) {

@@ -2,7 +2,7 @@ package io.polarj.polarctrl.state;
 
 import io.polarj.platform.clock.Clock;
 
-/** The parts of the control plane that others build on. */
+/** The components that the rest of the control plane builds on. */
 record ControlParts(
     CtrlSettings settings,
     Clock clock,
@@ -12,4 +12,4 @@ record ControlParts(
     ChunkHealth health,
     ControlCalls calls,
     VolumeTable volumes,
-    VolumeMaker maker) {}
+    VolumeCreator creator) {}

@@ -43,9 +43,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * PolarCtrl's state machine: messages and ticks in, messages out. Lives on one loop. What has to
- * survive is in the store before an answer tells of it; heartbeats fill in the rest again after a
- * restart.
+ * PolarCtrl's state machine: it receives messages and ticks, and sends messages. Confined to one
+ * loop.
+ *
+ * <p>Durable state is saved before any reply reveals it. After a restart, heartbeats restore the
+ * rest.
  */
 public final class ControlPlane {
   private static final Logger LOG = LoggerFactory.getLogger(ControlPlane.class);
@@ -59,20 +61,20 @@ public final class ControlPlane {
   private final ReportTable reports;
   private final ControlCalls calls;
   private final VolumeTable volumes;
-  private final VolumeMaker maker;
+  private final VolumeCreator creator;
   private final WriterTable writers;
   private final SnapshotTable snapshots;
   private final SnapshotNames names;
   private final IoTable io = new IoTable();
   private final RouteWatchers watchers;
-  private final LeftoverTable leftovers;
+  private final OrphanTable orphans;
   private final VolumeOrders orders;
   private final PlanTable plans;
   private final Mover mover;
   private final MovePlanner planner;
-  private final OddReplicas odd;
+  private final DivergentReplicas divergent;
   private final ChunkLoss losses;
-  private final UnbornChunks unborn;
+  private final PartialChunks partial;
   private final Operator operator;
   private final Coordinator coordinator;
 
@@ -102,70 +104,71 @@ public final class ControlPlane {
     Placement placement =
         new Placement(settings.moves().sharedHosts(), settings.moves().overcommit());
     volumes = new VolumeTable(nodes, reports, health, store);
-    maker = new VolumeMaker(volumes, nodes, reports, calls, store, placement, timeoutNanos);
+    creator = new VolumeCreator(volumes, nodes, reports, calls, store, placement, timeoutNanos);
     writers = new WriterTable(volumes, reports, calls, store, settings);
     snapshots = new SnapshotTable(volumes, reports, calls, store);
-    writers.closedWhile(snapshots::restoring);
+    writers.rejectWhile(snapshots::restoring);
     watchers = new RouteWatchers(WatchRoutes.LEASE_MILLIS * 1_000_000L);
     ControlParts parts =
-        new ControlParts(settings, clock, store, nodes, reports, health, calls, volumes, maker);
+        new ControlParts(settings, clock, store, nodes, reports, health, calls, volumes, creator);
     names = new SnapshotNames(parts, snapshots, toNode);
-    leftovers = new LeftoverTable(parts, toNode);
+    orphans = new OrphanTable(parts, toNode);
     orders = new VolumeOrders(parts, toNode);
-    plans = new PlanTable(store, settings.moves().mostMoves());
-    mover = new Mover(parts, plans, leftovers, toNode);
-    LeaderLeveller leaders = new LeaderLeveller(parts, plans, toNode);
-    planner = new MovePlanner(parts, plans, mover, leftovers, leaders);
-    odd = new OddReplicas(parts, plans, new ReplicaRemake(parts, plans, planner));
-    Views views = new Views(parts, plans, planner, leftovers, orders, io);
-    VolumeEnd end = new VolumeEnd(parts, orders, mover, leftovers, snapshots, writers);
-    losses = new ChunkLoss(parts, plans, leftovers, toNode);
-    unborn = new UnbornChunks(parts, losses);
-    operator = new Operator(parts, plans, mover, planner, views, snapshots, orders, end, losses);
+    plans = new PlanTable(store, settings.moves().maxMoves());
+    mover = new Mover(parts, plans, orphans, toNode);
+    LeaderBalancer leaders = new LeaderBalancer(parts, plans, toNode);
+    planner = new MovePlanner(parts, plans, mover, orphans, leaders);
+    divergent = new DivergentReplicas(parts, plans, new ReplicaRebuild(parts, plans, planner));
+    Views views = new Views(parts, plans, planner, orphans, orders, io);
+    VolumeDeletion deletion = new VolumeDeletion(parts, orders, mover, orphans, snapshots, writers);
+    losses = new ChunkLoss(parts, plans, orphans, toNode);
+    partial = new PartialChunks(parts, losses);
+    operator =
+        new Operator(parts, plans, mover, planner, views, snapshots, orders, deletion, losses);
     coordinator = new Coordinator(new ElectionStorage(volumes, store, clock));
   }
 
-  /** Takes up what the store holds; once, before anything else. */
+  /** Loads the store. Must be called once, before any other method. */
   public void start() {
     StoredState state = store.load();
     long now = clock.nanoTime();
     state.nodes().forEach(node -> nodes.restore(node, now));
     volumes.restore(state);
-    maker.resume(now);
+    creator.resume(now);
     writers.restored(now);
     plans.restore(state.plans());
-    leftovers.restore(state.leftovers());
+    orphans.restore(state.orphans());
     orders.restore(state.orders());
     snapshots.restore(state.snapshots(), now);
     store.loadTopologies().forEach(coordinator::restore);
   }
 
-  /** To be called some ten times a second. */
+  /** Must be called about ten times per second. */
   public void tick() {
     long now = clock.nanoTime();
-    loseTheSilent(now);
+    markTimedOutNodesLost(now);
     calls.tick(now);
-    maker.tick(now);
+    creator.tick(now);
     snapshots.tick(now);
     writers.tick(now);
     services.tick(now);
-    unborn.tick(now);
+    partial.tick(now);
     mover.tick(now);
     planner.tick(now);
-    odd.tick(now);
-    leftovers.tick(now);
+    divergent.tick(now);
+    orphans.tick(now);
     orders.tick(now);
     names.tick(now);
     watchers.tick(volumes, now);
     coordinator.tick();
   }
 
-  /** Elects the primaries of databases; on the control plane's loop. */
+  /** Elects the primaries of databases. */
   public Coordinator coordinator() {
     return coordinator;
   }
 
-  /** What operators see and ask for; on the control plane's loop. */
+  /** The queries and commands of operators. */
   public Operator operator() {
     return operator;
   }
@@ -182,12 +185,12 @@ public final class ControlPlane {
         .max(Comparator.naturalOrder());
   }
 
-  private void loseTheSilent(long nowNanos) {
+  private void markTimedOutNodesLost(long nowNanos) {
     for (StoredNode lost : nodes.tick(nowNanos)) {
       store.saveNode(lost);
       nodes.saved(lost);
       LOG.warn(
-          "ChunkServer {} sent no heartbeat for {} s: lost, its replicas are rebuilt",
+          "ChunkServer {} sent no heartbeat for {} s and is lost; its replicas are rebuilt",
           lost.node(),
           settings.moves().lossMillis() / 1_000);
     }
@@ -196,7 +199,7 @@ public final class ControlPlane {
   public void heartbeat(NodeHeartbeat beat, Consumer<StorageMessage> reply) {
     if (beat.clusterId() != settings.clusterId()) {
       LOG.warn(
-          "ChunkServer {} at {} belongs to cluster {}, not to {}: not taken in",
+          "ChunkServer {} at {} belongs to cluster {}, not to {}, and is ignored",
           beat.node(),
           beat.address(),
           beat.clusterId(),
@@ -210,26 +213,26 @@ public final class ControlPlane {
     }
     long now = clock.nanoTime();
     nodes.heard(beat, changed, now);
-    io.heard(beat, now);
-    for (ChunkId chunk : reports.heard(beat, now)) {
+    io.onHeartbeat(beat, now);
+    for (ChunkId chunk : reports.onHeartbeat(beat, now)) {
       watchers.changed(chunk);
       mover.changed(chunk, now);
       if (plans.of(chunk) == null) {
         volumes.follow(chunk);
       }
     }
-    beat.reports().forEach(writers::heard);
+    beat.reports().forEach(writers::onReport);
     reply.accept(new NodeHeartbeatReply(settings.clusterId(), beat.beat(), nodes.addresses()));
   }
 
   public void controlReply(ControlReply reply) {
     long now = clock.nanoTime();
-    if (!mover.replied(reply, now) && !leftovers.replied(reply) && !losses.replied(reply)) {
+    if (!mover.replied(reply, now) && !orphans.replied(reply) && !losses.replied(reply)) {
       calls.replied(reply, now);
     }
   }
 
-  /** The answer may come during the call or later. */
+  /** The reply may be sent during the call or later. */
   public void request(CtrlRequest request, Consumer<CtrlReply> reply) {
     try {
       dispatch(request, reply);
@@ -241,10 +244,10 @@ public final class ControlPlane {
 
   private void dispatch(CtrlRequest request, Consumer<CtrlReply> reply) {
     long now = clock.nanoTime();
-    writers.awake(now);
+    writers.extendLeasesAfterPause(now);
     switch (request) {
-      case CreateVolume m -> maker.create(m, reply, now);
-      case GrowVolume m -> maker.grow(m, reply, now);
+      case CreateVolume m -> creator.create(m, reply, now);
+      case GrowVolume m -> creator.grow(m, reply, now);
       case FindVolume m -> volumes.find(m, reply);
       case RouteRequest m -> volumes.route(m, reply);
       case WatchRoutes m -> watchers.watch(m, reply, now);
@@ -266,7 +269,7 @@ public final class ControlPlane {
               "this is cluster " + settings.clusterId() + ", not " + request.clusterId()));
       return;
     }
-    services.heard(request.service(), now);
+    services.onHeartbeat(request.service(), now);
     reply.accept(new ServiceHeartbeatReply(request.requestId(), settings.serviceLeaseMillis()));
   }
 

@@ -25,7 +25,7 @@ public record CtrlSettings(
     Objects.requireNonNull(moves, "moves");
   }
 
-  /** With the usual settings for moves. */
+  /** Uses the default settings for moves. */
   public CtrlSettings(
       long clusterId,
       int nodeTimeoutMillis,

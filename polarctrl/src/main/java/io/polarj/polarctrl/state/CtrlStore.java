@@ -6,19 +6,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What PolarCtrl must not forget. Every call is one transaction, durable on return; one that fails
- * throws {@link StoreException} and has changed nothing, unless the answer of a database server was
- * lost: so whoever fails may save the same again, or something else in its place. Used by one
- * thread.
+ * PolarCtrl's durable state. Used by one thread.
+ *
+ * <p>Every call is one transaction, and is durable on return. A failed call throws {@link
+ * StoreException}. It has changed nothing, unless only the acknowledgement was lost, so every save
+ * must tolerate a repetition or a replacement.
  */
 public interface CtrlStore extends AutoCloseable {
-  /** Plans that have ended, as many as are kept for looking at. */
-  int KEPT_PLANS = 500;
+  /** The number of finished plans that are retained. */
+  int RETAINED_PLANS = 500;
 
   /** A longer outcome of a plan is truncated. */
   int MAX_OUTCOME_CHARS = 1000;
 
-  /** Everything, in ascending order of ids. */
+  /** Returns the whole state, in ascending order of IDs. */
   StoredState load();
 
   /** Inserts or replaces. */
@@ -27,13 +28,13 @@ public interface CtrlStore extends AutoCloseable {
   /** Inserts or replaces. */
   void saveVolume(VolumeInfo volume);
 
-  /** Replaces the volume, whose epoch was raised for that request of its new writer. */
+  /** Replaces the volume, and records the request for which its epoch was raised. */
   void saveWriter(VolumeInfo volume, long request);
 
-  /** Inserts or replaces the volume, and adds chunks at its end. */
+  /** Inserts or replaces the volume, and appends chunks to it. */
   void saveVolume(VolumeInfo volume, List<StoredChunk> newChunks);
 
-  /** All of it or nothing. */
+  /** Applies the change atomically. */
   void save(StoreChange change);
 
   /** The database nodes of every volume that has had any. */
@@ -43,8 +44,8 @@ public interface CtrlStore extends AutoCloseable {
   void saveTopology(Topology topology);
 
   /**
-   * Who has taken the store over, or null while nobody has. From then on nothing can be saved, and
-   * this PolarCtrl has to leave everything to that one.
+   * The instance that has taken the store over, or null. Once there is one, nothing can be saved,
+   * and this instance must stop answering.
    */
   default String successor() {
     return null;

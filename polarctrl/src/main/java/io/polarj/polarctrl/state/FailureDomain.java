@@ -1,8 +1,8 @@
 package io.polarj.polarctrl.state;
 
 /**
- * Where a node is. Written {@code rack/host}, with as many names before the host as there are kinds
- * of places; one name alone is the host, and then it is its own rack.
+ * A node's location, written {@code rack/host}. The rack may have several levels. A single name is
+ * a host that forms its own rack.
  */
 record FailureDomain(String rack, String host) {
   static FailureDomain of(String text) {

@@ -7,9 +7,9 @@ import io.polarj.storage.protocol.IoCounters;
 import io.polarj.storage.protocol.NodeHeartbeat;
 import java.util.TreeMap;
 
-/** Rates of I/O per replica, from the counters that heartbeats carry; sums for chunk and volume. */
+/** The I/O rates of each replica, derived from the counters in heartbeats. */
 final class IoTable {
-  private static final long SPAN_NANOS = 5_000_000_000L;
+  private static final long WINDOW_NANOS = 5_000_000_000L;
   private static final long STALE_NANOS = 20_000_000_000L;
 
   /** Counts per second; micros are microseconds of latency per second. */
@@ -55,17 +55,17 @@ final class IoTable {
 
   private final TreeMap<ChunkId, TreeMap<Integer, Track>> tracks = new TreeMap<>();
 
-  void heard(NodeHeartbeat beat, long nowNanos) {
+  void onHeartbeat(NodeHeartbeat beat, long nowNanos) {
     for (ChunkReport report : beat.reports()) {
       Track track =
           tracks
               .computeIfAbsent(report.chunk(), chunk -> new TreeMap<>())
               .computeIfAbsent(beat.node(), node -> new Track());
-      take(track, report.io(), nowNanos);
+      record(track, report.io(), nowNanos);
     }
   }
 
-  private static void take(Track track, IoCounters io, long nowNanos) {
+  private static void record(Track track, IoCounters io, long nowNanos) {
     boolean restarted =
         track.base == null
             || io.reads() < track.newest.reads()
@@ -76,7 +76,7 @@ final class IoTable {
       track.base = io;
       track.baseNanos = nowNanos;
       track.rates = new Rates();
-    } else if (nowNanos - track.baseNanos >= SPAN_NANOS) {
+    } else if (nowNanos - track.baseNanos >= WINDOW_NANOS) {
       track.rates = rates(track.base, io, (nowNanos - track.baseNanos) / 1e9);
       track.base = io;
       track.baseNanos = nowNanos;
@@ -94,7 +94,7 @@ final class IoTable {
     return rates;
   }
 
-  /** Of all replicas of the chunk; only the leader's are above zero. */
+  /** The sum over the chunk's replicas. Only the leader's rates are above zero. */
   Rates of(ChunkId chunk, long nowNanos) {
     Rates sum = new Rates();
     TreeMap<Integer, Track> replicas = tracks.get(chunk);
@@ -108,7 +108,7 @@ final class IoTable {
     return sum;
   }
 
-  /** Of all replicas on the node. */
+  /** The sum over the node's replicas. */
   Rates on(int node, long nowNanos) {
     Rates sum = new Rates();
     for (TreeMap<Integer, Track> replicas : tracks.values()) {

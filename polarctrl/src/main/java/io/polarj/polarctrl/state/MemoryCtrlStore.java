@@ -16,7 +16,7 @@ public final class MemoryCtrlStore implements CtrlStore {
   private final TreeMap<Long, VolumeInfo> volumes = new TreeMap<>();
   private final TreeMap<ChunkId, StoredChunk> chunks = new TreeMap<>();
   private final TreeMap<Long, StoredPlan> plans = new TreeMap<>();
-  private final TreeMap<ChunkId, TreeMap<Integer, Leftover>> leftovers = new TreeMap<>();
+  private final TreeMap<ChunkId, TreeMap<Integer, OrphanedReplica>> orphans = new TreeMap<>();
 
   private final TreeMap<String, StoredSnapshot> snapshots = new TreeMap<>();
   private final TreeMap<Long, VolumeOrder> orders = new TreeMap<>();
@@ -25,14 +25,14 @@ public final class MemoryCtrlStore implements CtrlStore {
 
   @Override
   public StoredState load() {
-    List<Leftover> rests = new ArrayList<>();
-    leftovers.values().forEach(ofChunk -> rests.addAll(ofChunk.values()));
+    List<OrphanedReplica> allOrphans = new ArrayList<>();
+    orphans.values().forEach(ofChunk -> allOrphans.addAll(ofChunk.values()));
     return new StoredState(
         new ArrayList<>(nodes.values()),
         new ArrayList<>(volumes.values()),
         new ArrayList<>(chunks.values()),
         new ArrayList<>(plans.values()),
-        rests,
+        allOrphans,
         new ArrayList<>(snapshots.values()),
         new ArrayList<>(orders.values()),
         writerRequests);
@@ -77,7 +77,7 @@ public final class MemoryCtrlStore implements CtrlStore {
     change.plans().forEach(plan -> plans.put(plan.id(), plan.truncated()));
     if (!change.plans().isEmpty()) {
       plans
-          .headMap(plans.lastKey() - KEPT_PLANS)
+          .headMap(plans.lastKey() - RETAINED_PLANS)
           .values()
           .removeIf(plan -> plan.state() != PlanState.OPEN);
     }
@@ -87,22 +87,20 @@ public final class MemoryCtrlStore implements CtrlStore {
       volumes.remove(volume);
       writerRequests.remove(volume);
       chunks.keySet().removeIf(chunk -> chunk.volume() == volume);
-      leftovers.keySet().removeIf(chunk -> chunk.volume() == volume);
+      orphans.keySet().removeIf(chunk -> chunk.volume() == volume);
       snapshots.values().removeIf(snapshot -> snapshot.volume() == volume);
     }
     change.ordersDone().forEach(orders::remove);
     change.orders().forEach(order -> orders.put(order.volume(), order));
-    for (Leftover leftover : change.leftovers()) {
-      leftovers
-          .computeIfAbsent(leftover.chunk(), chunk -> new TreeMap<>())
-          .put(leftover.node(), leftover);
+    for (OrphanedReplica orphan : change.orphans()) {
+      orphans.computeIfAbsent(orphan.chunk(), chunk -> new TreeMap<>()).put(orphan.node(), orphan);
     }
-    for (Leftover leftover : change.clearedLeftovers()) {
-      TreeMap<Integer, Leftover> ofChunk = leftovers.get(leftover.chunk());
+    for (OrphanedReplica orphan : change.clearedOrphans()) {
+      TreeMap<Integer, OrphanedReplica> ofChunk = orphans.get(orphan.chunk());
       if (ofChunk != null) {
-        ofChunk.remove(leftover.node());
+        ofChunk.remove(orphan.node());
         if (ofChunk.isEmpty()) {
-          leftovers.remove(leftover.chunk());
+          orphans.remove(orphan.chunk());
         }
       }
     }

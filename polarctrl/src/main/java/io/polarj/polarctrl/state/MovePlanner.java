@@ -15,20 +15,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which replicas to move: first what protects best, the least protected chunk before all
- * others; then what relieves bad and full disks and empties decommissioned nodes; then what spreads
- * replicas over hosts and racks; then what levels the nodes. Looks once a second, and makes a plan
- * only when it can begin at once, so that the next decision is made on what is true then.
+ * Decides which replicas to move. The priorities are repairs, least protected chunk first;
+ * evacuation of bad and full disks and of decommissioned nodes; spreading over hosts and racks; and
+ * rebalancing.
+ *
+ * <p>It checks once per second, and creates a plan only if the plan can start at once. So every
+ * decision is based on current reports.
  */
 final class MovePlanner {
   private static final Logger LOG = LoggerFactory.getLogger(MovePlanner.class);
-  private static final long LOOK_NANOS = 1_000_000_000L;
-  private static final long FORGIVE_NANOS = 600_000_000_000L;
-  private static final int MOST_REFUSED = 8;
+  private static final long CHECK_INTERVAL_NANOS = 1_000_000_000L;
+  private static final long REFUSAL_MEMORY_NANOS = 600_000_000_000L;
+  private static final int MAX_REFUSED_PLANS = 8;
 
-  /** Something to be moved; target 0 is still to be chosen unless the kind is TRIM. */
+  /** A move that is needed. Its target is chosen when it starts, and a TRIM has none. */
   private record Need(
-      PlanKind kind, ChunkHealth.Assessment chunk, int source, int learner, boolean begins) {
+      PlanKind kind, ChunkHealth.Assessment chunk, int source, int learner, boolean startable) {
     ChunkId id() {
       return chunk.chunk();
     }
@@ -37,21 +39,21 @@ final class MovePlanner {
   private static final Comparator<Need> URGENCY =
       Comparator.comparing((Need need) -> need.kind().protects() ? PlanKind.REPAIR : need.kind())
           .thenComparingInt(need -> need.chunk().margin())
-          .thenComparingInt(need -> need.chunk().sound().size())
+          .thenComparingInt(need -> need.chunk().healthy().size())
           .thenComparing(Need::id);
 
   private final ControlParts parts;
   private final Clock clock;
   private final PlanTable plans;
   private final Mover mover;
-  private final LeftoverTable leftovers;
-  private final LeaderLeveller leaders;
-  private final DiskRelief relief;
+  private final OrphanTable orphans;
+  private final LeaderBalancer leaders;
+  private final DiskEvacuation evacuation;
   private final Placement placement;
   private final MoveSettings settings;
-  private boolean looked;
-  private long lookedNanos;
-  private long forgivenNanos;
+  private boolean checked;
+  private long checkedNanos;
+  private long refusalsClearedNanos;
   private int waiting;
   private int stuck;
   private String message = "";
@@ -60,114 +62,115 @@ final class MovePlanner {
       ControlParts parts,
       PlanTable plans,
       Mover mover,
-      LeftoverTable leftovers,
-      LeaderLeveller leaders) {
+      OrphanTable orphans,
+      LeaderBalancer leaders) {
     this.parts = parts;
     this.clock = parts.clock();
     this.plans = plans;
     this.mover = mover;
-    this.leftovers = leftovers;
+    this.orphans = orphans;
     this.leaders = leaders;
-    this.relief = new DiskRelief(parts, plans);
+    this.evacuation = new DiskEvacuation(parts, plans);
     this.settings = parts.settings().moves();
     this.placement = new Placement(settings.sharedHosts());
   }
 
-  /** Replicas that are to be moved and have no plan. */
+  /** The number of needed moves without a plan. */
   int waiting() {
     return waiting;
   }
 
-  /** Those of them that can not be begun now. */
+  /** The number of those moves that cannot start now. */
   int stuck() {
     return stuck;
   }
 
-  /** Why the most urgent of these can not. */
+  /** Why the most urgent of them cannot start. */
   String message() {
     return message;
   }
 
   void tick(long nowNanos) {
-    if (looked && nowNanos - lookedNanos < LOOK_NANOS) {
+    if (checked && nowNanos - checkedNanos < CHECK_INTERVAL_NANOS) {
       return;
     }
-    if (!looked || nowNanos - forgivenNanos >= FORGIVE_NANOS) {
-      forgivenNanos = nowNanos;
-      mover.forgive();
+    if (!checked || nowNanos - refusalsClearedNanos >= REFUSAL_MEMORY_NANOS) {
+      refusalsClearedNanos = nowNanos;
+      mover.clearRefusals();
     }
-    looked = true;
-    lookedNanos = nowNanos;
+    checked = true;
+    checkedNanos = nowNanos;
     List<ChunkHealth.Assessment> chunks = new ArrayList<>();
-    List<ChunkId> ids = parts.volumes().chunksMade();
-    ids.addAll(parts.maker().chunksTooWeak());
-    ids.removeAll(parts.maker().chunksBeingCloned());
+    List<ChunkId> ids = parts.volumes().createdChunks();
+    ids.addAll(parts.creator().chunksLackingReplicas());
+    ids.removeAll(parts.creator().chunksBeingCloned());
     ids.forEach(id -> chunks.add(parts.volumes().assess(id, nowNanos)));
     List<Placement.Candidate> targets = targets(nowNanos);
     List<Need> needs = needs(chunks, targets, nowNanos);
-    int free = free();
+    int freeSlots = freeSlots();
     stuck = 0;
     message = "";
     int begun = 0;
     for (Need need : needs) {
-      String why = begun < free ? tryToBegin(need, targets) : possible(need);
-      if (why == null) {
-        begun += begun < free ? 1 : 0;
+      String reason = begun < freeSlots ? tryToBegin(need, targets) : obstacle(need);
+      if (reason == null) {
+        begun += begun < freeSlots ? 1 : 0;
       } else {
         stuck++;
-        message = message.isEmpty() ? "chunk " + need.id() + ": " + why : message;
+        message = message.isEmpty() ? "chunk " + need.id() + ": " + reason : message;
       }
     }
     waiting = needs.size() - begun;
-    boolean idle = plans.open().isEmpty() && free > 0;
+    boolean idle = plans.open().isEmpty() && freeSlots > 0;
     if (settings.rebalance() && idle && !spread(chunks, targets)) {
-      if (needs.stream().allMatch(need -> need.kind().relieves())) {
+      if (needs.stream().allMatch(need -> need.kind().evacuates())) {
         rebalance(chunks, targets, nowNanos);
       }
     }
     if (settings.rebalance()) {
-      levelLeaders(chunks, targets, nowNanos);
+      balanceLeaders(chunks, targets, nowNanos);
     }
   }
 
-  private void levelLeaders(
+  private void balanceLeaders(
       List<ChunkHealth.Assessment> chunks, List<Placement.Candidate> targets, long nowNanos) {
-    Set<Integer> fit = new TreeSet<>();
-    targets.forEach(candidate -> fit.add(candidate.node()));
-    fit.removeIf(relief::resting);
-    leaders.look(chunks, fit, node -> relief.failing(node) || relief.slow(node), nowNanos);
+    Set<Integer> eligible = new TreeSet<>();
+    targets.forEach(candidate -> eligible.add(candidate.node()));
+    eligible.removeIf(evacuation::coolingDown);
+    leaders.check(
+        chunks, eligible, node -> evacuation.failing(node) || evacuation.slow(node), nowNanos);
   }
 
   private List<Placement.Candidate> targets(long nowNanos) {
-    return parts.nodes().candidates(parts.volumes().promisedBytes(), nowNanos);
+    return parts.nodes().candidates(parts.volumes().provisionedBytes(), nowNanos);
   }
 
-  /** What is to be moved, most urgent first; at most one need for a chunk. */
+  /** The needed moves, most urgent first, with at most one per chunk. */
   private List<Need> needs(
       List<ChunkHealth.Assessment> chunks, List<Placement.Candidate> targets, long nowNanos) {
     if (settings.rebalance()) {
-      relief.look(chunks, nowNanos);
+      evacuation.update(chunks, nowNanos);
     }
     List<Need> needs = new ArrayList<>();
-    List<ChunkHealth.Assessment> content = new ArrayList<>();
+    List<ChunkHealth.Assessment> movable = new ArrayList<>();
     for (ChunkHealth.Assessment chunk : chunks) {
       if (plans.of(chunk.chunk()) == null) {
         int before = needs.size();
         need(chunk, needs);
-        leftovers.look(chunk, nowNanos);
-        if (needs.size() == before && whole(chunk)) {
-          content.add(chunk);
+        orphans.findStrays(chunk, nowNanos);
+        if (needs.size() == before && allHealthy(chunk)) {
+          movable.add(chunk);
         }
       } else {
-        leftovers.overlook(chunk.chunk());
+        orphans.forgetStrays(chunk.chunk());
       }
     }
     for (NodeTable.Node node : parts.nodes().all()) {
-      if (relief.full(node.number())) {
-        Need need = shed(node.number(), content, targets);
+      if (evacuation.full(node.number())) {
+        Need need = shed(node.number(), movable, targets);
         if (need != null) {
           needs.add(need);
-          content.remove(need.chunk());
+          movable.remove(need.chunk());
         }
       }
     }
@@ -175,24 +178,26 @@ final class MovePlanner {
     return needs;
   }
 
-  /** Whether all its replicas work: only then is one given up that works too. */
-  private static boolean whole(ChunkHealth.Assessment chunk) {
-    return chunk.changeable() && chunk.sound().size() == chunk.voters().size();
+  /** Whether all replicas are healthy. Only then may a healthy one be removed. */
+  private static boolean allHealthy(ChunkHealth.Assessment chunk) {
+    return chunk.changeable() && chunk.healthy().size() == chunk.voters().size();
   }
 
   /**
-   * What a full disk is to give away next: what frees most, and rather what it does not lead. When
-   * nothing of it can go anywhere, a need that says so; null when it has nothing to give.
+   * The next replica to move off a full disk: preferably one that it does not lead, then the
+   * largest. If none has a target, the result is a need that will be reported as stuck. Null if the
+   * disk has no movable replica.
    */
   private Need shed(
       int node, List<ChunkHealth.Assessment> chunks, List<Placement.Candidate> targets) {
     Comparator<ChunkHealth.Assessment> order =
         Comparator.comparing((ChunkHealth.Assessment chunk) -> chunk.leader().node() == node)
-            .thenComparingLong(chunk -> -relief.bytes(chunk.chunk(), node))
+            .thenComparingLong(chunk -> -evacuation.bytes(chunk.chunk(), node))
             .thenComparing(ChunkHealth.Assessment::chunk);
     List<Need> found =
         chunks.stream()
-            .filter(chunk -> chunk.voters().contains(node) && relief.bytes(chunk.chunk(), node) > 0)
+            .filter(
+                chunk -> chunk.voters().contains(node) && evacuation.bytes(chunk.chunk(), node) > 0)
             .sorted(order)
             .map(chunk -> new Need(PlanKind.FULL_DISK, chunk, node, 0, true))
             .toList();
@@ -202,58 +207,58 @@ final class MovePlanner {
         .orElse(found.isEmpty() ? null : found.getFirst());
   }
 
-  private int free() {
+  private int freeSlots() {
     int working = 0;
     int refused = 0;
     for (PlanTable.Plan plan : plans.open()) {
       working += plan.admitted() ? 1 : 0;
       refused += plan.admitted() || plan.waits() ? 0 : 1;
     }
-    return refused >= MOST_REFUSED ? 0 : plans.most() - working;
+    return refused >= MAX_REFUSED_PLANS ? 0 : plans.maxRunning() - working;
   }
 
   private void need(ChunkHealth.Assessment chunk, List<Need> needs) {
-    boolean begins = chunk.changeable();
-    int orphan = chunk.learners().isEmpty() ? 0 : chunk.learners().getFirst();
+    boolean startable = chunk.changeable();
+    int learner = chunk.learners().isEmpty() ? 0 : chunk.learners().getFirst();
     if (!chunk.lost().isEmpty()) {
       boolean surplus = chunk.voters().size() > chunk.wanted();
       PlanKind kind = surplus ? PlanKind.TRIM : PlanKind.REPAIR;
-      needs.add(new Need(kind, chunk, chunk.lost().getFirst(), 0, begins));
-    } else if (orphan != 0) {
-      needs.add(new Need(PlanKind.TRIM, chunk, 0, orphan, begins));
+      needs.add(new Need(kind, chunk, chunk.lost().getFirst(), 0, startable));
+    } else if (learner != 0) {
+      needs.add(new Need(PlanKind.TRIM, chunk, 0, learner, startable));
     } else if (chunk.voters().size() < chunk.wanted()) {
-      needs.add(new Need(PlanKind.REPAIR, chunk, 0, 0, begins));
+      needs.add(new Need(PlanKind.REPAIR, chunk, 0, 0, startable));
     } else {
       int draining = voter(chunk, node -> parts.nodes().admin(node) == NodeAdmin.DRAINING);
-      int failing = whole(chunk) ? voter(chunk, relief::failing) : 0;
-      int slow = whole(chunk) ? voter(chunk, relief::slow) : 0;
+      int failing = allHealthy(chunk) ? voter(chunk, evacuation::failing) : 0;
+      int slow = allHealthy(chunk) ? voter(chunk, evacuation::slow) : 0;
       if (chunk.voters().size() > chunk.wanted()) {
         int surplus = draining != 0 ? draining : fullest(chunk.voters());
-        needs.add(new Need(PlanKind.TRIM, chunk, surplus, 0, begins));
+        needs.add(new Need(PlanKind.TRIM, chunk, surplus, 0, startable));
       } else if (failing != 0) {
-        needs.add(new Need(PlanKind.FAILING_DISK, chunk, failing, 0, begins));
+        needs.add(new Need(PlanKind.FAILING_DISK, chunk, failing, 0, startable));
       } else if (draining != 0) {
-        needs.add(new Need(PlanKind.DRAIN, chunk, draining, 0, begins));
+        needs.add(new Need(PlanKind.DRAIN, chunk, draining, 0, startable));
       } else if (slow != 0) {
-        needs.add(new Need(PlanKind.SLOW_DISK, chunk, slow, 0, begins));
+        needs.add(new Need(PlanKind.SLOW_DISK, chunk, slow, 0, startable));
       }
     }
   }
 
-  /** The first voter of that sort, or 0. */
-  private static int voter(ChunkHealth.Assessment chunk, IntPredicate sort) {
-    return chunk.voters().stream().mapToInt(node -> node).filter(sort).findFirst().orElse(0);
+  /** The first matching voter, or 0. */
+  private static int voter(ChunkHealth.Assessment chunk, IntPredicate test) {
+    return chunk.voters().stream().mapToInt(node -> node).filter(test).findFirst().orElse(0);
   }
 
   private int fullest(List<Integer> voters) {
-    TreeMap<Integer, Long> promised = parts.volumes().promisedBytes();
+    TreeMap<Integer, Long> provisioned = parts.volumes().provisionedBytes();
     return voters.stream()
-        .max(Comparator.comparingLong(node -> promised.getOrDefault(node, 0L)))
+        .max(Comparator.comparingLong(node -> provisioned.getOrDefault(node, 0L)))
         .orElseThrow();
   }
 
-  private String possible(Need need) {
-    if (!need.begins()) {
+  private String obstacle(Need need) {
+    if (!need.startable()) {
       return need.chunk().leader() == null
           ? "it has no leader; start the ChunkServers that hold it"
           : "no majority of its replicas is healthy";
@@ -261,26 +266,26 @@ final class MovePlanner {
     return null;
   }
 
-  /** What can not be stored for one chunk keeps no other from being repaired. */
+  /** A plan that cannot be saved must not delay the repair of other chunks. */
   private String tryToBegin(Need need, List<Placement.Candidate> targets) {
     try {
       return begin(need, targets);
     } catch (StoreException e) {
-      LOG.error("no plan for chunk {}", need.id(), e);
+      LOG.error("cannot save a plan for chunk {}", need.id(), e);
       return e.getMessage();
     }
   }
 
-  /** Why it can not be begun, or null when it was. */
+  /** Returns why the move cannot start, or null if it has started. */
   private String begin(Need need, List<Placement.Candidate> targets) {
-    String why = possible(need);
-    if (why != null) {
-      return why;
+    String reason = obstacle(need);
+    if (reason != null) {
+      return reason;
     }
     if (need.kind() == PlanKind.TRIM) {
-      boolean orphan = need.learner() != 0;
+      boolean learner = need.learner() != 0;
       plans.create(
-          need.id(), PlanKind.TRIM, need.source(), need.learner(), orphan, clock.wallMillis());
+          need.id(), PlanKind.TRIM, need.source(), need.learner(), learner, clock.wallMillis());
       return null;
     }
     int target = target(need, targets);
@@ -293,11 +298,11 @@ final class MovePlanner {
       return null;
     }
     if (target == 0) {
-      String reason =
-          need.kind().relieves()
-              ? "its replica on node " + need.source() + " is to go (" + need.kind() + "), but "
+      String context =
+          need.kind().evacuates()
+              ? "its replica on node " + need.source() + " must move (" + need.kind() + "), but "
               : "";
-      return reason
+      return context
           + "no other ChunkServer "
           + (settings.sharedHosts() ? "" : "on another host ")
           + "is up and has space for a replica";
@@ -307,9 +312,9 @@ final class MovePlanner {
   }
 
   /**
-   * Whether the lost replica's own node can have it anew: its disk was wiped or swapped. The voter
-   * that has forgotten everything goes first, which leaves no smaller majority than there is; then
-   * the chunk has too few replicas, and the node is the place for one more.
+   * Whether the lost replica can be rebuilt on its own node, whose disk was wiped or replaced. The
+   * empty voter is removed first, which does not reduce the healthy majority. The chunk then lacks
+   * a replica, and the node is a candidate for it.
    */
   private static boolean replaceable(Need need, List<Placement.Candidate> targets) {
     return need.chunk().lost().contains(need.source())
@@ -317,27 +322,27 @@ final class MovePlanner {
   }
 
   /**
-   * Where the replica may go, 0 for nowhere. Disks that had trouble lately get one only when there
-   * is no other place, and none of what is to relieve another disk.
+   * The target, or 0 if there is none. A disk with recent problems is the last choice, and is never
+   * used to evacuate another disk.
    */
   private int target(Need need, List<Placement.Candidate> targets) {
-    List<Placement.Candidate> well =
+    List<Placement.Candidate> preferred =
         targets.stream()
-            .filter(to -> !relief.resting(to.node()))
-            .filter(to -> need.kind() != PlanKind.FULL_DISK || winsRoom(need, to))
+            .filter(to -> !evacuation.coolingDown(to.node()))
+            .filter(to -> need.kind() != PlanKind.FULL_DISK || improvesFreeSpace(need, to))
             .toList();
-    int best = target(need.chunk(), need.source(), well);
-    return best == 0 && !need.kind().relieves()
+    int best = target(need.chunk(), need.source(), preferred);
+    return best == 0 && !need.kind().evacuates()
         ? target(need.chunk(), need.source(), targets)
         : best;
   }
 
-  private boolean winsRoom(Need need, Placement.Candidate to) {
-    long bytes = relief.bytes(need.id(), need.source());
-    return relief.pays(need.source(), to, bytes + coming(to.node()));
+  private boolean improvesFreeSpace(Need need, Placement.Candidate to) {
+    long bytes = evacuation.bytes(need.id(), need.source());
+    return evacuation.improves(need.source(), to, bytes + incomingBytes(to.node()));
   }
 
-  /** Where a replica of the chunk may go when the source is left, 0 for nowhere. */
+  /** The target for a replica that replaces the source, or 0 if there is none. */
   int target(ChunkHealth.Assessment chunk, int source, long nowNanos) {
     return target(chunk, source, targets(nowNanos));
   }
@@ -362,38 +367,38 @@ final class MovePlanner {
     return candidates.stream().filter(candidate -> fits(chunk, candidate)).toList();
   }
 
-  /** Whether the node may take the chunk as far as its room and its past with it go. */
+  /** Whether the node has enough space, and no earlier replica or refusal of this chunk. */
   private boolean fits(ChunkHealth.Assessment chunk, Placement.Candidate candidate) {
     int node = candidate.node();
-    return !leftovers.has(chunk.chunk(), node)
-        && !mover.unwilling(chunk.chunk(), node)
+    return !orphans.has(chunk.chunk(), node)
+        && !mover.refusedBy(chunk.chunk(), node)
         && parts.reports().replica(chunk.chunk(), node) == null
-        && hasRoom(chunk, candidate, 0);
+        && hasSpace(chunk, candidate, 0);
   }
 
-  private boolean hasRoom(
+  private boolean hasSpace(
       ChunkHealth.Assessment chunk, Placement.Candidate candidate, long moreBytes) {
     long needed = chunk.leader().report().allocatedBlocks() << 16;
     long reserve = candidate.totalBytes() / 100 * settings.reservePercent();
-    return candidate.freeBytes() + moreBytes - coming(candidate.node()) - reserve >= needed;
+    return candidate.freeBytes() + moreBytes - incomingBytes(candidate.node()) - reserve >= needed;
   }
 
-  /** Whether there is a place for a new replica when the one on that node is deleted first. */
+  /** Whether a target exists if the replica on that node is deleted first. */
   boolean replaceable(ChunkHealth.Assessment chunk, int node, long nowNanos) {
     List<Placement.Candidate> targets = targets(nowNanos);
     if (target(chunk, node, targets) != 0) {
       return true;
     }
-    long freed = relief.bytes(chunk.chunk(), node);
+    long freed = evacuation.bytes(chunk.chunk(), node);
     List<Placement.Candidate> itself =
         targets.stream()
-            .filter(candidate -> candidate.node() == node && hasRoom(chunk, candidate, freed))
+            .filter(candidate -> candidate.node() == node && hasSpace(chunk, candidate, freed))
             .toList();
     return placement.best(itself, List.of(), domains(chunk.voters(), node)) != null;
   }
 
-  /** Bytes that plans are still to bring to a node. */
-  private long coming(int node) {
+  /** The bytes that open plans have yet to copy to a node. */
+  private long incomingBytes(int node) {
     long bytes = 0;
     for (PlanTable.Plan plan : plans.open()) {
       ReportTable.Leader leader = parts.reports().leader(plan.stored().chunk());
@@ -404,8 +409,8 @@ final class MovePlanner {
     return bytes;
   }
 
-  /** Null when the move may be made; the caller has checked that there is no open plan. */
-  String wrongWith(ChunkHealth.Assessment chunk, int source, int target, long nowNanos) {
+  /** Returns why the move is not allowed, or null. The chunk must have no open plan. */
+  String validate(ChunkHealth.Assessment chunk, int source, int target, long nowNanos) {
     if (!chunk.changeable()) {
       return "the chunk has no leader or no majority now";
     }
@@ -423,7 +428,7 @@ final class MovePlanner {
       return "node " + target + " is not up, not in service, or its disk is not healthy";
     }
     if (!fits(chunk, found)) {
-      return "node " + target + " has no space, or still an old replica of the chunk";
+      return "node " + target + " is out of space, or still holds an old replica of the chunk";
     }
     if (placement.best(List.of(found), List.of(), domains(chunk.voters(), source)) == null) {
       return "another replica is on the same host as node "
@@ -434,9 +439,9 @@ final class MovePlanner {
   }
 
   /**
-   * One replica from a host or rack that it shares with others to one that it shares with fewer:
-   * they came together when places were short. Every such move leaves fewer that are together, and
-   * levelling never brings any together, so that this comes to an end. False: there is none.
+   * Moves one replica to reduce a failure-domain overlap that arose while hosts or racks were
+   * missing. Every such move reduces the overlap, and rebalancing never increases it, so this
+   * terminates. Returns false if there is no such move.
    */
   private boolean spread(List<ChunkHealth.Assessment> chunks, List<Placement.Candidate> targets) {
     for (ChunkHealth.Assessment chunk : chunks) {
@@ -444,7 +449,7 @@ final class MovePlanner {
         List<Integer> sources = new ArrayList<>(chunk.voters());
         sources.sort(Comparator.comparing(node -> node == chunk.leader().node()));
         for (int source : sources) {
-          int target = freer(chunk, source, targets);
+          int target = lessOverlappingTarget(chunk, source, targets);
           if (target != 0) {
             plans.create(chunk.chunk(), PlanKind.SPREAD, source, target, false, clock.wallMillis());
             return true;
@@ -455,61 +460,62 @@ final class MovePlanner {
     return false;
   }
 
-  /** Where the replica shares host and rack with fewer others than now, 0 for nowhere. */
-  private int freer(ChunkHealth.Assessment chunk, int source, List<Placement.Candidate> targets) {
+  /** A target with less overlap than the source, or 0. */
+  private int lessOverlappingTarget(
+      ChunkHealth.Assessment chunk, int source, List<Placement.Candidate> targets) {
     List<FailureDomain> others = domains(chunk.voters(), source);
-    Crowding now = Crowding.of(parts.nodes().domain(source), others);
+    DomainOverlap now = DomainOverlap.of(parts.nodes().domain(source), others);
     if (now.inRack() == 0) {
       return 0;
     }
     long bytes = chunk.leader().report().allocatedBlocks() << 16;
     List<Placement.Candidate> better =
         targets.stream()
-            .filter(to -> Crowding.of(to.domain(), others).compareTo(now) < 0)
-            .filter(to -> !relief.resting(to.node()) && relief.roomy(to, bytes))
+            .filter(to -> DomainOverlap.of(to.domain(), others).compareTo(now) < 0)
+            .filter(to -> !evacuation.coolingDown(to.node()) && evacuation.hasHeadroom(to, bytes))
             .toList();
     return target(chunk, source, better);
   }
 
-  /** One replica from a node that has more than its share to one that has less. */
+  /** Moves one replica from a fuller node to an emptier one. */
   private void rebalance(
       List<ChunkHealth.Assessment> chunks, List<Placement.Candidate> targets, long nowNanos) {
     Comparator<Placement.Candidate> emptiest =
         Comparator.comparingDouble(Placement.Candidate::load)
             .thenComparingInt(Placement.Candidate::node);
     List<Placement.Candidate> sources =
-        new ArrayList<>(parts.nodes().sources(parts.volumes().promisedBytes(), nowNanos));
+        new ArrayList<>(parts.nodes().sources(parts.volumes().provisionedBytes(), nowNanos));
     sources.sort(emptiest.reversed());
-    List<Placement.Candidate> rested = new ArrayList<>(targets);
-    rested.removeIf(node -> relief.resting(node.node()));
-    rested.sort(emptiest);
+    List<Placement.Candidate> eligibleTargets = new ArrayList<>(targets);
+    eligibleTargets.removeIf(node -> evacuation.coolingDown(node.node()));
+    eligibleTargets.sort(emptiest);
     for (Placement.Candidate high : sources) {
-      for (Placement.Candidate low : rested) {
-        if (emptiest.compare(low, high) < 0 && levels(chunks, high, low)) {
+      for (Placement.Candidate low : eligibleTargets) {
+        if (emptiest.compare(low, high) < 0 && planRebalance(chunks, high, low)) {
           return;
         }
       }
     }
   }
 
-  private boolean levels(
+  private boolean planRebalance(
       List<ChunkHealth.Assessment> chunks, Placement.Candidate from, Placement.Candidate to) {
     ChunkHealth.Assessment best = null;
     for (ChunkHealth.Assessment chunk : chunks) {
       long bytes = parts.volumes().find(chunk.chunk().volume()).info.chunkBytes();
-      boolean pays = to.with(bytes).load() <= from.with(-bytes).load();
-      boolean may =
-          pays
-              && whole(chunk)
+      boolean improves = to.with(bytes).load() <= from.with(-bytes).load();
+      boolean allowed =
+          improves
+              && allHealthy(chunk)
               && chunk.voters().contains(from.node())
               && !chunk.voters().contains(to.node())
               && fits(chunk, to)
-              && relief.roomy(to, chunk.leader().report().allocatedBlocks() << 16)
+              && evacuation.hasHeadroom(to, chunk.leader().report().allocatedBlocks() << 16)
               && placement.best(List.of(to), List.of(), domains(chunk.voters(), from.node()))
                   != null
-              && !crowds(chunk, from, to);
+              && !increasesOverlap(chunk, from, to);
       boolean better =
-          may
+          allowed
               && (best == null
                   || (best.leader().node() == from.node() && chunk.leader().node() != from.node()));
       best = better ? chunk : best;
@@ -522,10 +528,11 @@ final class MovePlanner {
     return true;
   }
 
-  /** Levelling never brings replicas closer together than they are: they would be spread again. */
-  private boolean crowds(
+  /** Rebalancing must not increase the overlap, because spreading would undo the move. */
+  private boolean increasesOverlap(
       ChunkHealth.Assessment chunk, Placement.Candidate from, Placement.Candidate to) {
     List<FailureDomain> others = domains(chunk.voters(), from.node());
-    return Crowding.of(to.domain(), others).compareTo(Crowding.of(from.domain(), others)) > 0;
+    return DomainOverlap.of(to.domain(), others).compareTo(DomainOverlap.of(from.domain(), others))
+        > 0;
   }
 }

@@ -3,24 +3,22 @@ package io.polarj.polarctrl.state;
 /**
  * How replicas are placed, repaired and moved.
  *
- * @param lossMillis a node that is silent for longer is lost for good and its replicas are made
- *     anew; 0: only an operator's word makes it so
- * @param mostMoves plans that may work at the same time
- * @param rebalance whether nodes are levelled, disks in trouble relieved, and replicas spread that
- *     share a host or a rack
- * @param remakeOdd whether a replica that alone differs from all others is made anew without an
- *     operator's word
+ * @param lossMillis the time without a heartbeat after which a node is lost and its replicas are
+ *     rebuilt; 0 leaves that to an operator
+ * @param maxMoves the number of plans that may run at the same time
+ * @param rebalance enables rebalancing, disk evacuation, spreading and leader balancing
+ * @param rebuildDivergent whether a divergent replica is rebuilt without an operator's command
  * @param sharedHosts whether two replicas of a chunk may be on one host
- * @param overcommit how many times its size new volumes may promise of a disk; 0: no limit
- * @param reservePercent of a disk that stays free when replicas are moved to it
- * @param stepRetryMillis first pause after a refused step; it doubles with every refusal
+ * @param overcommit the limit on provisioned bytes, as a multiple of a disk's size; 0 for none
+ * @param reservePercent the share of a disk that stays free when replicas are moved to it
+ * @param stepRetryMillis the first pause after a refused step; it doubles with every refusal
  * @param longestRetryMillis the longest such pause
  */
 public record MoveSettings(
     long lossMillis,
-    int mostMoves,
+    int maxMoves,
     boolean rebalance,
-    boolean remakeOdd,
+    boolean rebuildDivergent,
     boolean sharedHosts,
     double overcommit,
     int reservePercent,
@@ -31,7 +29,7 @@ public record MoveSettings(
 
   public MoveSettings {
     if (lossMillis < 0
-        || mostMoves < 0
+        || maxMoves < 0
         || !(overcommit >= 0)
         || reservePercent < 0
         || reservePercent > 90
@@ -41,12 +39,12 @@ public record MoveSettings(
     }
   }
 
-  public MoveSettings withMostMoves(int most) {
+  public MoveSettings withMaxMoves(int limit) {
     return new MoveSettings(
         lossMillis,
-        most,
+        limit,
         rebalance,
-        remakeOdd,
+        rebuildDivergent,
         sharedHosts,
         overcommit,
         reservePercent,
@@ -57,9 +55,9 @@ public record MoveSettings(
   public MoveSettings withOvercommit(double factor) {
     return new MoveSettings(
         lossMillis,
-        mostMoves,
+        maxMoves,
         rebalance,
-        remakeOdd,
+        rebuildDivergent,
         sharedHosts,
         factor,
         reservePercent,
@@ -70,9 +68,9 @@ public record MoveSettings(
   public MoveSettings withRebalance(boolean on) {
     return new MoveSettings(
         lossMillis,
-        mostMoves,
+        maxMoves,
         on,
-        remakeOdd,
+        rebuildDivergent,
         sharedHosts,
         overcommit,
         reservePercent,
@@ -80,10 +78,10 @@ public record MoveSettings(
         longestRetryMillis);
   }
 
-  public MoveSettings withRemakeOdd(boolean on) {
+  public MoveSettings withRebuildDivergent(boolean on) {
     return new MoveSettings(
         lossMillis,
-        mostMoves,
+        maxMoves,
         rebalance,
         on,
         sharedHosts,

@@ -21,47 +21,47 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries plans out, each step by the request that {@link PlanStep} asks for. A request stays the
- * plan's only one until it is answered or reports show that it was done: so there is never a second
- * membership change of a chunk under way. A refusal is shown and repeated after a pause that grows.
- * A plan that can do nothing leaves its slot to others, and looks again after a pause.
+ * Executes plans by sending the request for each {@link PlanStep}. A plan has one request in flight
+ * until it is answered or the reports show its effect, so a chunk never has two concurrent
+ * membership changes. A refused step is retried with exponential backoff. A blocked plan yields its
+ * slot and checks again after a pause.
  */
 final class Mover {
   private static final Logger LOG = LoggerFactory.getLogger(Mover.class);
 
-  /** Until a request without an answer is sent again. */
-  private static final long ANSWER_NANOS = 5_000_000_000L;
+  /** The time after which an unanswered request is resent. */
+  private static final long REPLY_TIMEOUT_NANOS = 5_000_000_000L;
 
-  /** Silence of a target after which a repair looks for another one. */
-  private static final long TARGET_SILENCE_NANOS = 60_000_000_000L;
+  /** The time without heartbeats after which a repair chooses another target. */
+  private static final long TARGET_TIMEOUT_NANOS = 60_000_000_000L;
 
-  /** Refusals after which another target is looked for, and after which a busy node is told of. */
-  private static final int PATIENCE = 5;
+  /** The number of refusals after which the target is replaced, or a busy node is logged. */
+  private static final int MAX_REFUSALS = 5;
 
   private final PlanTable plans;
   private final VolumeTable volumes;
   private final NodeTable nodes;
   private final ReportTable reports;
   private final ChunkHealth health;
-  private final LeftoverTable leftovers;
+  private final OrphanTable orphans;
   private final ControlCalls calls;
   private final BiConsumer<Address, StorageMessage> send;
   private final Clock clock;
   private final MoveSettings settings;
-  private final TreeMap<Long, Plan> asked = new TreeMap<>();
-  private final TreeMap<ChunkId, TreeSet<Integer>> unwilling = new TreeMap<>();
+  private final TreeMap<Long, Plan> requests = new TreeMap<>();
+  private final TreeMap<ChunkId, TreeSet<Integer>> refusedBy = new TreeMap<>();
 
   Mover(
       ControlParts parts,
       PlanTable plans,
-      LeftoverTable leftovers,
+      OrphanTable orphans,
       BiConsumer<Address, StorageMessage> send) {
     this.plans = plans;
     this.volumes = parts.volumes();
     this.nodes = parts.nodes();
     this.reports = parts.reports();
     this.health = parts.health();
-    this.leftovers = leftovers;
+    this.orphans = orphans;
     this.calls = parts.calls();
     this.send = send;
     this.clock = parts.clock();
@@ -84,7 +84,7 @@ final class Mover {
     }
   }
 
-  /** The chunk's leader or members changed: its plan need not wait any longer to look. */
+  /** Wakes the chunk's plan after a change of the leader or the members. */
   void changed(ChunkId chunk, long nowNanos) {
     Plan plan = plans.of(chunk);
     if (plan != null && plan.refusals == 0) {
@@ -92,19 +92,19 @@ final class Mover {
     }
   }
 
-  /** Nodes that refused to take this chunk, not to be asked again until {@link #forgive}. */
-  boolean unwilling(ChunkId chunk, int node) {
-    TreeSet<Integer> ofChunk = unwilling.get(chunk);
+  /** Whether the node has refused this chunk since {@link #clearRefusals}. */
+  boolean refusedBy(ChunkId chunk, int node) {
+    TreeSet<Integer> ofChunk = refusedBy.get(chunk);
     return ofChunk != null && ofChunk.contains(node);
   }
 
-  /** All nodes may be asked again; called now and then. */
-  void forgive() {
-    unwilling.clear();
+  /** Makes all nodes eligible as targets again. Called periodically. */
+  void clearRefusals() {
+    refusedBy.clear();
   }
 
-  /** Says why not, or null when the plan is being undone. */
-  String cancel(Plan plan, String why) {
+  /** Returns why the plan cannot be cancelled, or null if it is being undone. */
+  String cancel(Plan plan, String reason) {
     ReportTable.Leader leader = reports.leader(plan.stored().chunk());
     int target = plan.stored().target();
     boolean votes =
@@ -114,10 +114,10 @@ final class Mover {
     if (votes || plan.step == PlanStep.REMOVE) {
       return "node "
           + target
-          + " votes already: the plan can only be ended; move the replica back afterwards";
+          + " already votes, so the plan must finish; move the replica back afterwards";
     }
     if (!plan.stored().cancelled()) {
-      plans.update(plan, plan.stored().cancel(why));
+      plans.update(plan, plan.stored().cancel(reason));
       plan.refusals = 0;
       plan.notBeforeNanos = clock.nanoTime();
     }
@@ -129,10 +129,10 @@ final class Mover {
     ChunkHealth.Assessment chunk = volumes.assess(stored.chunk(), nowNanos);
     int worse = worseThanSource(plan, chunk);
     if (worse != 0) {
-      end(plan, PlanState.DONE, "node " + worse + " was lost, and goes instead", chunk, 0);
+      end(plan, PlanState.DONE, "node " + worse + " was lost and is removed instead", chunk, 0);
       return;
     }
-    cancelIfPointless(plan, chunk, nowNanos);
+    cancelIfUnnecessary(plan, chunk, nowNanos);
     stored = plan.stored();
     plan.step = PlanStep.next(stored, situation(plan, chunk, nowNanos));
     plan.percent = percent(stored, chunk);
@@ -171,32 +171,33 @@ final class Mover {
       case DROP_LEARNER ->
           change(plan, chunk, chunk.voters(), without(chunk.learners(), stored.target()), nowNanos);
       default -> {
-        // the target is catching up
+        // The target is catching up.
       }
     }
   }
 
   private PlanStep.Situation situation(Plan plan, ChunkHealth.Assessment chunk, long nowNanos) {
     StoredPlan stored = plan.stored();
-    ReportTable.Replica made = reports.replica(stored.chunk(), stored.target());
-    boolean targetMade = plan.made || (made != null && made.report().generation() == stored.id());
-    List<Integer> others = without(chunk.sound(), stored.source());
+    ReportTable.Replica replica = reports.replica(stored.chunk(), stored.target());
+    boolean targetCreated =
+        plan.created || (replica != null && replica.report().generation() == stored.id());
+    List<Integer> others = without(chunk.healthy(), stored.source());
     return new PlanStep.Situation(
         chunk.leader() != null,
         chunk.voters(),
         chunk.learners(),
         others.size(),
-        chunk.sound().contains(stored.source()),
+        chunk.healthy().contains(stored.source()),
         nodes.up(stored.target(), nowNanos),
-        targetMade,
-        health.sound(stored.chunk(), stored.target(), nowNanos)
+        targetCreated,
+        health.healthy(stored.chunk(), stored.target(), nowNanos)
             && reports.caughtUp(stored.chunk(), stored.target()));
   }
 
   /**
-   * A voter that has to go before the source, when only the removal is left to do: the target if it
-   * is lost, or any other that is lost while the source is not. 0 when there is none. It goes by a
-   * plan of its own.
+   * When only the removal is left, returns a voter that must be removed instead of the source: the
+   * target if it is lost, or another lost voter while the source is not lost. A separate plan
+   * removes it. Returns 0 if there is none.
    */
   private static int worseThanSource(Plan plan, ChunkHealth.Assessment chunk) {
     StoredPlan stored = plan.stored();
@@ -214,8 +215,8 @@ final class Mover {
     return chunk.lost().contains(stored.source()) ? 0 : chunk.lost().getFirst();
   }
 
-  /** What makes a plan superfluous, as long as it can be undone. */
-  private void cancelIfPointless(Plan plan, ChunkHealth.Assessment chunk, long nowNanos) {
+  /** Cancels a plan that has become unnecessary, if it can still be undone. */
+  private void cancelIfUnnecessary(Plan plan, ChunkHealth.Assessment chunk, long nowNanos) {
     StoredPlan stored = plan.stored();
     int target = stored.target();
     if (chunk.leader() == null) {
@@ -230,29 +231,29 @@ final class Mover {
     if (stored.cancelled()) {
       return;
     }
-    String why = null;
+    String reason = null;
     if (target != 0 && nodes.state(target, nowNanos) == NodeState.LOST) {
-      why = "node " + target + " is lost";
+      reason = "node " + target + " is lost";
     } else if (target != 0 && nodes.admin(target) == NodeAdmin.DRAINING) {
-      why = "node " + target + " is decommissioned";
+      reason = "node " + target + " is decommissioned";
     } else if (chunk.learners().contains(target) && health.lost(stored.chunk(), target, nowNanos)) {
-      why = "node " + target + " has lost the new replica";
+      reason = "node " + target + " has lost the new replica";
     } else if (stored.kind() == PlanKind.REPAIR
         && target != 0
-        && nodes.silentNanos(target, nowNanos) >= TARGET_SILENCE_NANOS) {
-      why = "node " + target + " is silent";
+        && nodes.silentNanos(target, nowNanos) >= TARGET_TIMEOUT_NANOS) {
+      reason = "node " + target + " sends no heartbeats";
     } else if (stored.kind() == PlanKind.REPAIR
         && stored.source() != 0
-        && chunk.sound().contains(stored.source())
+        && chunk.healthy().contains(stored.source())
         && !chunk.lost().contains(stored.source())) {
-      why = "node " + stored.source() + " is back";
+      reason = "node " + stored.source() + " is back";
     } else if (stored.kind() == PlanKind.DRAIN
         && nodes.admin(stored.source()) == NodeAdmin.IN_SERVICE) {
-      why = "node " + stored.source() + " is in service again";
+      reason = "node " + stored.source() + " is in service again";
     }
-    if (why != null && (plan.attempt == null || plan.attempt.step() != PlanStep.PROMOTE)) {
-      LOG.info("plan {} for chunk {} is undone: {}", stored.id(), stored.chunk(), why);
-      plans.update(plan, stored.cancel(why));
+    if (reason != null && (plan.attempt == null || plan.attempt.step() != PlanStep.PROMOTE)) {
+      LOG.info("plan {} for chunk {} is undone: {}", stored.id(), stored.chunk(), reason);
+      plans.update(plan, stored.cancel(reason));
       plan.refusals = 0;
       plan.notBeforeNanos = nowNanos;
     }
@@ -277,8 +278,8 @@ final class Mover {
       long nowNanos) {
     long id = calls.newId();
     plan.attempt =
-        new Attempt(id, plan.step, voters, learners, basis, node, nowNanos + ANSWER_NANOS);
-    asked.put(id, plan);
+        new Attempt(id, plan.step, voters, learners, basis, node, nowNanos + REPLY_TIMEOUT_NANOS);
+    requests.put(id, plan);
     transmit(plan);
   }
 
@@ -286,7 +287,7 @@ final class Mover {
     Attempt attempt = plan.attempt;
     boolean toLeader = attempt.voters() != null;
     int node = toLeader && chunk.leader() != null ? chunk.leader().node() : attempt.node();
-    plan.attempt = attempt.again(node, nowNanos + ANSWER_NANOS);
+    plan.attempt = attempt.again(node, nowNanos + REPLY_TIMEOUT_NANOS);
     transmit(plan);
   }
 
@@ -321,7 +322,7 @@ final class Mover {
     }
   }
 
-  /** Whether the request under way needs no answer any more, because reports tell its end. */
+  /** Whether the reports show the outcome of the request in flight, so that no reply is needed. */
   private boolean settled(Plan plan, ChunkHealth.Assessment chunk) {
     Attempt attempt = plan.attempt;
     boolean done;
@@ -341,16 +342,16 @@ final class Mover {
   }
 
   private void answered(Plan plan) {
-    asked.remove(plan.attempt.requestId());
+    requests.remove(plan.attempt.requestId());
     plan.attempt = null;
     plan.refusals = 0;
     plan.message = "";
     plan.notBeforeNanos = clock.nanoTime();
   }
 
-  /** False when the answer is not for a plan. */
+  /** Returns false if the reply is not for a plan. */
   boolean replied(ControlReply reply, long nowNanos) {
-    Plan plan = asked.get(reply.requestId());
+    Plan plan = requests.get(reply.requestId());
     if (plan == null) {
       return false;
     }
@@ -365,15 +366,15 @@ final class Mover {
     switch (reply.status()) {
       case OK -> {
         answered(plan);
-        plan.made |= attempt.step() == PlanStep.CREATE;
-        // The report that shows it clears this; should none come, the step is asked for again.
-        plan.notBeforeNanos = attempt.voters() == null ? nowNanos : nowNanos + ANSWER_NANOS;
+        plan.created |= attempt.step() == PlanStep.CREATE;
+        // The report of the change ends this pause. Without one, the step is repeated.
+        plan.notBeforeNanos = attempt.voters() == null ? nowNanos : nowNanos + REPLY_TIMEOUT_NANOS;
       }
       case IN_DOUBT ->
           plan.attempt =
               attempt.again(attempt.node(), nowNanos + settings.stepRetryMillis() * 1_000_000L);
       default -> {
-        asked.remove(attempt.requestId());
+        requests.remove(attempt.requestId());
         plan.attempt = null;
         String text = "node " + reply.node() + " answers " + reply.status();
         refused(
@@ -381,23 +382,23 @@ final class Mover {
             reply.message().isEmpty() ? text : text + ": " + reply.message(),
             reply.status() == Status.BUSY,
             nowNanos);
-        giveUpTarget(plan, attempt, reply.status());
+        abandonTarget(plan, attempt, reply.status());
       }
     }
     return true;
   }
 
-  /** One that is busy is asked again as a matter of course: a warning only when it stays so. */
+  /** BUSY is routine, so it is logged only if it persists. */
   private void refused(Plan plan, String message, boolean busy, long nowNanos) {
     plan.refusals++;
-    boolean tell = busy ? plan.refusals == PATIENCE : !message.equals(plan.message);
+    boolean log = busy ? plan.refusals == MAX_REFUSALS : !message.equals(plan.message);
     plan.message = message;
     long pause =
         Math.min(
             (long) settings.stepRetryMillis() << Math.min(plan.refusals - 1, 20),
             settings.longestRetryMillis());
     plan.notBeforeNanos = nowNanos + pause * 1_000_000L;
-    if (tell) {
+    if (log) {
       LOG.warn(
           "plan {} for chunk {}, {}: {}",
           plan.stored().id(),
@@ -407,15 +408,15 @@ final class Mover {
     }
   }
 
-  /** A target that does not take the chunk is left; a plan that can not begin leaves its slot. */
-  private void giveUpTarget(Plan plan, Attempt attempt, Status status) {
-    if (plan.refusals < PATIENCE || plan.stored().cancelled()) {
+  /** Abandons a target that refuses the chunk. A plan that cannot start yields its slot. */
+  private void abandonTarget(Plan plan, Attempt attempt, Status status) {
+    if (plan.refusals < MAX_REFUSALS || plan.stored().cancelled()) {
       return;
     }
     boolean automatic = plan.stored().kind() != PlanKind.OPERATOR;
     if (attempt.step() == PlanStep.CREATE && automatic && status != Status.ERROR) {
       ChunkId chunk = plan.stored().chunk();
-      unwilling.computeIfAbsent(chunk, id -> new TreeSet<>()).add(plan.stored().target());
+      refusedBy.computeIfAbsent(chunk, id -> new TreeSet<>()).add(plan.stored().target());
       plans.update(plan, plan.stored().cancel(plan.message));
     } else if (attempt.step() == PlanStep.CREATE || attempt.step() == PlanStep.ADD_LEARNER) {
       plans.release(plan);
@@ -433,18 +434,20 @@ final class Mover {
         stored.target());
   }
 
-  private void end(Plan plan, PlanState state, String how, ChunkHealth.Assessment chunk, int gone) {
+  private void end(
+      Plan plan, PlanState state, String outcome, ChunkHealth.Assessment chunk, int removed) {
     StoredPlan stored = plan.stored();
     List<Integer> placed = volumes.placed(stored.chunk(), chunk.voters());
     StoreChange change = new StoreChange().placement(new StoredChunk(stored.chunk(), placed));
-    Leftover leftover = gone == 0 ? null : new Leftover(stored.chunk(), gone, stored.id());
-    if (leftover != null) {
-      change.leftover(leftover);
+    OrphanedReplica orphan =
+        removed == 0 ? null : new OrphanedReplica(stored.chunk(), removed, stored.id());
+    if (orphan != null) {
+      change.orphan(orphan);
     }
-    plans.end(plan, stored.ended(state, clock.wallMillis(), how), change);
+    plans.end(plan, stored.ended(state, clock.wallMillis(), outcome), change);
     volumes.place(stored.chunk(), placed);
-    if (leftover != null) {
-      leftovers.add(leftover);
+    if (orphan != null) {
+      orphans.add(orphan);
     }
     forget(plan);
   }
@@ -452,15 +455,15 @@ final class Mover {
   private void abandon(Plan plan) {
     StoredPlan stored = plan.stored();
     StoreChange change = new StoreChange();
-    Leftover leftover = null;
+    OrphanedReplica orphan = null;
     if (stored.target() != 0) {
-      leftover = new Leftover(stored.chunk(), stored.target(), stored.id());
-      change.leftover(leftover);
+      orphan = new OrphanedReplica(stored.chunk(), stored.target(), stored.id());
+      change.orphan(orphan);
     }
     plans.end(
         plan, stored.ended(PlanState.CANCELLED, clock.wallMillis(), stored.outcome()), change);
-    if (leftover != null) {
-      leftovers.add(leftover);
+    if (orphan != null) {
+      orphans.add(orphan);
     }
     forget(plan);
   }
@@ -469,8 +472,8 @@ final class Mover {
   void deleted(long volume) {
     for (Plan plan : new ArrayList<>(plans.open())) {
       if (plan.stored().chunk().volume() == volume) {
-        String why = "the volume was deleted";
-        StoredPlan end = plan.stored().ended(PlanState.CANCELLED, clock.wallMillis(), why);
+        String reason = "the volume was deleted";
+        StoredPlan end = plan.stored().ended(PlanState.CANCELLED, clock.wallMillis(), reason);
         plans.end(plan, end, new StoreChange());
         forget(plan);
       }
@@ -479,7 +482,7 @@ final class Mover {
 
   private void forget(Plan plan) {
     if (plan.attempt != null) {
-      asked.remove(plan.attempt.requestId());
+      requests.remove(plan.attempt.requestId());
       plan.attempt = null;
     }
   }
@@ -488,15 +491,15 @@ final class Mover {
     if (chunk.voters().contains(stored.target())) {
       return 100;
     }
-    ReportTable.Replica made = reports.replica(stored.chunk(), stored.target());
-    if (chunk.leader() == null || made == null) {
+    ReportTable.Replica replica = reports.replica(stored.chunk(), stored.target());
+    if (chunk.leader() == null || replica == null) {
       return 0;
     }
     if (reports.caughtUp(stored.chunk(), stored.target())) {
       return 100;
     }
     long all = Math.max(1, chunk.leader().report().allocatedBlocks());
-    return (int) Math.min(99, 100 * made.report().allocatedBlocks() / all);
+    return (int) Math.min(99, 100 * replica.report().allocatedBlocks() / all);
   }
 
   private static boolean sameNodes(List<Integer> some, List<Integer> others) {

@@ -1,13 +1,15 @@
 package io.polarj.polarctrl.state;
 
-/** What was decided about a node; survives restarts of PolarCtrl. */
+/** The administrative state of a node. The names are stored. */
 public enum NodeAdmin {
   IN_SERVICE,
   /** Decommissioned by an operator: its replicas are moved away and it gets no new ones. */
   DRAINING,
-  /** Silent for so long that its replicas are made anew elsewhere; ends when it is heard again. */
+  /**
+   * Its heartbeats timed out, and its replicas are rebuilt elsewhere. Ends with the next heartbeat.
+   */
   LOST_BY_SILENCE,
-  /** Lost by an operator's word; ends by an operator's word. */
+  /** Declared lost by an operator. Ends when it is recommissioned. */
   LOST_BY_ORDER;
 
   boolean lost() {

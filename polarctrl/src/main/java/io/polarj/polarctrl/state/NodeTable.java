@@ -12,9 +12,9 @@ import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
 
 /**
- * The ChunkServers and whether they are alive. A silent node is suspect and nothing more: it is
- * waited for. Only after the time that the settings name, counted while PolarCtrl itself was awake
- * and most of the cluster could be heard, or by an operator's word, is it lost.
+ * The ChunkServers and their liveness. A node without heartbeats is only suspect. It becomes lost
+ * through an operator's command, or after {@code ctrl.node.loss}. That timeout does not count
+ * PolarCtrl's own pauses, and expires only while a majority of the nodes is up.
  */
 final class NodeTable {
   /** A ChunkServer; {@code beat} is null until it reports to this incarnation of PolarCtrl. */
@@ -22,12 +22,12 @@ final class NodeTable {
     private StoredNode stored;
     private NodeHeartbeat beat;
     private long heardNanos;
-    private long soundNanos;
+    private long healthyNanos;
 
     private Node(StoredNode stored, long nowNanos) {
       this.stored = stored;
       this.heardNanos = nowNanos;
-      this.soundNanos = nowNanos;
+      this.healthyNanos = nowNanos;
     }
 
     int number() {
@@ -50,17 +50,17 @@ final class NodeTable {
   private final TreeMap<Integer, Node> nodes = new TreeMap<>();
   private final long timeoutNanos;
   private final long lossNanos;
-  private final Standstill standstill;
+  private final PauseDetector pauses;
   private IntToDoubleFunction requests = node -> 0;
 
-  /** {@code lossNanos} 0: silence alone never loses a node. */
+  /** With a {@code lossNanos} of 0, missed heartbeats never make a node lost. */
   NodeTable(long timeoutNanos, long lossNanos) {
     this.timeoutNanos = timeoutNanos;
     this.lossNanos = lossNanos;
-    this.standstill = new Standstill(timeoutNanos);
+    this.pauses = new PauseDetector(timeoutNanos);
   }
 
-  /** Who tells how many requests of clients a node has per second. */
+  /** Sets the source of each node's client requests per second. */
   void requestsBy(IntToDoubleFunction source) {
     requests = source;
   }
@@ -69,7 +69,7 @@ final class NodeTable {
     nodes.put(node.node(), new Node(node, nowNanos));
   }
 
-  /** What has to be saved before {@link #heard}: null when nothing is new. */
+  /** Returns the record to save before {@link #onHeartbeat}, or null if nothing has changed. */
   StoredNode toSave(NodeHeartbeat beat) {
     Node known = nodes.get(beat.node());
     if (known == null) {
@@ -82,7 +82,7 @@ final class NodeTable {
     return known.stored.equals(now) ? null : now;
   }
 
-  /** {@code changed} is what {@link #toSave} gave, saved by now. */
+  /** {@code changed} is the result of {@link #toSave}, and has been saved. */
   void heard(NodeHeartbeat beat, StoredNode changed, long nowNanos) {
     Node node = nodes.get(beat.node());
     if (node == null) {
@@ -94,7 +94,7 @@ final class NodeTable {
     node.beat = beat;
     node.heardNanos = nowNanos;
     if (beat.disk() != DiskState.FAILED) {
-      node.soundNanos = nowNanos;
+      node.healthyNanos = nowNanos;
     }
   }
 
@@ -103,22 +103,22 @@ final class NodeTable {
   }
 
   /**
-   * Nodes that have been silent for too long, as they are to be saved. To be called often: a gap
-   * between calls in which PolarCtrl could not listen does not count as silence of the nodes.
+   * Returns the records to save for nodes that have timed out. Must be called often, because a long
+   * gap between calls counts as a pause of PolarCtrl.
    */
   List<StoredNode> tick(long nowNanos) {
-    long stoodStill = standstill.until(nowNanos);
-    if (stoodStill > 0) {
+    long pauseNanos = pauses.pauseUntil(nowNanos);
+    if (pauseNanos > 0) {
       for (Node node : nodes.values()) {
-        node.heardNanos = earlier(node.heardNanos + stoodStill, nowNanos);
-        node.soundNanos = earlier(node.soundNanos + stoodStill, nowNanos);
+        node.heardNanos = earlier(node.heardNanos + pauseNanos, nowNanos);
+        node.healthyNanos = earlier(node.healthyNanos + pauseNanos, nowNanos);
       }
     }
     List<StoredNode> lost = new ArrayList<>();
-    if (lossNanos > 0 && mostAreUp(nowNanos)) {
+    if (lossNanos > 0 && majorityUp(nowNanos)) {
       for (Node node : nodes.values()) {
         boolean counted = node.stored.admin() == NodeAdmin.IN_SERVICE;
-        if (counted && nowNanos - node.soundNanos >= lossNanos) {
+        if (counted && nowNanos - node.healthyNanos >= lossNanos) {
           lost.add(node.stored.withAdmin(NodeAdmin.LOST_BY_SILENCE, 0));
         }
       }
@@ -130,8 +130,8 @@ final class NodeTable {
     return some - other < 0 ? some : other;
   }
 
-  /** Else it is rather PolarCtrl that is cut off. */
-  private boolean mostAreUp(long nowNanos) {
+  /** Otherwise it is more likely that PolarCtrl is partitioned. */
+  private boolean majorityUp(long nowNanos) {
     int known = 0;
     int up = 0;
     for (Node node : nodes.values()) {
@@ -155,13 +155,13 @@ final class NodeTable {
     return state(number, nowNanos) == NodeState.UP;
   }
 
-  /** How long a known node has not been heard with a disk that works. */
+  /** The time since a known node last reported a working disk. */
   long silentNanos(int number, long nowNanos) {
-    return nowNanos - nodes.get(number).soundNanos;
+    return nowNanos - nodes.get(number).healthyNanos;
   }
 
-  /** Whether it is there, also if it was called lost. */
-  boolean answers(int number, long nowNanos) {
+  /** Whether the node is running, even if it was declared lost. */
+  boolean responds(int number, long nowNanos) {
     Node node = nodes.get(number);
     return node != null && live(node, nowNanos);
   }
@@ -207,46 +207,47 @@ final class NodeTable {
   }
 
   /**
-   * Where replicas can be put now, in node order.
+   * The nodes that can accept replicas now, in order of their numbers.
    *
-   * @param promised bytes of the chunks that nodes have replicas of
+   * @param provisioned by node, the total size of the chunks that it holds
    */
-  List<Placement.Candidate> candidates(TreeMap<Integer, Long> promised, long nowNanos) {
-    return nodes(promised, nowNanos, node -> node.beat.disk() == DiskState.HEALTHY);
+  List<Placement.Candidate> candidates(TreeMap<Integer, Long> provisioned, long nowNanos) {
+    return nodes(provisioned, nowNanos, node -> node.beat.disk() == DiskState.HEALTHY);
   }
 
-  /** How many replicas the node can have; any number as long as it has not said. */
-  int mostChunks(int number) {
+  /** The node's replica limit; unlimited until it has reported one. */
+  int maxChunks(int number) {
     Node node = nodes.get(number);
     return node == null || node.beat == null ? Integer.MAX_VALUE : node.beat.mostChunks();
   }
 
-  /** Where replicas can be taken from: all that live, however full or slow they are. */
-  List<Placement.Candidate> sources(TreeMap<Integer, Long> promised, long nowNanos) {
-    return nodes(promised, nowNanos, node -> true);
+  /** The nodes from which replicas can be moved: all live ones, however full or slow. */
+  List<Placement.Candidate> sources(TreeMap<Integer, Long> provisioned, long nowNanos) {
+    return nodes(provisioned, nowNanos, node -> true);
   }
 
-  /** Where replicas are to stay, whether they can be reached now or not. */
-  List<Placement.Candidate> inService(TreeMap<Integer, Long> promised) {
-    return nodes(promised, node -> node.beat != null);
+  /** The nodes in service, whether or not they are reachable now. */
+  List<Placement.Candidate> inService(TreeMap<Integer, Long> provisioned) {
+    return nodes(provisioned, node -> node.beat != null);
   }
 
   private List<Placement.Candidate> nodes(
-      TreeMap<Integer, Long> promised, long nowNanos, Predicate<Node> sort) {
-    return nodes(promised, node -> live(node, nowNanos) && sort.test(node));
+      TreeMap<Integer, Long> provisioned, long nowNanos, Predicate<Node> filter) {
+    return nodes(provisioned, node -> live(node, nowNanos) && filter.test(node));
   }
 
-  private List<Placement.Candidate> nodes(TreeMap<Integer, Long> promised, Predicate<Node> sort) {
+  private List<Placement.Candidate> nodes(
+      TreeMap<Integer, Long> provisioned, Predicate<Node> filter) {
     List<Placement.Candidate> found = new ArrayList<>();
     for (Node node : nodes.values()) {
-      if (node.stored.admin() == NodeAdmin.IN_SERVICE && sort.test(node)) {
+      if (node.stored.admin() == NodeAdmin.IN_SERVICE && filter.test(node)) {
         found.add(
             new Placement.Candidate(
                 node.stored.node(),
                 FailureDomain.of(node.stored.failureDomain()),
                 node.beat.totalBlocks() << 16,
                 node.beat.freeBlocks() << 16,
-                promised.getOrDefault(node.stored.node(), 0L),
+                provisioned.getOrDefault(node.stored.node(), 0L),
                 requests.applyAsDouble(node.stored.node())));
       }
     }
@@ -259,7 +260,7 @@ final class NodeTable {
         && nowNanos - node.heardNanos < timeoutNanos;
   }
 
-  /** Whether it was heard within the timeout, however its disk is. */
+  /** Whether a heartbeat arrived within the timeout, regardless of the disk's state. */
   boolean heard(Node node, long nowNanos) {
     return node.beat != null && nowNanos - node.heardNanos < timeoutNanos;
   }

@@ -25,16 +25,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What operators may see and ask for. On the control plane's loop; a request that can not be
- * granted throws {@link RefusedException} and has changed nothing.
+ * The queries and commands of operators. Confined to the control plane's loop. A refused command
+ * throws {@link RefusedException} and changes nothing.
  */
 public final class Operator {
   private static final Logger LOG = LoggerFactory.getLogger(Operator.class);
 
-  /** Left out after a recovery, for replicas of nodes that did not report then. */
+  /** Skipped after a recovery, because nodes that did not report may hold newer generations. */
   private static final int SKIPPED_GENERATIONS = 10_000;
 
-  /** The same for volumes: one that was deleted, or is nowhere reported, had its number. */
+  /** Skipped after a recovery, because deleted or unreported volumes may have had higher IDs. */
   private static final int SKIPPED_VOLUMES = 1_000;
 
   private final ControlParts parts;
@@ -44,9 +44,9 @@ public final class Operator {
   private final Views views;
   private final SnapshotTable snapshots;
   private final VolumeOrders orders;
-  private final VolumeEnd end;
+  private final VolumeDeletion deletion;
   private final ChunkLoss losses;
-  private final ReplicaRemake remake;
+  private final ReplicaRebuild rebuild;
 
   Operator(
       ControlParts parts,
@@ -56,7 +56,7 @@ public final class Operator {
       Views views,
       SnapshotTable snapshots,
       VolumeOrders orders,
-      VolumeEnd end,
+      VolumeDeletion deletion,
       ChunkLoss losses) {
     this.parts = parts;
     this.plans = plans;
@@ -65,61 +65,62 @@ public final class Operator {
     this.views = views;
     this.snapshots = snapshots;
     this.orders = orders;
-    this.end = end;
+    this.deletion = deletion;
     this.losses = losses;
-    this.remake = new ReplicaRemake(parts, plans, planner);
+    this.rebuild = new ReplicaRebuild(parts, plans, planner);
   }
 
-  /** Begins to make a volume; done when its size is the target. */
+  /** Starts creating a volume. It is complete when its size equals its target. */
   public VolumeView createVolume(String name, long sizeBytes, long chunkBytes, int replicas) {
     CreateVolume wanted = new CreateVolume(0, name, sizeBytes, chunkBytes, replicas);
-    unlessRefused(reply -> parts.maker().create(wanted, reply, now()));
+    unlessRefused(reply -> parts.creator().create(wanted, reply, now()));
     return view(name);
   }
 
-  /** The same for making it larger. */
+  /** Starts growing a volume. It is complete when its size equals its target. */
   public VolumeView growVolume(String name, long sizeBytes) {
     long known = volume(name).info.targetBytes();
     if (sizeBytes < known) {
       throw new RefusedException(
-          CtrlStatus.INVALID, "volume '" + name + "' has " + known + " bytes and does not shrink");
+          CtrlStatus.INVALID, "volume '" + name + "' has " + known + " bytes and cannot shrink");
     }
     GrowVolume wanted = new GrowVolume(0, name, sizeBytes);
-    unlessRefused(reply -> parts.maker().grow(wanted, reply, now()));
+    unlessRefused(reply -> parts.creator().grow(wanted, reply, now()));
     return view(name);
   }
 
-  /** What is answered later is not waited for. */
+  /** Throws on an immediate refusal, and does not wait for a later reply. */
   private static void unlessRefused(Consumer<Consumer<CtrlReply>> step) {
-    AtomicReference<CtrlReply> atOnce = new AtomicReference<>();
-    step.accept(atOnce::set);
-    if (atOnce.get() instanceof Refusal no) {
-      throw new RefusedException(no.status(), no.message());
+    AtomicReference<CtrlReply> immediate = new AtomicReference<>();
+    step.accept(immediate::set);
+    if (immediate.get() instanceof Refusal refusal) {
+      throw new RefusedException(refusal.status(), refusal.message());
     }
   }
 
-  /** Deletes a volume; the ChunkServers give its space back as they are told. */
+  /** Deletes a volume. The ChunkServers free its space in the background. */
   public ClusterView deleteVolume(String name, boolean force) {
-    end.delete(volume(name), force, now());
+    deletion.delete(volume(name), force, now());
     return cluster();
   }
 
-  /** Begins to make a clone independent of its parent; done when it names none any more. */
+  /** Starts making a clone independent. It is complete when the volume lists no parent. */
   public VolumeView detach(String name) {
     Volume clone = volume(name);
     if (clone.info.parent() != 0) {
       if (clone.info.sizeBytes() == 0) {
         throw new RefusedException(
-            CtrlStatus.INVALID, "volume '" + name + "' is still being cloned; detach it then");
+            CtrlStatus.INVALID,
+            "volume '" + name + "' is still being cloned; detach it afterwards");
       }
       orders.detach(clone);
     }
     return view(name);
   }
 
-  /** Deletes what the ChunkServers hold of a volume that the database does not know. */
+  /** Deletes the replicas of a volume that the store does not know. */
   public RecoveryView forget(long volume) {
-    end.forget(volume);
+    deletion.forget(volume);
     return recover(false, Map.of());
   }
 
@@ -142,22 +143,24 @@ public final class Operator {
     return snapshots.list(volume);
   }
 
-  /** Begins to take a snapshot of a volume, which goes on being written; it is there when READY. */
+  /** Starts a snapshot while writes continue. It is complete when its state is READY. */
   public SnapshotView createSnapshot(String volume, String name) {
     return snapshots.create(volume, name, parts.clock().wallMillis(), now());
   }
 
-  /** Begins to forget a snapshot that no clone reads; gone when it is listed no more. */
+  /** Starts deleting a snapshot that no clone reads. It is complete when it is no longer listed. */
   public SnapshotView deleteSnapshot(String volume, int number) {
     return snapshots.delete(volume, number, now());
   }
 
-  /** Begins to make a volume that nobody writes what a snapshot shows; done when READY again. */
+  /**
+   * Starts restoring a volume without a writer. It is complete when the snapshot is READY again.
+   */
   public SnapshotView restoreSnapshot(String volume, int number) {
     return snapshots.restore(volume, number, now());
   }
 
-  /** Begins to make a volume of what a snapshot shows; whole when its size is the target's. */
+  /** Starts cloning a snapshot. It is complete when the clone's size equals its target. */
   public VolumeView cloneSnapshot(String volume, int number, String name) {
     Volume parent = volume(volume);
     StoredSnapshot snapshot = snapshots.ready(parent, number);
@@ -169,7 +172,7 @@ public final class Operator {
             "a replica of chunk " + chunk + " is being moved; clone when that has ended");
       }
     }
-    parts.maker().cloneOf(parent, snapshot, name, now());
+    parts.creator().cloneOf(parent, snapshot, name, now());
     return view(name);
   }
 
@@ -189,17 +192,17 @@ public final class Operator {
     return views.volumes(now());
   }
 
-  /** {@code volume}: a name, or empty for all. */
+  /** The chunks of the named volume, or of all volumes if the name is empty. */
   public List<ChunkView> chunks(String volume) {
     return views.chunks(volume.isEmpty() ? null : volume(volume), now());
   }
 
-  /** {@code all}: also those that ended lately. */
+  /** The open plans, and with {@code all} also the recently finished ones. */
   public List<PlanView> plans(boolean all) {
     return views.plans(all, now());
   }
 
-  /** Its replicas are moved away; it gets no new ones. */
+  /** Moves the node's replicas away, and gives it no new ones. */
   public void decommission(int number) {
     NodeTable.Node node = node(number);
     if (node.stored().admin() == NodeAdmin.DRAINING) {
@@ -209,7 +212,7 @@ public final class Operator {
     save(node.stored().withAdmin(NodeAdmin.DRAINING, replicas));
   }
 
-  /** It may have replicas again, whatever was decided about it before. */
+  /** Returns a decommissioned or lost node to service. */
   public void recommission(int number) {
     NodeTable.Node node = node(number);
     if (node.stored().admin() != NodeAdmin.IN_SERVICE) {
@@ -217,7 +220,7 @@ public final class Operator {
     }
   }
 
-  /** It will not come back: its replicas are made anew elsewhere at once. */
+  /** Declares the node permanently lost, so that its replicas are rebuilt at once. */
   public void lost(int number, boolean force) {
     NodeTable.Node node = node(number);
     if (!force && parts.nodes().up(number, now())) {
@@ -230,17 +233,17 @@ public final class Operator {
     }
   }
 
-  /** Has it verify all its replicas now; its metrics tell how far it is. */
+  /** Makes the node verify all its replicas now. Its metrics show the progress. */
   public void scrub(int number) {
     node(number);
-    if (!parts.nodes().answers(number, now())) {
+    if (!parts.nodes().responds(number, now())) {
       throw new RefusedException(
           CtrlStatus.INVALID, "node " + number + " does not answer; start its ChunkServer first");
     }
-    parts.calls().tell(number, new ScrubDisk(number));
+    parts.calls().sendOnce(number, new ScrubDisk(number));
   }
 
-  /** Moves one replica of a chunk; the target 0 is chosen here. */
+  /** Moves one replica of a chunk. A target of 0 selects the best node. */
   public PlanView move(String chunkText, int source, int target) {
     ChunkId chunk = chunk(chunkText);
     node(source);
@@ -254,23 +257,23 @@ public final class Operator {
     if (target != 0) {
       node(target);
     }
-    String wrong = planner.wrongWith(found, source, to, now);
+    String problem = planner.validate(found, source, to, now);
     if (to == 0 && found.changeable()) {
-      wrong = "no other ChunkServer is up and has space for a replica of chunk " + chunk;
+      problem = "no other ChunkServer is up and has space for a replica of chunk " + chunk;
     }
-    if (wrong != null) {
-      throw new RefusedException(CtrlStatus.INVALID, wrong);
+    if (problem != null) {
+      throw new RefusedException(CtrlStatus.INVALID, problem);
     }
     return views.plan(
         plans.create(chunk, PlanKind.OPERATOR, source, to, false, parts.clock().wallMillis()), now);
   }
 
-  /** Has one replica of a chunk deleted and made anew from the others, which must all be well. */
-  public PlanView remake(String chunkText, int node) {
+  /** Deletes one replica and rebuilds it from the others, which must all be healthy. */
+  public PlanView rebuild(String chunkText, int node) {
     ChunkId chunk = chunk(chunkText);
     node(node);
     refuseSecondPlan(chunk);
-    return views.plan(remake.begin(chunk, node, now()), now());
+    return views.plan(rebuild.begin(chunk, node, now()), now());
   }
 
   private void refuseSecondPlan(ChunkId chunk) {
@@ -280,15 +283,15 @@ public final class Operator {
           CtrlStatus.ALREADY_EXISTS,
           "plan "
               + other.stored().id()
-              + " works on chunk "
+              + " is changing chunk "
               + chunk
               + "; wait for it or cancel it");
     }
   }
 
   /**
-   * Lets a chunk whose majority is lost for good go on with the replica that is left; whatever only
-   * the others had is lost. To be said again until the chunk has a leader.
+   * Lets a chunk that has permanently lost its majority continue with a surviving replica. Writes
+   * that only the others held are lost. The caller repeats this until the chunk has a leader.
    */
   public ChunkView acceptLoss(String chunkText) {
     ChunkId chunk = chunk(chunkText);
@@ -306,31 +309,32 @@ public final class Operator {
       throw new RefusedException(
           CtrlStatus.NOT_FOUND, "there is no open plan " + id + "; `polarj ctl plans` lists them");
     }
-    String wrong = mover.cancel(plan, "cancelled by an operator");
-    if (wrong != null) {
-      throw new RefusedException(CtrlStatus.INVALID, wrong);
+    String problem = mover.cancel(plan, "cancelled by an operator");
+    if (problem != null) {
+      throw new RefusedException(CtrlStatus.INVALID, problem);
     }
     return views.plan(plan, now());
   }
 
   /**
-   * Rebuilds volumes from the ChunkServers' reports, or only looks what could be rebuilt.
+   * Rebuilds volumes from the ChunkServers' reports. Without {@code apply}, it only shows the
+   * result.
    *
-   * @param names for volumes that do not know theirs, by number
+   * @param names by volume ID, for volumes whose replicas store no name
    */
   public RecoveryView recover(boolean apply, Map<Long, String> names) {
     return recover(apply, names, Set.of());
   }
 
   /**
-   * As the other one.
+   * Like {@link #recover(boolean, Map)}, but also accepts incomplete volumes.
    *
-   * @param incomplete numbers of volumes that are rebuilt although chunks of them are in doubt:
-   *     these can not be read or written until their ChunkServers are back
+   * @param incomplete the IDs of volumes to rebuild although some chunks are in doubt. Those chunks
+   *     cannot be read or written until their ChunkServers return.
    */
   public RecoveryView recover(boolean apply, Map<Long, String> names, Set<Long> incomplete) {
     Recovery recovery = new Recovery(parts, names, incomplete, now());
-    recovery.look();
+    recovery.analyze();
     if (!apply || recovery.rebuilt().isEmpty()) {
       return recovery.view(apply);
     }
@@ -354,7 +358,7 @@ public final class Operator {
         parts.clock().wallMillis());
     for (Recovery.Rebuilt volume : recovery.rebuilt()) {
       VolumeInfo info = volume.info();
-      parts.maker().add(info, volume.chunks(), now(), parts.settings().writerLeaseMillis());
+      parts.creator().add(info, volume.chunks(), now(), parts.settings().writerLeaseMillis());
       volume.snapshots().forEach(snapshot -> snapshots.add(snapshot, now()));
       LOG.info("volume '{}' is rebuilt with {} chunks", info.name(), volume.chunks().size());
     }
@@ -387,7 +391,7 @@ public final class Operator {
           CtrlStatus.NOT_FOUND,
           "there is no chunk '"
               + text
-              + "'; a chunk is called VOLUME.NUMBER, as `polarj ctl"
+              + "'; a chunk ID has the form VOLUME.NUMBER, as `polarj ctl"
               + " chunks` lists them");
     }
     return chunk;

@@ -8,34 +8,34 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Chooses nodes for replicas: never two of a chunk on one node, never two on one host unless that
- * is allowed, not two in one rack as long as there are racks enough, and then the emptiest nodes;
- * of those that are about equally full the one with the fewest requests. The first node of every
- * new chunk, which tends to lead, changes from chunk to chunk.
+ * Chooses the nodes for replicas. Two replicas of a chunk never share a node, share a host only if
+ * that is allowed, and share a rack only if there are too few racks. Within these rules it prefers
+ * the emptiest nodes, and among similarly full ones the least busy. The first node, which tends to
+ * become the leader, rotates from chunk to chunk.
  */
 final class Placement {
   /**
-   * A node that may get replicas.
+   * A node that may receive replicas.
    *
-   * @param promised bytes of the chunks that it has a replica of
-   * @param requests of clients per second
+   * @param provisioned the total size of the chunks that it holds
+   * @param requests client requests per second
    */
   record Candidate(
       int node,
       FailureDomain domain,
       long totalBytes,
       long freeBytes,
-      long promised,
+      long provisioned,
       double requests) {
     double load() {
-      return (double) promised / Math.max(1, totalBytes);
+      return (double) provisioned / Math.max(1, totalBytes);
     }
 
     Candidate with(long moreBytes) {
-      return new Candidate(node, domain, totalBytes, freeBytes, promised + moreBytes, requests);
+      return new Candidate(node, domain, totalBytes, freeBytes, provisioned + moreBytes, requests);
     }
 
-    /** In twentieths of the disk: less than that is no difference worth a busy node. */
+    /** In steps of 5%, because a smaller difference does not justify choosing a busier node. */
     private int fullness() {
       return (int) (load() * 20);
     }
@@ -48,7 +48,7 @@ final class Placement {
     this(sharedHosts, 0);
   }
 
-  /** {@code overcommit}: as in {@link MoveSettings}; for new chunks. */
+  /** {@code overcommit} limits new chunks, as described in {@code MoveSettings}. */
   Placement(boolean sharedHosts, double overcommit) {
     this.sharedHosts = sharedHosts;
     this.overcommit = overcommit;
@@ -71,7 +71,7 @@ final class Placement {
     Comparator<Integer> fewestFirsts =
         Comparator.comparingInt((Integer node) -> firstsOf.getOrDefault(node, 0))
             .thenComparingInt(node -> node);
-    TreeSet<Integer> taking = new TreeSet<>();
+    TreeSet<Integer> targets = new TreeSet<>();
     List<List<Integer>> placed = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       List<Integer> chosen = new ArrayList<>();
@@ -93,17 +93,17 @@ final class Placement {
       firstsOf.merge(chosen.getFirst(), 1, Integer::sum);
       placed.add(chosen);
     }
-    placed.forEach(taking::addAll);
-    byNode.keySet().retainAll(taking);
-    checkPromises(byNode.values());
+    placed.forEach(targets::addAll);
+    byNode.keySet().retainAll(targets);
+    checkOvercommit(byNode.values());
     return placed;
   }
 
-  private void checkPromises(Collection<Candidate> candidates) {
-    Promise most = Promise.most(candidates);
-    if (overcommit > 0 && most.factor() > overcommit) {
+  private void checkOvercommit(Collection<Candidate> candidates) {
+    Provisioning worst = Provisioning.worst(candidates);
+    if (overcommit > 0 && worst.factor() > overcommit) {
       throw new IllegalArgumentException(
-          most
+          worst
               + ", more than ctrl.overcommit = "
               + overcommit
               + " allows; add ChunkServers, or delete volumes");
@@ -111,13 +111,14 @@ final class Placement {
   }
 
   /**
-   * The node for one more replica beside those in {@code taken}, or null when none will do.
+   * The best node for one more replica, or null if none qualifies.
    *
-   * @param members nodes that are no choice
+   * @param members the nodes to exclude
+   * @param taken the failure domains of the other replicas
    */
   Candidate best(Iterable<Candidate> candidates, List<Integer> members, List<FailureDomain> taken) {
     Comparator<Candidate> order =
-        Comparator.comparing((Candidate c) -> Crowding.of(c.domain(), taken))
+        Comparator.comparing((Candidate c) -> DomainOverlap.of(c.domain(), taken))
             .thenComparingInt(Candidate::fullness)
             .thenComparingDouble(Candidate::requests)
             .thenComparingDouble(Candidate::load)
@@ -126,7 +127,7 @@ final class Placement {
     for (Candidate candidate : candidates) {
       boolean allowed =
           !members.contains(candidate.node())
-              && (sharedHosts || Crowding.of(candidate.domain(), taken).onHost() == 0);
+              && (sharedHosts || DomainOverlap.of(candidate.domain(), taken).onHost() == 0);
       if (allowed && (best == null || order.compare(candidate, best) < 0)) {
         best = candidate;
       }

@@ -1,35 +1,35 @@
 package io.polarj.polarctrl.state;
 
-/** Why a replica is moved; the order is the order of urgency. */
+/** The reason for a move, most urgent first. The names are stored. */
 public enum PlanKind {
-  /** A replica is lost, or there are fewer than there should be. */
+  /** A replica is lost, or the chunk has too few. */
   REPAIR,
-  /** There are more voters than there should be. */
+  /** The chunk has too many members. */
   TRIM,
-  /** An operator asked for this very move. */
+  /** An operator requested the move. */
   OPERATOR,
-  /** It alone differs from all others, which agree. */
+  /** The replica differs from all others, which agree. */
   ODD_REPLICA,
-  /** Reads of the disk it is on keep failing. */
+  /** Reads from the replica's disk keep failing. */
   FAILING_DISK,
-  /** The disk it is on has no room left. */
+  /** The replica's disk is out of space. */
   FULL_DISK,
-  /** The node it is on is decommissioned. */
+  /** The replica's node is decommissioned. */
   DRAIN,
-  /** The disk it is on is slow. */
+  /** The replica's disk is slow. */
   SLOW_DISK,
-  /** It shares a host or a rack with another one, and there is a place where it does not. */
+  /** The replica shares a host or a rack with another, and a better node exists. */
   SPREAD,
-  /** The node it is on has more than others. */
+  /** The replica's node is fuller than others. */
   REBALANCE;
 
-  /** Whether the chunk itself is not as it should be, wherever its replicas are. */
+  /** Whether the move corrects the chunk's number of replicas. */
   boolean protects() {
     return compareTo(OPERATOR) < 0;
   }
 
-  /** Whether a disk that still works is the reason. */
-  boolean relieves() {
+  /** Whether the move evacuates a disk that still works. */
+  boolean evacuates() {
     return this == FAILING_DISK || this == FULL_DISK || this == SLOW_DISK;
   }
 }

@@ -1,6 +1,6 @@
 package io.polarj.polarctrl.state;
 
-/** Where a plan's life stands. How far an open one has come is told by reports, not stored. */
+/** The stored state of a plan. The progress of an open plan is derived from reports. */
 public enum PlanState {
   OPEN,
   DONE,

@@ -3,25 +3,25 @@ package io.polarj.polarctrl.state;
 import java.util.List;
 
 /**
- * What a plan has to do next. Derived anew, every time, from the group's members as its leader
- * reports them, so that it does not matter who changed them or what PolarCtrl remembers.
+ * The next step of a plan. It is always derived from the members that the leader reports, so it
+ * does not depend on what PolarCtrl remembers or on who changed them.
  *
- * <p>The order of a move: the target makes an empty replica, becomes a learner, catches up, becomes
- * a voter, and only then the source goes. One membership change at a time.
+ * <p>In a move, the target creates an empty replica, becomes a learner, catches up and becomes a
+ * voter. Only then is the source removed. Each step makes at most one membership change.
  */
 enum PlanStep {
   /** Other plans have the slots. */
   QUEUED("waits for a free slot"),
   NO_LEADER("waits for the chunk to have a leader"),
-  TARGET_SILENT("waits for the target to be heard again"),
-  CREATE("makes a replica on the target"),
+  TARGET_SILENT("waits for the target's heartbeats"),
+  CREATE("creates a replica on the target"),
   ADD_LEARNER("adds the target as a learner"),
   CATCH_UP("the target is catching up"),
-  PROMOTE("makes the target a voter"),
-  /** The other replicas are not well enough to give one up. */
-  NOT_SAFE("waits until the others are well enough to let one go"),
-  REMOVE("takes the source out"),
-  DROP_LEARNER("takes the learner out again"),
+  PROMOTE("promotes the target to a voter"),
+  /** The other replicas are not healthy enough to remove one. */
+  NOT_SAFE("waits until the other replicas are healthy"),
+  REMOVE("removes the source"),
+  DROP_LEARNER("removes the learner"),
   FINISH("done"),
   ABANDON("undone");
 
@@ -35,30 +35,30 @@ enum PlanStep {
     return text;
   }
 
-  /** Whether the plan can do nothing before something else changes. */
+  /** Whether the plan is blocked until something else changes. */
   boolean waits() {
     return this == NO_LEADER || this == TARGET_SILENT || this == NOT_SAFE;
   }
 
-  /** Whether it asks the leader for other members. */
+  /** Whether the step is a membership change. */
   boolean changesMembers() {
     return this == ADD_LEARNER || this == PROMOTE || this == REMOVE || this == DROP_LEARNER;
   }
 
   /**
-   * All that a step depends on.
+   * The inputs of the decision.
    *
-   * @param soundOthers voters besides the source that are sound
-   * @param targetMade whether the target has the plan's own replica
+   * @param healthyOthers the number of healthy voters other than the source
+   * @param targetCreated whether the target has the replica that this plan creates
    */
   record Situation(
       boolean leaderKnown,
       List<Integer> voters,
       List<Integer> learners,
-      int soundOthers,
-      boolean sourceSound,
+      int healthyOthers,
+      boolean sourceHealthy,
       boolean targetUp,
-      boolean targetMade,
+      boolean targetCreated,
       boolean targetCaughtUp) {}
 
   static PlanStep next(StoredPlan plan, Situation now) {
@@ -91,16 +91,16 @@ enum PlanStep {
     if (learns) {
       return now.targetCaughtUp ? PROMOTE : CATCH_UP;
     }
-    return now.targetMade ? ADD_LEARNER : CREATE;
+    return now.targetCreated ? ADD_LEARNER : CREATE;
   }
 
   /**
-   * A voter that works is given up only when all the others work; one that does not, as soon as a
-   * majority of the others does.
+   * A healthy voter is removed only if all others are healthy. An unhealthy one is removed as soon
+   * as a majority of the others is healthy.
    */
   private static PlanStep removal(Situation now) {
     int others = now.voters.size() - 1;
-    int needed = now.sourceSound ? others : others / 2 + 1;
-    return others > 0 && now.soundOthers >= needed ? REMOVE : NOT_SAFE;
+    int needed = now.sourceHealthy ? others : others / 2 + 1;
+    return others > 0 && now.healthyOthers >= needed ? REMOVE : NOT_SAFE;
   }
 }

@@ -7,15 +7,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 
-/** The plans: at most one open plan per chunk, and at most so many at work at the same time. */
+/** The plans. A chunk has at most one open plan, and a limited number of slots lets plans run. */
 final class PlanTable {
-  /** An open plan and what goes on with it. */
+  /** An open plan and its progress. */
   static final class Plan {
     private StoredPlan stored;
     private boolean admitted;
     Attempt attempt;
     PlanStep step = PlanStep.QUEUED;
-    boolean made;
+    boolean created;
     long notBeforeNanos;
     int refusals;
     String message = "";
@@ -33,15 +33,15 @@ final class PlanTable {
       return admitted;
     }
 
-    /** Whether it left its slot because it could do nothing. */
+    /** Whether it has yielded its slot because it is blocked. */
     boolean waits() {
       return !admitted && step.waits();
     }
   }
 
   /**
-   * A request that is under way for a plan. {@code voters} and {@code learners} are null for a
-   * request that changes no members.
+   * A plan's request in flight. {@code voters} and {@code learners} are null unless it is a
+   * membership change.
    */
   record Attempt(
       long requestId,
@@ -61,15 +61,15 @@ final class PlanTable {
           .thenComparingLong(plan -> plan.stored.id());
 
   private final CtrlStore store;
-  private final int most;
+  private final int maxRunning;
   private final TreeMap<Long, Plan> open = new TreeMap<>();
   private final TreeMap<ChunkId, Plan> byChunk = new TreeMap<>();
   private final ArrayDeque<StoredPlan> ended = new ArrayDeque<>();
   private long nextId = 1;
 
-  PlanTable(CtrlStore store, int most) {
+  PlanTable(CtrlStore store, int maxRunning) {
     this.store = store;
-    this.most = most;
+    this.maxRunning = maxRunning;
   }
 
   void restore(List<StoredPlan> plans) {
@@ -83,14 +83,14 @@ final class PlanTable {
     }
   }
 
-  /** Of all replicas made so far none is newer. */
+  /** An upper bound on the generation of every existing replica. */
   long newestGeneration() {
     return nextId - 1;
   }
 
   /**
-   * Numbers of plans are generations of replicas: none up to this one is given out any more. Kept
-   * as a plan that has ended.
+   * Skips all plan IDs up to this one, because they also serve as replica generations. The skip is
+   * stored as a finished plan.
    */
   void skipTo(long generation, ChunkId chunk, long nowMillis) {
     if (generation < nextId) {
@@ -120,7 +120,7 @@ final class PlanTable {
 
   private void remember(StoredPlan plan) {
     ended.addFirst(plan);
-    if (ended.size() > CtrlStore.KEPT_PLANS) {
+    if (ended.size() > CtrlStore.RETAINED_PLANS) {
       ended.removeLast();
     }
   }
@@ -160,22 +160,22 @@ final class PlanTable {
     return ended;
   }
 
-  int most() {
-    return most;
+  int maxRunning() {
+    return maxRunning;
   }
 
   boolean full() {
-    return open.values().stream().filter(plan -> !plan.waits()).count() >= most;
+    return open.values().stream().filter(plan -> !plan.waits()).count() >= maxRunning;
   }
 
-  /** Those that have a slot. */
+  /** The plans that have a slot. */
   List<Plan> working() {
     return open.values().stream().filter(Plan::admitted).toList();
   }
 
   /** Gives a free slot to the most urgent plan whose pause is over; null when there is none. */
   Plan admit(long nowNanos) {
-    if (working().size() >= most) {
+    if (working().size() >= maxRunning) {
       return null;
     }
     Plan next =
@@ -189,7 +189,7 @@ final class PlanTable {
     return next;
   }
 
-  /** Gives the slot back; the plan queues again when its pause is over. */
+  /** Frees the plan's slot. The plan queues again when its pause is over. */
   void release(Plan plan) {
     plan.admitted = false;
   }
@@ -199,7 +199,7 @@ final class PlanTable {
     plan.stored = changed;
   }
 
-  /** Stores the end with what else changes with it. */
+  /** Saves the plan's end atomically with the accompanying change. */
   void end(Plan plan, StoredPlan end, StoreChange change) {
     store.save(change.plan(end));
     open.remove(end.id());

@@ -17,31 +17,33 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Rebuilds volumes that the database does not know from what ChunkServers report. Takes a chunk
- * only on the word of its leader while a majority of its voters report: then no epoch that was ever
- * granted, and no member, can be missed. A volume with a chunk in doubt is rebuilt only when the
- * operator says so: an epoch is granted only when every chunk has taken it, so one chunk that is
- * known for sure tells the newest one, and nobody can write the volume before the others are back.
+ * Rebuilds volumes that the store does not know from the ChunkServers' reports. A chunk is accepted
+ * only from its leader's report, while a majority of its voters reports. So no granted epoch and no
+ * member can be missed.
+ *
+ * <p>A volume with a chunk in doubt is rebuilt only on an operator's request. That is safe because
+ * an epoch is granted only after every chunk has accepted it: one certain chunk reveals the newest
+ * epoch, and no writer is admitted until the other chunks return.
  */
 final class Recovery {
   /** A volume that can be rebuilt. */
   record Rebuilt(VolumeInfo info, List<List<Integer>> chunks, List<StoredSnapshot> snapshots) {}
 
   /**
-   * A restore that was begun and not ended: some chunks have not heard of it.
+   * An unfinished restore, which some chunks have not received.
    *
-   * @param snapshot 0 while no chunk has told yet what is being restored
-   * @param number 0 when there is no such restore
+   * @param snapshot 0 until a chunk has reported which snapshot is being restored
+   * @param number 0 if there is no such restore
    */
   private record Restore(int snapshot, int number) {
     static final Restore NONE = new Restore(0, 0);
   }
 
   /** What is known of one chunk. */
-  private enum Find {
-    GOOD,
-    /** A majority of its voters surely has nothing, and the others are empty: never finished. */
-    UNMADE,
+  private enum Finding {
+    CERTAIN,
+    /** Partially created: a majority of its voters has no replica, and the others are empty. */
+    PARTIAL,
     DOUBTFUL
   }
 
@@ -58,8 +60,8 @@ final class Recovery {
   private long newestGeneration;
 
   /**
-   * @param names for volumes whose replicas do not know it, by number
-   * @param incomplete volumes that are rebuilt although chunks of them are in doubt
+   * @param names by volume ID, for volumes whose replicas store no name
+   * @param incomplete the volumes to rebuild although some chunks are in doubt
    */
   Recovery(ControlParts parts, Map<Long, String> names, Set<Long> incomplete, long nowNanos) {
     this.volumes = parts.volumes();
@@ -71,9 +73,9 @@ final class Recovery {
     this.wallMillis = parts.clock().wallMillis();
   }
 
-  void look() {
+  void analyze() {
     for (NodeTable.Node node : nodes.all()) {
-      if (nodes.up(node.number(), nowNanos) && !reports.toldAll(node.number())) {
+      if (nodes.up(node.number(), nowNanos) && !reports.reportedAll(node.number())) {
         problems.add(
             "node " + node.number() + " has not reported all its chunks yet; wait a moment");
       }
@@ -84,14 +86,14 @@ final class Recovery {
     }
     TreeSet<String> taken = new TreeSet<>();
     volumes.infos().forEach(info -> taken.add(info.name()));
-    found.forEach((id, indexes) -> look(id, indexes, taken));
+    found.forEach((id, indexes) -> analyze(id, indexes, taken));
   }
 
   List<Rebuilt> rebuilt() {
     return rebuilt;
   }
 
-  /** The newest generation of any replica, so that it is not given out again. */
+  /** The newest generation of any replica, which must not be reused. */
   long newestGeneration() {
     return newestGeneration;
   }
@@ -100,11 +102,11 @@ final class Recovery {
     return new RecoveryView(applied, views, problems);
   }
 
-  private void look(long id, TreeSet<Integer> indexes, TreeSet<String> taken) {
+  private void analyze(long id, TreeSet<Integer> indexes, TreeSet<String> taken) {
     List<String> doubts = new ArrayList<>();
     List<List<Integer>> placed = new ArrayList<>();
-    boolean sure = false;
-    int made = -1;
+    boolean anyCertain = false;
+    int firstPartial = -1;
     long epoch = 0;
     int snapshot = 0;
     ChunkReport sample = null;
@@ -119,29 +121,29 @@ final class Recovery {
         continue;
       }
       ChunkReport newest = newest(chunk);
-      Find find = judge(chunk, newest);
-      if (find == Find.DOUBTFUL) {
+      Finding finding = classify(chunk, newest);
+      if (finding == Finding.DOUBTFUL) {
         doubts.add(doubt(chunk, newest));
-      } else if (find == Find.UNMADE && made < 0) {
-        made = index;
+      } else if (finding == Finding.PARTIAL && firstPartial < 0) {
+        firstPartial = index;
       }
-      sure |= find == Find.GOOD;
+      anyCertain |= finding == Finding.CERTAIN;
       placed.add(newest.voters());
       epoch = Math.max(epoch, epoch(chunk));
       snapshot = Math.max(snapshot, newest.newestSnapshot());
       sample = sample == null || sample.volume().name().isEmpty() ? newest : sample;
     }
-    if (sure && incomplete.contains(id)) {
+    if (anyCertain && incomplete.contains(id)) {
       doubts.clear();
     } else if (!doubts.isEmpty()) {
       doubts.add(
-          sure
+          anyCertain
               ? "if they are permanently lost: --incomplete "
                   + id
-                  + " takes volume "
+                  + " recovers volume "
                   + id
                   + " as it is"
-              : "volume number " + id + " cannot be taken as it is: no chunk of it is whole");
+              : "volume number " + id + " cannot be recovered: none of its chunks has a majority");
     }
     int before = problems.size();
     problems.addAll(doubts);
@@ -159,7 +161,7 @@ final class Recovery {
     long chunkBytes = sample == null ? 0 : sample.chunkBytes();
     int replicas = replicas(sample);
     long target = chunks * chunkBytes;
-    long size = made < 0 ? target : made * chunkBytes;
+    long size = firstPartial < 0 ? target : firstPartial * chunkBytes;
     boolean possible = problems.size() == before;
     views.add(
         new RecoveredVolume(id, name, size, target, chunkBytes, replicas, chunks, epoch, possible));
@@ -186,10 +188,10 @@ final class Recovery {
   }
 
   /**
-   * Without its end the volume would be partly what it was and partly what the snapshot shows, and
-   * whoever writes it would make that last.
+   * Finds an unfinished restore. Unless it is completed, the volume mixes old content with the
+   * snapshot's, and the next writer makes that permanent.
    *
-   * @param newest the highest number that any chunk tells: nothing is numbered during a restore
+   * @param newest the highest number that any chunk reports; none is assigned during a restore
    */
   private Restore restore(long id, int chunks, int newest) {
     boolean ended = true;
@@ -206,9 +208,9 @@ final class Recovery {
   }
 
   /**
-   * Chunk 0 tells which there are. One goes as far as chunks have it: those made later lack it; one
-   * that some chunk has not begun is taken to its end. No replica knows the name of one that was
-   * taken just before the database was lost.
+   * Chunk 0 lists the snapshots. Each covers the chunks that existed when it was taken. A snapshot
+   * that some chunk has not started is completed. A snapshot taken just before the store was lost
+   * may have no name on any replica.
    */
   private List<StoredSnapshot> snapshots(long id, long chunkBytes, int chunks, Restore restore) {
     List<StoredSnapshot> found = new ArrayList<>();
@@ -222,7 +224,7 @@ final class Recovery {
         int oldest = report == null ? number : report.snapshots().oldest();
         boolean begun = report == null || report.newestSnapshot() >= number;
         if (begun && (oldest == 0 || oldest > number)) {
-          break; // it was made after the snapshot
+          break; // The chunk was created after the snapshot.
         }
         everywhere &= begun;
         covered++;
@@ -239,12 +241,12 @@ final class Recovery {
     return found;
   }
 
-  /** Whether a replica that is there knows a name that it has not told. */
+  /** Whether a running replica stores a name that it has not reported yet. */
   private boolean awaitsNames(ChunkId first) {
     for (var replica : reports.replicas(first).entrySet()) {
-      SnapshotReport told = replica.getValue().report().snapshots();
-      for (int number : told.live()) {
-        if (!told.unnamed().contains(number)
+      SnapshotReport report = replica.getValue().report().snapshots();
+      for (int number : report.live()) {
+        if (!report.unnamed().contains(number)
             && reports.snapshotName(first, number) == null
             && nodes.up(replica.getKey(), nowNanos)) {
           return true;
@@ -254,7 +256,7 @@ final class Recovery {
     return false;
   }
 
-  /** What the chunk's leader reports, or else the one that knows most; null when nobody does. */
+  /** Like {@link #newest}, but null if no node reports the chunk. */
   private ChunkReport reported(ChunkId chunk) {
     return reports.replicas(chunk).isEmpty() ? null : newest(chunk);
   }
@@ -264,7 +266,7 @@ final class Recovery {
     String name = given != null ? given : sample == null ? "" : sample.volume().name();
     if (name.isBlank()) {
       problems.add(
-          "volume number " + id + " does not know its name: give it with --name " + id + "=NAME");
+          "volume number " + id + " has no stored name: provide one with --name " + id + "=NAME");
     } else if (taken.contains(name)) {
       problems.add(
           "there is a volume '"
@@ -285,7 +287,7 @@ final class Recovery {
     return sample.volume().replicas() > 0 ? sample.volume().replicas() : sample.voters().size();
   }
 
-  /** The leader's report, or else the one that knows most. */
+  /** The leader's report, or else the one with the newest configuration. */
   private ChunkReport newest(ChunkId chunk) {
     ReportTable.Leader leader = reports.leader(chunk);
     ChunkReport newest = leader == null ? null : leader.report();
@@ -299,7 +301,7 @@ final class Recovery {
     return newest;
   }
 
-  private Find judge(ChunkId chunk, ChunkReport newest) {
+  private Finding classify(ChunkId chunk, ChunkReport newest) {
     List<Integer> voters = newest.voters();
     int reporting = 0;
     int absent = 0;
@@ -311,14 +313,14 @@ final class Recovery {
     ReportTable.Leader leader = reports.leader(chunk);
     boolean led = leader != null && nodes.up(leader.node(), nowNanos);
     if (led && reporting * 2 > voters.size()) {
-      return Find.GOOD;
+      return Finding.CERTAIN;
     }
     boolean first =
         reports.replicas(chunk).values().stream()
             .map(ReportTable.Replica::report)
             .allMatch(report ->
                 report.configIndex() == 0 && report.generation() == 0 && report.lastIndex() == 0);
-    return first && absent * 2 > voters.size() ? Find.UNMADE : Find.DOUBTFUL;
+    return first && absent * 2 > voters.size() ? Finding.PARTIAL : Finding.DOUBTFUL;
   }
 
   private String doubt(ChunkId chunk, ChunkReport newest) {

@@ -2,7 +2,7 @@ package io.polarj.polarctrl.state;
 
 import io.polarj.polarctrl.protocol.CtrlStatus;
 
-/** An operator asked for what can not be; the message says why, and the way out. */
+/** An operator's command was refused. The message gives the cause and the remedy. */
 public final class RefusedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private final CtrlStatus status;

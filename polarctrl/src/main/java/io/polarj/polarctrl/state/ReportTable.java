@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** What the nodes last said about their replicas, and who leads which chunk by that. */
+/** The newest report of every replica, and the leaders that follow from the reports. */
 final class ReportTable {
-  /** Complete rounds of a node's reports that must not name a replica until it counts as gone. */
+  /** A replica counts as absent after this many complete rounds of reports without it. */
   private static final int ROUNDS_TO_MISS = 2;
 
   /** One late report may only have been delayed. */
@@ -41,13 +41,13 @@ final class ReportTable {
       return report.role() == ChunkRole.FAILED;
     }
 
-    /** Since when it reports itself failed; only while {@link #failed}. */
+    /** When it first reported a failure. Valid only while {@link #failed}. */
     long failedNanos() {
       return failedNanos;
     }
   }
 
-  /** The replica that leads, by the newest term that was heard of. */
+  /** The leader of the newest reported term. */
   static final class Leader {
     private final int node;
     private ChunkReport report;
@@ -73,7 +73,7 @@ final class ReportTable {
     Leader leader;
   }
 
-  /** How far a node is with telling all its chunks. */
+  /** A node's progress in reporting all its chunks, which takes several heartbeats. */
   private static final class Round {
     long incarnation;
     long beat;
@@ -85,11 +85,11 @@ final class ReportTable {
   private final TreeMap<ChunkId, Chunk> chunks = new TreeMap<>();
   private final TreeMap<Integer, Round> rounds = new TreeMap<>();
 
-  /** Chunks whose leader or members are others than before. */
-  List<ChunkId> heard(NodeHeartbeat beat, long nowNanos) {
+  /** Records the reports, and returns the chunks whose leader or members have changed. */
+  List<ChunkId> onHeartbeat(NodeHeartbeat beat, long nowNanos) {
     List<ChunkId> changed = new ArrayList<>();
     if (beat.disk() == DiskState.FAILED && beat.reports().isEmpty()) {
-      return changed; // nobody could look what is on the disk
+      return changed; // The node could not read which replicas it has.
     }
     Round round = rounds.computeIfAbsent(beat.node(), node -> new Round());
     if (round.incarnation != beat.incarnation()) {
@@ -97,13 +97,13 @@ final class ReportTable {
       round.complete = 0;
       round.seen.clear();
     } else if (beat.beat() != round.beat + 1) {
-      round.seen.clear(); // a beat is missing, and what it told with it
+      round.seen.clear(); // A heartbeat was lost, and its reports with it.
     }
     round.beat = beat.beat();
     for (ChunkReport report : beat.reports()) {
       round.seen.add(report.chunk());
       round.known.add(report.chunk());
-      if (take(beat.node(), report, nowNanos)) {
+      if (record(beat.node(), report, nowNanos)) {
         changed.add(report.chunk());
       }
     }
@@ -113,7 +113,7 @@ final class ReportTable {
     return changed;
   }
 
-  private boolean take(int node, ChunkReport report, long nowNanos) {
+  private boolean record(int node, ChunkReport report, long nowNanos) {
     Chunk chunk = chunks.computeIfAbsent(report.chunk(), id -> new Chunk());
     Replica replica = chunk.replicas.computeIfAbsent(node, number -> new Replica());
     boolean failedBefore = replica.report != null && replica.failed();
@@ -127,10 +127,10 @@ final class ReportTable {
       replica.lateReports = late ? replica.lateReports + 1 : 0;
     }
     learnNames(chunk.names, report);
-    return lead(chunk, node, report);
+    return updateLeader(chunk, node, report);
   }
 
-  /** Replicas tell a few at a time. */
+  /** Each report carries only a few names. */
   private static void learnNames(TreeMap<Integer, SnapshotName> names, ChunkReport report) {
     report.snapshots().names().forEach(one -> names.putIfAbsent(one.number(), one));
     if (report.role() == ChunkRole.LEADER && names.size() > report.snapshots().live().size()) {
@@ -138,15 +138,18 @@ final class ReportTable {
     }
   }
 
-  /** Those given up may elect each other: they lead nothing once anybody tells of the loss. */
-  private static boolean lead(Chunk chunk, int node, ChunkReport report) {
+  /**
+   * Updates the leader. Replicas abandoned by an accepted loss may still elect one of their own,
+   * which is ignored once any replica reports the loss.
+   */
+  private static boolean updateLeader(Chunk chunk, int node, ChunkReport report) {
     long losses = 0;
     for (Replica replica : chunk.replicas.values()) {
       losses = Math.max(losses, GroupTerm.losses(replica.report.term()));
     }
     if (chunk.leader != null && GroupTerm.losses(chunk.leader.report.term()) < losses) {
       chunk.leader = null;
-      lead(chunk, node, report);
+      updateLeader(chunk, node, report);
       return true;
     }
     if (GroupTerm.losses(report.term()) < losses) {
@@ -203,13 +206,13 @@ final class ReportTable {
     }
   }
 
-  /** What replicas have told of one of the chunk's snapshots, or null. */
+  /** The reported name of one of the chunk's snapshots, or null. */
   SnapshotName snapshotName(ChunkId id, int number) {
     Chunk chunk = chunks.get(id);
     return chunk == null ? null : chunk.names.get(number);
   }
 
-  /** Null when nobody is known to lead. */
+  /** Null if no leader is known. */
   Leader leader(ChunkId id) {
     Chunk chunk = chunks.get(id);
     return chunk == null ? null : chunk.leader;
@@ -233,21 +236,21 @@ final class ReportTable {
     return chunk == null ? new TreeMap<>() : chunk.replicas;
   }
 
-  /** Whether the node has told all it has, and this chunk was not among it. */
+  /** Whether the node has reported all its chunks, without this one. */
   boolean surelyAbsent(ChunkId id, int node) {
     Round round = rounds.get(node);
     return round != null && round.complete >= ROUNDS_TO_MISS && replica(id, node) == null;
   }
 
-  /** Whether the node has told all its chunks since it started. */
-  boolean toldAll(int node) {
+  /** Whether the node has reported all its chunks since it started. */
+  boolean reportedAll(int node) {
     Round round = rounds.get(node);
     return round != null && round.complete > 0;
   }
 
   /**
-   * Whether the replica on that node has applied all that the leader had decided one report ago: it
-   * is behind by less than the time between two reports.
+   * Whether the replica has applied the commit index of the leader's previous report. It then lags
+   * by less than one report interval.
    */
   boolean caughtUp(ChunkId id, int node) {
     Leader leader = leader(id);

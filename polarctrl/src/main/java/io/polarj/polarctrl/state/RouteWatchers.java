@@ -14,9 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Who is told when a chunk's leader or members change, or a volume's files. Whoever watches says so
- * again and again, and is forgotten when it stops. What is told may be lost: it saves asking, and
- * nothing rests on it.
+ * The subscribers to changes of a volume's routes or files. A subscription expires unless it is
+ * renewed. Notifications are best-effort: they only save polling.
  */
 final class RouteWatchers {
   private record Watcher(Consumer<CtrlReply> reply, boolean files, long endNanos) {}
@@ -29,16 +28,16 @@ final class RouteWatchers {
     this.leaseNanos = leaseNanos;
   }
 
-  void watch(WatchRoutes asked, Consumer<CtrlReply> reply, long nowNanos) {
+  void watch(WatchRoutes request, Consumer<CtrlReply> reply, long nowNanos) {
     byVolume
-        .computeIfAbsent(asked.volume(), id -> new TreeMap<>())
-        .put(asked.requestId(), new Watcher(reply, asked.files(), nowNanos + leaseNanos));
+        .computeIfAbsent(request.volume(), id -> new TreeMap<>())
+        .put(request.requestId(), new Watcher(reply, request.files(), nowNanos + leaseNanos));
   }
 
-  /** Told at once; {@code volume}: null when it is gone. */
+  /** Notifies at once. {@code volume} is null if it was deleted. */
   void filesChanged(Volume volume) {
     if (volume != null) {
-      tell(volume, List.of(), Watcher::files);
+      publish(volume, List.of(), Watcher::files);
     }
   }
 
@@ -52,7 +51,7 @@ final class RouteWatchers {
     return byVolume.values().stream().mapToInt(TreeMap::size).sum();
   }
 
-  /** Tells what changed since the last call. */
+  /** Sends the changes since the previous call. */
   void tick(VolumeTable volumes, long nowNanos) {
     byVolume
         .values()
@@ -60,31 +59,31 @@ final class RouteWatchers {
             watchers -> watchers.values().removeIf(watcher -> nowNanos - watcher.endNanos() >= 0));
     byVolume.values().removeIf(TreeMap::isEmpty);
     List<ChunkRoute> routes = new ArrayList<>();
-    List<ChunkId> unborn = new ArrayList<>();
+    List<ChunkId> partial = new ArrayList<>();
     while (!changed.isEmpty()) {
       ChunkId chunk = changed.pollFirst();
-      if (volumes.made(chunk)) {
+      if (volumes.created(chunk)) {
         routes.add(volumes.route(chunk));
       } else if (volumes.has(chunk)) {
-        unborn.add(chunk); // told when the volume has grown by it
+        partial.add(chunk); // It is announced once the volume's size covers it.
       }
       boolean last = changed.isEmpty() || changed.first().volume() != chunk.volume();
       if (last || routes.size() == RouteRequest.MAX_COUNT) {
         Volume volume = volumes.find(chunk.volume());
         if (volume != null && !routes.isEmpty()) {
-          tell(volume, routes, watcher -> true);
+          publish(volume, routes, watcher -> true);
         }
         routes.clear();
       }
     }
-    changed.addAll(unborn);
+    changed.addAll(partial);
   }
 
-  private void tell(Volume volume, List<ChunkRoute> routes, Predicate<Watcher> whom) {
+  private void publish(Volume volume, List<ChunkRoute> routes, Predicate<Watcher> filter) {
     byVolume
         .getOrDefault(volume.info.id(), new TreeMap<>())
         .forEach((id, watcher) -> {
-          if (whom.test(watcher)) {
+          if (filter.test(watcher)) {
             watcher.reply().accept(new RouteReply(id, volume.info, routes));
           }
         });

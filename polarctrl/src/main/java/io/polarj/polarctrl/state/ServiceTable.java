@@ -18,7 +18,7 @@ final class ServiceTable {
     this.leaseNanos = leaseNanos;
   }
 
-  void heard(ServiceInfo info, long nowNanos) {
+  void onHeartbeat(ServiceInfo info, long nowNanos) {
     services.put(info.name(), new Entry(info, nowNanos));
   }
 

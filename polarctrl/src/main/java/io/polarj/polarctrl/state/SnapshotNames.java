@@ -9,19 +9,18 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * Has every replica of a volume's first chunk remember the names and times of the volume's
- * snapshots, so that they outlive the database. Who lacks which is read from the reports every
- * time: so new replicas get them too, and it does not matter who was away, which message was lost,
- * or that PolarCtrl was restarted in between.
+ * Stores the names and times of a volume's snapshots on every replica of its first chunk, so that
+ * they survive the loss of PolarCtrl's store. Missing names are derived from the reports each time.
+ * That covers new replicas, outages, lost messages and restarts of PolarCtrl.
  */
 final class SnapshotNames {
-  private static final long LOOK_NANOS = 1_000_000_000L;
+  private static final long CHECK_INTERVAL_NANOS = 1_000_000_000L;
 
   private final ControlParts parts;
   private final SnapshotTable snapshots;
   private final BiConsumer<Address, StorageMessage> send;
-  private long lookedNanos;
-  private boolean looked;
+  private long checkedNanos;
+  private boolean checked;
 
   SnapshotNames(
       ControlParts parts, SnapshotTable snapshots, BiConsumer<Address, StorageMessage> send) {
@@ -31,11 +30,11 @@ final class SnapshotNames {
   }
 
   void tick(long nowNanos) {
-    if (looked && nowNanos - lookedNanos < LOOK_NANOS) {
+    if (checked && nowNanos - checkedNanos < CHECK_INTERVAL_NANOS) {
       return;
     }
-    looked = true;
-    lookedNanos = nowNanos;
+    checked = true;
+    checkedNanos = nowNanos;
     for (Volume volume : parts.volumes().all()) {
       ChunkId first = new ChunkId(volume.info.id(), 0);
       for (var replica : parts.reports().replicas(first).entrySet()) {

@@ -1,13 +1,13 @@
 package io.polarj.polarctrl.state;
 
-/** How far a snapshot is. The names are stored. */
+/** The state of a snapshot. The names are stored. */
 public enum SnapshotState {
-  /** Intended; not every chunk has taken it. */
+  /** Requested, but not yet taken by every chunk. */
   TAKING,
   /** Every chunk has it, durably. */
   READY,
-  /** Ready, and every chunk is made what it shows. */
+  /** Ready, and the volume is being restored from it. */
   RESTORING,
-  /** Not to be used any more; not every chunk has forgotten it. */
+  /** No longer usable, but not yet deleted by every chunk. */
   DELETING
 }

@@ -23,41 +23,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The snapshots of the volumes. What is intended is stored, together with the volume's new snapshot
- * number, before any chunk hears of it: so nobody who asks here can know a lower number than a
- * chunk has begun. Then every chunk is told until all have done it, also after a restart. One thing
- * at a time is done to a volume's snapshots.
+ * The snapshots of all volumes. An operation is saved, with the volume's new snapshot number,
+ * before any chunk receives it. So PolarCtrl never reports a lower number than a chunk has seen.
+ * The operation is then sent to every chunk until all have completed it, also across a restart. A
+ * volume has one operation at a time.
  *
- * <p>A restore begins when every chunk has an epoch that nobody is told of before its end. A write
- * that came in between would not only be lost: if its sender knew the restore's number, the chunk
- * would take that for begun, and keep what it has. So nobody hears of the number before, either.
+ * <p>A restore first fences every chunk under an epoch that stays private until the restore ends.
+ * Only then is the restore's number published. A write that carried the number earlier would make
+ * its chunk treat the restore as applied, and keep its content.
  */
 final class SnapshotTable {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotTable.class);
-  private static final int MOST_NAME = 200;
-  private static final int MOST_SNAPSHOTS = 200;
+  private static final int MAX_NAME_CHARACTERS = 200;
+  private static final int MAX_SNAPSHOTS = 200;
 
   private final VolumeTable volumes;
   private final ReportTable reports;
   private final ControlCalls calls;
   private final CtrlStore store;
   private final TreeMap<Long, TreeMap<Integer, StoredSnapshot>> snapshots = new TreeMap<>();
-  private final TreeMap<Long, Work> works = new TreeMap<>();
+  private final TreeMap<Long, Operation> operations = new TreeMap<>();
 
-  /** What is being done to one volume. */
-  private static final class Work {
+  /** The operation in progress on one volume. */
+  private static final class Operation {
     final StoredSnapshot snapshot;
     final List<ControlCalls.Call> calls = new ArrayList<>();
     int chunks;
     int left;
 
-    /** Of a restore: chunks that may still be written. */
+    /** During a restore, the number of chunks that still accept writes. */
     int unfenced;
 
-    /** Whether the chunks were told what to do to the snapshot. */
-    boolean told;
+    /** Whether the operation has been sent to the chunks. */
+    boolean sent;
 
-    Work(StoredSnapshot snapshot) {
+    Operation(StoredSnapshot snapshot) {
       this.snapshot = snapshot;
     }
   }
@@ -78,17 +78,17 @@ final class SnapshotTable {
     }
   }
 
-  /** Takes in snapshots that are in the store already. */
+  /** Adds a snapshot that has already been saved. */
   void add(StoredSnapshot snapshot, long nowNanos) {
     restore(List.of(snapshot), nowNanos);
   }
 
-  /** The volume is gone, and its snapshots with it. */
+  /** Forgets the snapshots of a deleted volume. */
   void deleted(long volume) {
     snapshots.remove(volume);
-    Work work = works.remove(volume);
-    if (work != null) {
-      work.calls.forEach(ControlCalls.Call::cancel);
+    Operation operation = operations.remove(volume);
+    if (operation != null) {
+      operation.calls.forEach(ControlCalls.Call::cancel);
     }
   }
 
@@ -97,7 +97,7 @@ final class SnapshotTable {
     return of(volume.info.id()).values().stream().map(one -> view(volume, one)).toList();
   }
 
-  /** Names and times of those among the numbers that are known. */
+  /** The names and times of the known snapshots among these numbers. */
   List<SnapshotName> names(long volume, List<Integer> numbers) {
     List<SnapshotName> names = new ArrayList<>();
     for (int number : numbers) {
@@ -109,19 +109,18 @@ final class SnapshotTable {
     return names;
   }
 
-  /** Begins to take one; it is there when its state is READY. */
+  /** Starts a snapshot. It is complete when its state is READY. */
   SnapshotView create(String volumeName, String name, long wallMillis, long nowNanos) {
-    Volume volume = free(volumeName);
-    if (name.length() > MOST_NAME) {
-      throw invalid("a snapshot's name has up to " + MOST_NAME + " characters");
+    Volume volume = requireIdle(volumeName);
+    if (name.length() > MAX_NAME_CHARACTERS) {
+      throw invalid("a snapshot's name has up to " + MAX_NAME_CHARACTERS + " characters");
     }
     if (!volume.info.complete() || volume.info.sizeBytes() == 0) {
       throw invalid("volume '" + volumeName + "' is still growing; take its snapshot afterwards");
     }
-    if (of(volume.info.id()).size() >= MOST_SNAPSHOTS) {
+    if (of(volume.info.id()).size() >= MAX_SNAPSHOTS) {
       throw invalid(
-          "volume '%s' has %d snapshots already; delete some"
-              .formatted(volumeName, MOST_SNAPSHOTS));
+          "volume '%s' has %d snapshots already; delete some".formatted(volumeName, MAX_SNAPSHOTS));
     }
     int number = unused(volume, volume.info.snapshot() + 1);
     StoredSnapshot snapshot =
@@ -138,7 +137,7 @@ final class SnapshotTable {
     return view(volume, snapshot);
   }
 
-  /** Begins to forget one; it is gone when it is listed no more. */
+  /** Starts a deletion. It is complete when the snapshot is no longer listed. */
   SnapshotView delete(String volumeName, int number, long nowNanos) {
     Volume volume = volume(volumeName);
     StoredSnapshot snapshot = snapshot(volume, number);
@@ -148,26 +147,26 @@ final class SnapshotTable {
           "snapshot %d of volume '%s' cannot be deleted: volume %s was cloned from it and reads it"
               .formatted(number, volumeName, clones));
     }
-    Work work = works.get(volume.info.id());
-    if (work != null && work.snapshot.number() == number) {
-      if (work.snapshot.state() == SnapshotState.DELETING) {
+    Operation operation = operations.get(volume.info.id());
+    if (operation != null && operation.snapshot.number() == number) {
+      if (operation.snapshot.state() == SnapshotState.DELETING) {
         return view(volume, snapshot);
       }
-      if (work.snapshot.state() == SnapshotState.TAKING) {
-        work.calls.forEach(ControlCalls.Call::cancel);
-        works.remove(volume.info.id());
+      if (operation.snapshot.state() == SnapshotState.TAKING) {
+        operation.calls.forEach(ControlCalls.Call::cancel);
+        operations.remove(volume.info.id());
       }
     }
-    free(volumeName);
+    requireIdle(volumeName);
     StoredSnapshot deleting = snapshot.in(SnapshotState.DELETING, 0);
     save(volume, volume.info, deleting);
     begin(deleting, nowNanos);
     return view(volume, deleting);
   }
 
-  /** Begins to make the volume what the snapshot shows; done when it is READY again. */
+  /** Starts a restore. It is complete when the snapshot is READY again. */
   SnapshotView restore(String volumeName, int number, long nowNanos) {
-    Volume volume = free(volumeName);
+    Volume volume = requireIdle(volumeName);
     StoredSnapshot snapshot = ready(volume, number);
     if (!volume.info.writer().isEmpty() && nowNanos - volume.leaseEndNanos < 0
         || volume.acquisition != null) {
@@ -187,10 +186,10 @@ final class SnapshotTable {
     return view(volume, restoring);
   }
 
-  /** Whether what the volume holds is being replaced. */
+  /** Whether the volume is being restored. */
   boolean restoring(long volume) {
-    Work work = works.get(volume);
-    return work != null && work.snapshot.state() == SnapshotState.RESTORING;
+    Operation operation = operations.get(volume);
+    return operation != null && operation.snapshot.state() == SnapshotState.RESTORING;
   }
 
   /** A snapshot that can be cloned. */
@@ -219,89 +218,91 @@ final class SnapshotTable {
 
   private void begin(StoredSnapshot snapshot, long nowNanos) {
     Volume volume = volumes.find(snapshot.volume());
-    Work work = new Work(snapshot);
-    works.put(snapshot.volume(), work);
+    Operation operation = new Operation(snapshot);
+    operations.put(snapshot.volume(), operation);
     int chunks = volume.info.chunks();
     if (snapshot.state() != SnapshotState.DELETING) {
       chunks = (int) (snapshot.sizeBytes() / volume.info.chunkBytes());
     }
-    work.chunks = chunks;
-    work.left = chunks;
+    operation.chunks = chunks;
+    operation.left = chunks;
     int number = snapshot.number();
     switch (snapshot.state()) {
-      case TAKING -> change(work, Action.TAKE, number, nowNanos);
-      case DELETING -> change(work, Action.DELETE, number, nowNanos);
-      case RESTORING -> fence(volume, work, nowNanos);
-      case READY -> throw new IllegalStateException("nothing is to be done to " + snapshot);
+      case TAKING -> change(operation, Action.TAKE, number, nowNanos);
+      case DELETING -> change(operation, Action.DELETE, number, nowNanos);
+      case RESTORING -> fence(volume, operation, nowNanos);
+      case READY -> throw new IllegalStateException("no operation is pending for " + snapshot);
     }
   }
 
-  /** Nobody can write from the end of it on; then the chunks are restored. */
-  private void fence(Volume volume, Work work, long nowNanos) {
+  /** Fences all writers, and then restores the chunks. */
+  private void fence(Volume volume, Operation operation, long nowNanos) {
     long epoch = closingEpoch(volume);
-    work.unfenced = work.chunks;
-    tell(
-        work,
+    operation.unfenced = operation.chunks;
+    sendToChunks(
+        operation,
         chunk -> id -> new FenceEpoch(id, chunk, epoch),
         done -> {
-          work.unfenced--;
-          goOn(work, nowNanos);
+          operation.unfenced--;
+          advance(operation, nowNanos);
         },
         nowNanos);
   }
 
-  /** Takes the steps that could not be stored before. */
+  /** Retries the steps that could not be saved. */
   void tick(long nowNanos) {
-    List.copyOf(works.values()).forEach(work -> goOn(work, nowNanos));
+    List.copyOf(operations.values()).forEach(operation -> advance(operation, nowNanos));
   }
 
-  /** Takes the next step when every chunk has taken the last one. */
-  private void goOn(Work work, long nowNanos) {
-    if (works.get(work.snapshot.volume()) != work) {
+  /** Starts the next step once every chunk has completed the previous one. */
+  private void advance(Operation operation, long nowNanos) {
+    if (operations.get(operation.snapshot.volume()) != operation) {
       return;
     }
-    if (work.left == 0) {
-      end(work);
-    } else if (!work.told && work.unfenced == 0) {
-      Volume volume = volumes.find(work.snapshot.volume());
-      int number = work.snapshot.restoreNumber();
-      save(volume, volume.withSnapshot(number), work.snapshot);
-      change(work, Action.RESTORE, number, nowNanos);
+    if (operation.left == 0) {
+      end(operation);
+    } else if (!operation.sent && operation.unfenced == 0) {
+      Volume volume = volumes.find(operation.snapshot.volume());
+      int number = operation.snapshot.restoreNumber();
+      save(volume, volume.withSnapshot(number), operation.snapshot);
+      change(operation, Action.RESTORE, number, nowNanos);
     }
   }
 
-  /** Above the one that is told, under which a new writer would go for the volume's lock. */
+  /**
+   * Exceeds the published epoch, under which a new writer would try to acquire the volume's lock.
+   */
   private static long closingEpoch(Volume volume) {
     return volume.info.epoch() + 1;
   }
 
-  private void change(Work work, Action action, int number, long nowNanos) {
-    int snapshot = work.snapshot.number();
-    work.told = true;
-    tell(
-        work,
+  private void change(Operation operation, Action action, int number, long nowNanos) {
+    int snapshot = operation.snapshot.number();
+    operation.sent = true;
+    sendToChunks(
+        operation,
         chunk -> id -> new ChangeSnapshots(id, chunk, action, snapshot, number),
         done -> {
           if (done.status() == Status.OK) {
-            work.left--;
-            goOn(work, nowNanos);
+            operation.left--;
+            advance(operation, nowNanos);
           }
         },
         nowNanos);
   }
 
-  private void tell(
-      Work work,
+  private void sendToChunks(
+      Operation operation,
       Function<ChunkId, LongFunction<StorageMessage>> messages,
       Consumer<ControlReply> done,
       long nowNanos) {
-    List<ControlCalls.Call> made = new ArrayList<>();
-    for (int index = 0; index < work.chunks; index++) {
-      ChunkId chunk = new ChunkId(work.snapshot.volume(), index);
-      made.add(call(chunk, messages.apply(chunk), done));
+    List<ControlCalls.Call> started = new ArrayList<>();
+    for (int index = 0; index < operation.chunks; index++) {
+      ChunkId chunk = new ChunkId(operation.snapshot.volume(), index);
+      started.add(call(chunk, messages.apply(chunk), done));
     }
-    work.calls.addAll(made);
-    made.forEach(call -> calls.start(call, nowNanos));
+    operation.calls.addAll(started);
+    started.forEach(call -> calls.start(call, nowNanos));
   }
 
   private ControlCalls.Call call(
@@ -310,8 +311,8 @@ final class SnapshotTable {
         chunk, () -> volumes.membersKnown(chunk), reports.leaderNode(chunk), message, done);
   }
 
-  private void end(Work work) {
-    StoredSnapshot snapshot = work.snapshot;
+  private void end(Operation operation) {
+    StoredSnapshot snapshot = operation.snapshot;
     if (snapshot.state() == SnapshotState.DELETING) {
       store.save(new StoreChange().removed(snapshot));
       of(snapshot.volume()).remove(snapshot.number());
@@ -321,7 +322,7 @@ final class SnapshotTable {
       VolumeInfo info = restored ? volume.withWriter(closingEpoch(volume), "") : volume.info;
       save(volume, info, snapshot.in(SnapshotState.READY, 0));
     }
-    works.remove(snapshot.volume());
+    operations.remove(snapshot.volume());
     LOG.info(
         "snapshot {} of volume number {}: {} has ended",
         snapshot.number(),
@@ -341,15 +342,16 @@ final class SnapshotTable {
     return volume;
   }
 
-  /** A volume to whose snapshots nothing is being done. */
-  private Volume free(String name) {
+  /** Returns the volume, or refuses if it has an operation in progress. */
+  private Volume requireIdle(String name) {
     Volume volume = volume(name);
-    Work work = works.get(volume.info.id());
-    if (work != null) {
+    Operation operation = operations.get(volume.info.id());
+    if (operation != null) {
       throw new RefusedException(
           CtrlStatus.ALREADY_EXISTS,
-          "snapshot %d of volume '%s' is %s, %d chunks to go; try again when that has ended"
-              .formatted(work.snapshot.number(), name, work.snapshot.state(), work.left));
+          "snapshot %d of volume '%s' is %s, with %d chunks left; retry when that has ended"
+              .formatted(
+                  operation.snapshot.number(), name, operation.snapshot.state(), operation.left));
     }
     return volume;
   }
@@ -376,8 +378,8 @@ final class SnapshotTable {
   }
 
   private SnapshotView view(Volume volume, StoredSnapshot snapshot) {
-    Work work = works.get(snapshot.volume());
-    boolean working = work != null && work.snapshot.number() == snapshot.number();
+    Operation operation = operations.get(snapshot.volume());
+    boolean working = operation != null && operation.snapshot.number() == snapshot.number();
     return new SnapshotView(
         volume.info.name(),
         snapshot.number(),
@@ -385,8 +387,8 @@ final class SnapshotTable {
         snapshot.state().name(),
         snapshot.sizeBytes(),
         snapshot.createdMillis(),
-        working ? work.chunks : 0,
-        working ? work.left : 0,
+        working ? operation.chunks : 0,
+        working ? operation.left : 0,
         clones(snapshot));
   }
 

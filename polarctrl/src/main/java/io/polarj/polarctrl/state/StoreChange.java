@@ -4,14 +4,14 @@ import io.polarj.polarctrl.protocol.VolumeInfo;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What one transaction of the store changes; every entry inserts or replaces. */
+/** The changes of one transaction. Every entry inserts or replaces. */
 public final class StoreChange {
   private final List<StoredNode> nodes = new ArrayList<>();
   private final List<VolumeInfo> volumes = new ArrayList<>();
   private final List<StoredChunk> placements = new ArrayList<>();
   private final List<StoredPlan> plans = new ArrayList<>();
-  private final List<Leftover> leftovers = new ArrayList<>();
-  private final List<Leftover> cleared = new ArrayList<>();
+  private final List<OrphanedReplica> orphans = new ArrayList<>();
+  private final List<OrphanedReplica> cleared = new ArrayList<>();
   private final List<StoredSnapshot> snapshots = new ArrayList<>();
   private final List<StoredSnapshot> removed = new ArrayList<>();
   private final List<VolumeOrder> orders = new ArrayList<>();
@@ -28,7 +28,7 @@ public final class StoreChange {
     return this;
   }
 
-  /** Where the chunk's voters are from now on. */
+  /** Sets the chunk's voters. */
   public StoreChange placement(StoredChunk chunk) {
     placements.add(chunk);
     return this;
@@ -39,14 +39,14 @@ public final class StoreChange {
     return this;
   }
 
-  public StoreChange leftover(Leftover leftover) {
-    leftovers.add(leftover);
+  public StoreChange orphan(OrphanedReplica orphan) {
+    orphans.add(orphan);
     return this;
   }
 
-  /** The leftover is deleted. */
-  public StoreChange cleared(Leftover leftover) {
-    cleared.add(leftover);
+  /** Removes the record of an orphaned replica. */
+  public StoreChange cleared(OrphanedReplica orphan) {
+    cleared.add(orphan);
     return this;
   }
 
@@ -55,7 +55,7 @@ public final class StoreChange {
     return this;
   }
 
-  /** The snapshot is gone. */
+  /** Removes a snapshot. */
   public StoreChange removed(StoredSnapshot snapshot) {
     removed.add(snapshot);
     return this;
@@ -66,13 +66,13 @@ public final class StoreChange {
     return this;
   }
 
-  /** What was ordered for the volume is done. */
+  /** Removes the volume's completed order. */
   public StoreChange done(long volume) {
     done.add(volume);
     return this;
   }
 
-  /** Everything that is kept of the volume goes; only the order to delete it stays. */
+  /** Removes all records of the volume, and leaves an order to delete its replicas. */
   public StoreChange deleted(long volume) {
     deleted.add(volume);
     return order(new VolumeOrder(volume, VolumeOrder.Kind.DELETED));
@@ -114,11 +114,11 @@ public final class StoreChange {
     return plans;
   }
 
-  public List<Leftover> leftovers() {
-    return leftovers;
+  public List<OrphanedReplica> orphans() {
+    return orphans;
   }
 
-  public List<Leftover> clearedLeftovers() {
+  public List<OrphanedReplica> clearedOrphans() {
     return cleared;
   }
 }

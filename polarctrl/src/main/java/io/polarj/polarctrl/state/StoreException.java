@@ -1,6 +1,6 @@
 package io.polarj.polarctrl.state;
 
-/** PolarCtrl's database did not do what it was asked. */
+/** An operation on PolarCtrl's store failed. */
 public class StoreException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -4,9 +4,9 @@ import io.polarj.platform.net.Address;
 import java.util.Objects;
 
 /**
- * A ChunkServer that once reported.
+ * A ChunkServer that has reported at least once.
  *
- * @param drainTotal replicas it had when it was decommissioned, for telling the progress
+ * @param drainTotal its number of replicas when it was decommissioned, for showing the progress
  */
 public record StoredNode(
     int node, Address address, String failureDomain, NodeAdmin admin, int drainTotal) {

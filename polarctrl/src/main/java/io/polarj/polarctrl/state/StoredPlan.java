@@ -4,15 +4,14 @@ import io.polarj.storage.protocol.ChunkId;
 import java.util.Objects;
 
 /**
- * The decision to move a chunk's replica. Only the decision and its end are stored: the steps in
- * between are derived from what the ChunkServers report, so that a plan goes on after a restart
- * wherever the group really is.
+ * The decision to move a replica. Only the decision and its outcome are stored. The steps are
+ * derived from the reports, so after a restart a plan resumes from the group's actual state.
  *
- * @param id also the generation of the replica that it makes
- * @param source the voter that is to go, 0 when one is only to be added
- * @param target the node that is to have a replica, 0 when one is only to go
- * @param cancelled whether it is to be undone; possible until the target votes
- * @param outcome how it ended, for people
+ * @param id also the generation of the replica that it creates
+ * @param source the voter to remove, or 0 if the plan only adds one
+ * @param target the node that receives a replica, or 0 if the plan only removes one
+ * @param cancelled whether it is being undone, which is possible until the target votes
+ * @param outcome a description of how it ended
  */
 public record StoredPlan(
     long id,
@@ -35,12 +34,12 @@ public record StoredPlan(
     }
   }
 
-  StoredPlan cancel(String why) {
+  StoredPlan cancel(String reason) {
     return new StoredPlan(
-        id, chunk, kind, source, target, state, true, createdMillis, endedMillis, why);
+        id, chunk, kind, source, target, state, true, createdMillis, endedMillis, reason);
   }
 
-  /** Past the point where it can be undone: it goes on. */
+  /** Withdraws a cancellation that came too late. */
   StoredPlan uncancel() {
     return new StoredPlan(
         id, chunk, kind, source, target, state, false, createdMillis, endedMillis, "");
@@ -53,8 +52,8 @@ public record StoredPlan(
         : ended(state, endedMillis, outcome.substring(0, CtrlStore.MAX_OUTCOME_CHARS));
   }
 
-  public StoredPlan ended(PlanState end, long nowMillis, String how) {
+  public StoredPlan ended(PlanState end, long nowMillis, String newOutcome) {
     return new StoredPlan(
-        id, chunk, kind, source, target, end, cancelled, createdMillis, nowMillis, how);
+        id, chunk, kind, source, target, end, cancelled, createdMillis, nowMillis, newOutcome);
   }
 }

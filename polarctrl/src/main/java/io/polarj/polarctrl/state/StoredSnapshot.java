@@ -3,11 +3,11 @@ package io.polarj.polarctrl.state;
 import java.util.Objects;
 
 /**
- * A snapshot of a volume as it is kept.
+ * The stored record of a snapshot.
  *
- * @param number counts the volume's snapshots and restores; never used twice
- * @param sizeBytes of the volume when it was begun: later chunks are not in it
- * @param restoreNumber the number of a restore that is under way, else 0
+ * @param number from one sequence for the volume's snapshots and restores; never reused
+ * @param sizeBytes the volume's size when it was taken; later chunks are not part of it
+ * @param restoreNumber the number of the restore in progress, or 0
  */
 public record StoredSnapshot(
     long volume,

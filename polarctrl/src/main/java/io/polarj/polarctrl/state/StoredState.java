@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All that the store holds; of plans that ended only the newest.
+ * The content of the store. It includes only the newest finished plans.
  *
- * @param writerRequests by volume, the request that its epoch was raised for
+ * @param writerRequests by volume, the request for which its epoch was raised
  */
 public record StoredState(
     List<StoredNode> nodes,
     List<VolumeInfo> volumes,
     List<StoredChunk> chunks,
     List<StoredPlan> plans,
-    List<Leftover> leftovers,
+    List<OrphanedReplica> orphans,
     List<StoredSnapshot> snapshots,
     List<VolumeOrder> orders,
     Map<Long, Long> writerRequests) {
@@ -23,7 +23,7 @@ public record StoredState(
     volumes = List.copyOf(volumes);
     chunks = List.copyOf(chunks);
     plans = List.copyOf(plans);
-    leftovers = List.copyOf(leftovers);
+    orphans = List.copyOf(orphans);
     snapshots = List.copyOf(snapshots);
     orders = List.copyOf(orders);
     writerRequests = Map.copyOf(writerRequests);

@@ -18,12 +18,12 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Makes what operators see. Changes nothing. */
+/** Builds the views that operators see. Changes nothing. */
 final class Views {
   private final ControlParts parts;
   private final PlanTable plans;
   private final MovePlanner planner;
-  private final LeftoverTable leftovers;
+  private final OrphanTable orphans;
   private final VolumeOrders orders;
   private final IoTable io;
 
@@ -31,13 +31,13 @@ final class Views {
       ControlParts parts,
       PlanTable plans,
       MovePlanner planner,
-      LeftoverTable leftovers,
+      OrphanTable orphans,
       VolumeOrders orders,
       IoTable io) {
     this.parts = parts;
     this.plans = plans;
     this.planner = planner;
-    this.leftovers = leftovers;
+    this.orphans = orphans;
     this.orders = orders;
     this.io = io;
   }
@@ -57,9 +57,9 @@ final class Views {
       }
     }
     EnumMap<ChunkState, Integer> chunks = new EnumMap<>(ChunkState.class);
-    List<ChunkId> made = parts.volumes().chunksMade();
+    List<ChunkId> created = parts.volumes().createdChunks();
     int differing = 0;
-    for (ChunkId chunk : made) {
+    for (ChunkId chunk : created) {
       ChunkHealth.Assessment found = parts.volumes().assess(chunk, nowNanos);
       chunks.merge(state(found), 1, Integer::sum);
       boolean differs = found.leader() != null && found.leader().report().health().divergent() > 0;
@@ -74,7 +74,7 @@ final class Views {
         nodes.getOrDefault(NodeState.SUSPECT, 0),
         nodes.getOrDefault(NodeState.LOST, 0),
         parts.volumes().infos().size(),
-        made.size(),
+        created.size(),
         chunks.getOrDefault(ChunkState.HEALTHY, 0),
         chunks.getOrDefault(ChunkState.DEGRADED, 0),
         chunks.getOrDefault(ChunkState.UNDER_REPLICATED, 0),
@@ -82,12 +82,12 @@ final class Views {
         differing,
         diskBytes,
         usedBytes,
-        parts.volumes().promisedBytes().values().stream().mapToLong(Long::longValue).sum(),
+        parts.volumes().provisionedBytes().values().stream().mapToLong(Long::longValue).sum(),
         plans.open().size(),
-        plans.most(),
+        plans.maxRunning(),
         planner.waiting(),
         planner.stuck(),
-        leftovers.count() + deleting,
+        orphans.count() + deleting,
         unknown,
         unknown > 0
             ? "the database does not know " + unknown + " chunks; see `polarj ctl recover`"
@@ -96,7 +96,7 @@ final class Views {
 
   List<NodeView> nodes(long nowNanos) {
     TreeMap<Integer, Integer> replicas = parts.volumes().replicasOfNodes();
-    TreeMap<Integer, Long> promised = parts.volumes().promisedBytes();
+    TreeMap<Integer, Long> provisioned = parts.volumes().provisionedBytes();
     TreeMap<Integer, Integer> led = parts.reports().ledBy();
     TreeMap<Integer, Integer> deleting = orders.toDelete();
     TreeMap<Integer, Integer> behind = parts.reports().behindByNode();
@@ -116,11 +116,11 @@ final class Views {
               nodeMessage(beat, behind.getOrDefault(number, 0)),
               beat == null ? 0 : beat.totalBlocks() << 16,
               beat == null ? 0 : beat.freeBlocks() << 16,
-              promised.getOrDefault(number, 0L),
+              provisioned.getOrDefault(number, 0L),
               replicas.getOrDefault(number, 0),
               led.getOrDefault(number, 0),
               node.stored().drainTotal(),
-              leftovers.countOn(number) + deleting.getOrDefault(number, 0),
+              orphans.countOn(number) + deleting.getOrDefault(number, 0),
               io.on(number, nowNanos).view(),
               beat == null ? NodeMetrics.NONE : beat.metrics()));
     }
@@ -129,7 +129,7 @@ final class Views {
 
   List<VolumeView> volumes(long nowNanos) {
     List<VolumeView> views = new ArrayList<>();
-    List<Placement.Candidate> disks = parts.maker().disks();
+    List<Placement.Candidate> disks = parts.creator().disks();
     for (Volume volume : parts.volumes().all()) {
       EnumMap<ChunkState, Integer> states = new EnumMap<>(ChunkState.class);
       IoTable.Rates rates = new IoTable.Rates();
@@ -160,9 +160,9 @@ final class Views {
               parentOf(volume),
               volume.info.parentSnapshot(),
               orders.attached(volume),
-              volume.replicasToMake,
-              VolumeMaker.trouble(volume),
-              VolumeMaker.warning(volume, disks),
+              volume.replicasToCreate,
+              VolumeCreator.problem(volume),
+              VolumeCreator.warning(volume, disks),
               rates.view()));
     }
     return views;
@@ -191,7 +191,7 @@ final class Views {
     return known != null ? known.info.name() : parent == 0 ? "" : "number " + parent;
   }
 
-  /** Of one volume, or of all when it is null. */
+  /** The chunks of one volume, or of all if it is null. */
   List<ChunkView> chunks(Volume only, long nowNanos) {
     List<ChunkView> views = new ArrayList<>();
     for (Volume volume : parts.volumes().all()) {
@@ -215,10 +215,10 @@ final class Views {
     }
     PlanTable.Plan plan = plans.of(id);
     IoView rates = io.of(id, nowNanos).view();
-    boolean made = index < volume.info.chunks();
+    boolean created = index < volume.info.chunks();
     return new ChunkView(
         id.toString(),
-        made ? state(found) : ChunkState.CREATING,
+        created ? state(found) : ChunkState.CREATING,
         found.leader() == null ? 0 : found.leader().node(),
         found.leader() == null ? 0 : found.leader().report().term(),
         found.leader() == null ? 0 : found.leader().report().epoch(),
@@ -247,7 +247,7 @@ final class Views {
         health.passes());
   }
 
-  /** The open ones, oldest first, then those that ended, newest first. */
+  /** The open plans, oldest first, and then the finished ones, newest first. */
   List<PlanView> plans(boolean all, long nowNanos) {
     List<PlanView> views = new ArrayList<>();
     plans.open().forEach(plan -> views.add(plan(plan, nowNanos)));

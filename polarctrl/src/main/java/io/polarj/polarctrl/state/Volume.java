@@ -6,15 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** One volume in PolarCtrl's memory: the stored part and what goes on with it. */
+/** A volume in PolarCtrl's memory: its stored record and the operations in progress. */
 final class Volume {
-  /** The writer of a volume in a database that was rebuilt, until it says who it is. */
+  /** The writer of a volume in a rebuilt store, until that writer renews its lease. */
   static final String UNKNOWN_WRITER = "?";
 
-  /** Somebody who is told when the volume has the size it is to have. */
+  /** A client that is waiting for the volume to reach its target size. */
   record Waiter(long requestId, long deadlineNanos, Consumer<CtrlReply> reply) {}
 
-  /** An epoch on its way to every chunk. */
+  /** An epoch that is being sent to every chunk. */
   static final class Acquisition {
     final long requestId;
     final String owner;
@@ -36,20 +36,20 @@ final class Volume {
 
   VolumeInfo info;
 
-  /** Nodes of each chunk, in chunk order; runs ahead of the size while chunks are being made. */
+  /** The nodes of each chunk. Includes chunks beyond the size while they are being created. */
   final List<List<Integer>> chunks = new ArrayList<>();
 
   final List<Waiter> waiters = new ArrayList<>();
 
-  /** Requests to make its chunks. */
-  final List<ControlCalls.Call> making = new ArrayList<>();
+  /** The requests that create its chunks. */
+  final List<ControlCalls.Call> creations = new ArrayList<>();
 
-  int replicasToMake;
+  int replicasToCreate;
   Acquisition acquisition;
   long leaseEndNanos;
   long grantedRequestId;
 
-  /** The request that the newest epoch was raised for, granted or not; 0 when nobody knows. */
+  /** The request for which the newest epoch was raised, granted or not; 0 if unknown. */
   long epochRequestId;
 
   Volume(VolumeInfo info) {
@@ -68,7 +68,7 @@ final class Volume {
     return with(info.sizeBytes(), info.targetBytes(), info.epoch(), info.writer(), snapshot);
   }
 
-  /** A clone that has everything itself. */
+  /** The record of a clone that no longer depends on its parent. */
   VolumeInfo withoutParent() {
     return new VolumeInfo(
         info.id(),

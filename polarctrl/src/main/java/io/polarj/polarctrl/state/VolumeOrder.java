@@ -3,16 +3,16 @@ package io.polarj.polarctrl.state;
 import java.util.Objects;
 
 /**
- * What is to be done to every replica of a volume, until it is done everywhere.
+ * An operation that must be applied to every replica of a volume.
  *
- * @param volume its number
+ * @param volume the volume's ID
  */
 public record VolumeOrder(long volume, Kind kind) {
-  /** What it is. */
+  /** The operations. The names are stored. */
   public enum Kind {
-    /** The volume is no more. Kept for ever: a ChunkServer may bring its replicas back any time. */
+    /** The volume was deleted. Kept permanently, because a ChunkServer may return at any time. */
     DELETED,
-    /** A clone copies what it reads of its parent. */
+    /** A clone is copying the blocks that it reads from its parent. */
     DETACHING
   }
 

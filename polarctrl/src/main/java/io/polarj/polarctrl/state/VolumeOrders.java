@@ -14,16 +14,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has deleted volumes' replicas deleted and clones detached from their parents. What is left to do
- * is read from the ChunkServers' reports every time, so it does not matter who was away, which
- * message was lost, or that PolarCtrl was restarted in between.
+ * Deletes the replicas of deleted volumes, and detaches clones from their parents. The remaining
+ * work is derived from the reports each time. That covers outages, lost messages and restarts of
+ * PolarCtrl.
  */
 final class VolumeOrders {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeOrders.class);
-  private static final long LOOK_NANOS = 1_000_000_000L;
+  private static final long CHECK_INTERVAL_NANOS = 1_000_000_000L;
 
-  /** Requests sent at a look; the rest follows with the next. */
-  private static final int MOST_AT_ONCE = 256;
+  /** The maximum number of requests per check. */
+  private static final int MAX_REQUESTS = 256;
 
   private final VolumeTable volumes;
   private final NodeTable nodes;
@@ -32,8 +32,8 @@ final class VolumeOrders {
   private final CtrlStore store;
   private final BiConsumer<Address, StorageMessage> send;
   private final TreeSet<Long> detaching = new TreeSet<>();
-  private long lookedNanos;
-  private boolean looked;
+  private long checkedNanos;
+  private boolean checked;
 
   VolumeOrders(ControlParts parts, BiConsumer<Address, StorageMessage> send) {
     this.volumes = parts.volumes();
@@ -52,7 +52,7 @@ final class VolumeOrders {
     }
   }
 
-  /** The clone is to have everything itself; its parent is then free to go. */
+  /** Starts making the clone independent, after which its parent can be deleted. */
   void detach(Volume clone) {
     long id = clone.info.id();
     if (detaching.add(id)) {
@@ -60,7 +60,7 @@ final class VolumeOrders {
     }
   }
 
-  /** The volume is gone, and whatever was to be done to it. */
+  /** Forgets the order of a deleted volume. */
   void forget(long volume) {
     detaching.remove(volume);
   }
@@ -76,7 +76,7 @@ final class VolumeOrders {
     return left;
   }
 
-  /** Replicas of a volume that still read its parent. */
+  /** The number of the volume's replicas that still read from its parent. */
   int attached(Volume volume) {
     int attached = 0;
     for (int index = 0; index < volume.chunks.size(); index++) {
@@ -89,12 +89,12 @@ final class VolumeOrders {
   }
 
   void tick(long nowNanos) {
-    if (looked && nowNanos - lookedNanos < LOOK_NANOS) {
+    if (checked && nowNanos - checkedNanos < CHECK_INTERVAL_NANOS) {
       return;
     }
-    looked = true;
-    lookedNanos = nowNanos;
-    int budget = MOST_AT_ONCE;
+    checked = true;
+    checkedNanos = nowNanos;
+    int budget = MAX_REQUESTS;
     for (ChunkId chunk : reports.reported()) {
       boolean gone = volumes.deleted(chunk.volume());
       if (!gone && !detaching.contains(chunk.volume())) {
@@ -119,12 +119,12 @@ final class VolumeOrders {
         store.save(new StoreChange().volume(free).done(id));
         volume.info = free;
         detaching.remove(id);
-        LOG.info("volume '{}' needs the volume no more that it was cloned from", free.name());
+        LOG.info("volume '{}' no longer depends on its parent", free.name());
       }
     }
   }
 
-  /** Whether every voter is known and heard of, and none of them reads the parent. */
+  /** Whether every voter is known and reports, and none of them reads from the parent. */
   private boolean detached(Volume volume) {
     for (int index = 0; index < volume.chunks.size(); index++) {
       ChunkId chunk = new ChunkId(volume.info.id(), index);

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The volumes, and where their chunks are; {@link VolumeMaker} makes and grows them. */
+/** The volumes and the placement of their chunks. {@link VolumeCreator} creates and grows them. */
 final class VolumeTable {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeTable.class);
 
@@ -49,7 +49,7 @@ final class VolumeTable {
       Volume volume = byId.get(chunk.chunk().volume());
       if (volume == null || volume.chunks.size() != chunk.chunk().index()) {
         throw new IllegalStateException(
-            "PolarCtrl's database: chunk " + chunk.chunk() + " is out of place");
+            "PolarCtrl's database: chunk " + chunk.chunk() + " has no volume, or follows a gap");
       }
       volume.chunks.add(chunk.nodes());
     }
@@ -73,24 +73,24 @@ final class VolumeTable {
     return byName.get(name);
   }
 
-  /** The chunks that volumes have by now, without those still being made. */
-  List<ChunkId> chunksMade() {
-    List<ChunkId> made = new ArrayList<>();
+  /** The chunks of all volumes, except those still being created. */
+  List<ChunkId> createdChunks() {
+    List<ChunkId> created = new ArrayList<>();
     for (Volume volume : byId.values()) {
       for (int index = 0; index < volume.info.chunks(); index++) {
-        made.add(new ChunkId(volume.info.id(), index));
+        created.add(new ChunkId(volume.info.id(), index));
       }
     }
-    return made;
+    return created;
   }
 
-  /** Whether the volume has the chunk by now: nobody uses one, or hears of it, before. */
-  boolean made(ChunkId chunk) {
+  /** Whether the volume's size covers the chunk. Only then is the chunk published and used. */
+  boolean created(ChunkId chunk) {
     Volume volume = byId.get(chunk.volume());
     return volume != null && chunk.index() < volume.info.chunks();
   }
 
-  /** Whether there is such a chunk, made by now or not. */
+  /** Whether the chunk exists or is being created. */
   boolean has(ChunkId chunk) {
     Volume volume = byId.get(chunk.volume());
     return volume != null && chunk.index() < volume.chunks.size();
@@ -109,14 +109,14 @@ final class VolumeTable {
     return ordered;
   }
 
-  /** Takes over a placement that is in the store already. */
+  /** Applies a placement that has already been saved. */
   void place(ChunkId chunk, List<Integer> voters) {
     byId.get(chunk.volume()).chunks.set(chunk.index(), List.copyOf(voters));
   }
 
   /**
-   * Follows the group when its voters are others than those stored, for whatever reason. Not while
-   * a plan works on it: that stores them with its own end.
+   * Saves the reported voters if they differ from the stored ones, for whatever reason. Must not be
+   * called while the chunk has a plan, which saves them when it ends.
    */
   void follow(ChunkId chunk) {
     ReportTable.Leader leader = reports.leader(chunk);
@@ -135,8 +135,8 @@ final class VolumeTable {
     LOG.info("chunk {} is on nodes {} now, not on {}", chunk, now, known);
   }
 
-  /** Bytes of the chunks that each node has a replica of, however little of them is written. */
-  TreeMap<Integer, Long> promisedBytes() {
+  /** By node, the total size of its chunks, however little of them is written. */
+  TreeMap<Integer, Long> provisionedBytes() {
     TreeMap<Integer, Long> bytes = new TreeMap<>();
     for (Volume volume : byId.values()) {
       for (List<Integer> chunk : volume.chunks) {
@@ -146,7 +146,7 @@ final class VolumeTable {
     return bytes;
   }
 
-  /** Chunks that are reported and belong to no volume: this database does not know them. */
+  /** The reported chunks that belong to no volume in the store. */
   List<ChunkId> unknownChunks() {
     List<ChunkId> unknown = new ArrayList<>();
     for (ChunkId chunk : reports.reported()) {
@@ -157,26 +157,26 @@ final class VolumeTable {
     return unknown;
   }
 
-  /** Whether the volume of that number was deleted; no other will ever have the number. */
+  /** Whether the volume with this ID was deleted. The ID is never reused. */
   boolean deleted(long id) {
     return deleted.contains(id);
   }
 
-  /** Forgets a volume whose end is in the store. */
+  /** Forgets a volume whose deletion has been saved. */
   void remove(long id) {
     deleted.add(id);
     Volume volume = byId.remove(id);
     if (volume == null) {
-      return; // one that the database did not know
+      return; // The store did not know it.
     }
     byName.remove(volume.info.name());
-    volume.making.forEach(ControlCalls.Call::cancel);
+    volume.creations.forEach(ControlCalls.Call::cancel);
     for (Volume.Waiter waiter : volume.waiters) {
       waiter.reply().accept(unknown(waiter.requestId(), "'" + volume.info.name() + "' any more"));
     }
   }
 
-  /** No volume ever had it. */
+  /** An ID that no volume has ever had. */
   long nextId() {
     long newest =
         Math.max(byId.isEmpty() ? 0 : byId.lastKey(), deleted.isEmpty() ? 0 : deleted.last());
@@ -220,13 +220,13 @@ final class VolumeTable {
     reply.accept(new RouteReply(request.requestId(), volume.info, routes));
   }
 
-  /** The members are those stored and those the leader names: a move is between the two. */
+  /** Lists the stored and the reported members, which differ during a move. */
   ChunkRoute route(ChunkId chunk) {
     return new ChunkRoute(
         chunk.index(), reports.leaderNode(chunk), nodes.members(membersKnown(chunk)));
   }
 
-  /** Whoever may be a member, by what is stored and by what the leader says. */
+  /** All possible members: the stored voters and those that the leader reports. */
   List<Integer> membersKnown(ChunkId chunk) {
     List<Integer> members = new ArrayList<>(byId.get(chunk.volume()).chunks.get(chunk.index()));
     ReportTable.Leader leader = reports.leader(chunk);

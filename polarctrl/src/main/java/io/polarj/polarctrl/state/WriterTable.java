@@ -20,10 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who may write a volume. An epoch is made durable before anybody hears of it, rises with every
- * acquisition, and is granted only when every chunk refuses the ones before it (S6): safety comes
- * from the chunks. The lease only keeps one writer from taking the volume off another by mistake;
- * after a restart of PolarCtrl every writer of record has a fresh one.
+ * Grants the right to write a volume. Each acquisition raises the epoch. The epoch is durable
+ * before it is revealed, and is granted only after every chunk rejects older ones (S6). So safety
+ * comes from the chunks, and the lease only prevents an accidental takeover. After a restart of
+ * PolarCtrl, every recorded writer has a fresh lease.
  */
 final class WriterTable {
   private static final Logger LOG = LoggerFactory.getLogger(WriterTable.class);
@@ -33,7 +33,7 @@ final class WriterTable {
   private final CtrlStore store;
   private final long leaseMillis;
   private final long timeoutNanos;
-  private final Standstill standstill;
+  private final PauseDetector pauses;
   private LongPredicate restoring = volume -> false;
 
   WriterTable(
@@ -48,11 +48,11 @@ final class WriterTable {
     this.store = store;
     this.leaseMillis = settings.writerLeaseMillis();
     this.timeoutNanos = settings.requestTimeoutMillis() * 1_000_000L;
-    this.standstill = new Standstill(leaseMillis * 1_000_000 / 4);
+    this.pauses = new PauseDetector(leaseMillis * 1_000_000 / 4);
   }
 
-  /** Volumes that nobody may write for now, because their content is being replaced. */
-  void closedWhile(LongPredicate restoring) {
+  /** Sets the test for volumes that accept no writer because they are being restored. */
+  void rejectWhile(LongPredicate restoring) {
     this.restoring = restoring;
   }
 
@@ -63,22 +63,22 @@ final class WriterTable {
   }
 
   /**
-   * A chunk may know a newer epoch than the database, which was restored from an old backup then.
-   * The volume goes on from that one: whoever asks for its lock begins under the epoch in force,
-   * and the chunks would refuse an older one for ever. The writer of that epoch is recognized when
-   * it renews its lease.
+   * Adopts a chunk's newer epoch, which means that the store was restored from an old backup. A new
+   * writer first tries the volume's lock under the published epoch, and the chunks would reject an
+   * outdated one indefinitely. The writer of the adopted epoch is recognized when it renews its
+   * lease.
    */
-  void heard(ChunkReport report) {
+  void onReport(ChunkReport report) {
     Volume volume = volumes.find(report.chunk().volume());
     if (volume == null
-        || volume.acquisition != null // its chunks refuse it if need be, and tell again
-        || restoring.test(volume.info.id()) // its chunks have the epoch that is told in the end
+        || volume.acquisition != null // A chunk with a newer epoch rejects it and reports again.
+        || restoring.test(volume.info.id()) // The restore's epoch is published at its end.
         || report.role() != ChunkRole.LEADER
         || report.epoch() <= volume.info.epoch()) {
       return;
     }
     LOG.warn(
-        "volume '{}': chunk {} knows epoch {}, the database only {}: it is an older one, restored",
+        "volume '{}': chunk {} has epoch {}, but the store only {}; the store is outdated",
         volume.info.name(),
         report.chunk(),
         report.epoch(),
@@ -92,15 +92,16 @@ final class WriterTable {
 
   void acquire(AcquireWriter request, Consumer<CtrlReply> reply, long nowNanos) {
     Volume volume = volumes.find(request.volume());
-    String wrong = wrongWith(request, volume);
-    if (wrong != null) {
+    String problem = validate(request, volume);
+    if (problem != null) {
       CtrlStatus status = volume == null ? CtrlStatus.NOT_FOUND : CtrlStatus.INVALID;
-      reply.accept(new Refusal(request.requestId(), status, wrong));
+      reply.accept(new Refusal(request.requestId(), status, problem));
       return;
     }
     if (restoring.test(request.volume())) {
-      String why = "volume '" + volume.info.name() + "' is being restored; wait until that is done";
-      reply.accept(new Refusal(request.requestId(), CtrlStatus.WRITER_BUSY, why));
+      String reason =
+          "volume '" + volume.info.name() + "' is being restored; wait until that is done";
+      reply.accept(new Refusal(request.requestId(), CtrlStatus.WRITER_BUSY, reason));
       return;
     }
     Volume.Acquisition running = volume.acquisition;
@@ -115,7 +116,7 @@ final class WriterTable {
       return;
     }
     if (running == null && volume.epochRequestId == request.requestId()) {
-      askedAgain(volume, request, reply, nowNanos);
+      retried(volume, request, reply, nowNanos);
       return;
     }
     if (request.onlyAfter() != AcquireWriter.ANY_EPOCH
@@ -159,30 +160,30 @@ final class WriterTable {
   }
 
   /**
-   * To be called before anything relies on a lease. While PolarCtrl stood still it could not hear
-   * renewals; they may be waiting to be read, so that time does not count.
+   * Must be called before any lease is checked. Renewals may be queued unread after a pause of
+   * PolarCtrl, so the pause extends every lease.
    */
-  void awake(long nowNanos) {
-    long stoodStill = standstill.until(nowNanos);
+  void extendLeasesAfterPause(long nowNanos) {
+    long pauseNanos = pauses.pauseUntil(nowNanos);
     for (Volume volume : volumes.all()) {
-      volume.leaseEndNanos += stoodStill;
+      volume.leaseEndNanos += pauseNanos;
     }
   }
 
   void tick(long nowNanos) {
-    awake(nowNanos);
+    extendLeasesAfterPause(nowNanos);
     for (Volume volume : volumes.all()) {
       Volume.Acquisition running = volume.acquisition;
       if (running != null && nowNanos - running.deadlineNanos >= 0) {
         abandon(
             volume,
             CtrlStatus.TIMED_OUT,
-            running.unfenced + " chunks did not take epoch " + running.epoch + " yet");
+            running.unfenced + " chunks have not accepted epoch " + running.epoch + " yet");
       }
     }
   }
 
-  private static String wrongWith(AcquireWriter request, Volume volume) {
+  private static String validate(AcquireWriter request, Volume volume) {
     if (volume == null) {
       return "there is no volume number " + request.volume();
     }
@@ -198,14 +199,14 @@ final class WriterTable {
     return null;
   }
 
-  /** Why the asker has to wait, or null. */
+  /** Returns why the requester must wait, or null. */
   private static String busy(Volume volume, AcquireWriter request, long nowNanos) {
     if (request.force()) {
       return null;
     }
     Volume.Acquisition running = volume.acquisition;
     if (running != null && !running.owner.equals(request.owner())) {
-      return "'" + running.owner + "' is taking the volume";
+      return "'" + running.owner + "' is acquiring the volume";
     }
     String writer = volume.info.writer();
     long leftNanos = volume.leaseEndNanos - nowNanos;
@@ -230,10 +231,10 @@ final class WriterTable {
   }
 
   /**
-   * The volume's epoch was raised for this very request, before a restart or a time-out. It is
-   * asked again, or came late, and must not depose the writer that it made.
+   * Handles a retry or a late duplicate of the request that raised the current epoch before a
+   * restart or a timeout. It must not depose the writer that it created.
    */
-  private void askedAgain(
+  private void retried(
       Volume volume, AcquireWriter request, Consumer<CtrlReply> reply, long nowNanos) {
     boolean current =
         volume.info.writer().equals(request.owner()) && volume.info.epoch() == newestEpoch(volume);
@@ -244,7 +245,7 @@ final class WriterTable {
     }
   }
 
-  /** Grants the volume's epoch when every chunk has it. */
+  /** Grants the volume's epoch once every chunk has accepted it. */
   private void fence(
       Volume volume, AcquireWriter request, Consumer<CtrlReply> reply, long nowNanos) {
     VolumeInfo info = volume.info;
@@ -269,8 +270,8 @@ final class WriterTable {
   }
 
   /**
-   * The newest epoch anybody knows: should the database have lost the last one (a restored backup,
-   * a crash it did not survive whole), the chunks that took it still tell it.
+   * The newest known epoch. If the store has lost the last one, through a restored backup or a
+   * crash, the chunks that accepted it still report it.
    */
   private long newestEpoch(Volume volume) {
     long newest = volume.info.epoch();
@@ -311,18 +312,18 @@ final class WriterTable {
     reply.accept(new WriterReply(requestId, volume.info.id(), volume.info.epoch(), leaseMillis));
   }
 
-  /** Who waits for the volume waits in vain. */
+  /** Fails the pending acquisition of a deleted volume. */
   void deleted(Volume volume) {
     if (volume.acquisition != null) {
       abandon(volume, CtrlStatus.NOT_FOUND, "the volume was deleted");
     }
   }
 
-  private void abandon(Volume volume, CtrlStatus status, String why) {
+  private void abandon(Volume volume, CtrlStatus status, String reason) {
     Volume.Acquisition running = volume.acquisition;
     volume.acquisition = null;
     running.calls.forEach(ControlCalls.Call::cancel);
-    running.reply.accept(new Refusal(running.requestId, status, why));
+    running.reply.accept(new Refusal(running.requestId, status, reason));
   }
 
   private Volume held(long id, String owner, long epoch) {
@@ -338,7 +339,7 @@ final class WriterTable {
     return held ? volume : null;
   }
 
-  /** In a database that was rebuilt, the writer is whoever knows the newest epoch. */
+  /** In a rebuilt store, the first client that presents the newest epoch is the writer. */
   private void recognize(Volume volume, String owner) {
     if (volume.info.writer().equals(Volume.UNKNOWN_WRITER)) {
       VolumeInfo known = volume.withWriter(volume.info.epoch(), owner);

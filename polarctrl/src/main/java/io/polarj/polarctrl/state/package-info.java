@@ -1,6 +1,6 @@
 /**
- * PolarCtrl's state machine. {@link io.polarj.polarctrl.state.ControlPlane} is sans-I/O: it lives
- * on one loop, gets messages and ticks, and answers through the sinks it was given; only the {@link
- * io.polarj.polarctrl.state.CtrlStore} behind it waits for a disk.
+ * PolarCtrl's state machine. {@link io.polarj.polarctrl.state.ControlPlane} is sans-I/O: it runs on
+ * one loop, receives messages and ticks, and replies through the sinks that it was given. Only its
+ * store waits for a disk.
  */
 package io.polarj.polarctrl.state;

@@ -1,17 +1,17 @@
 package io.polarj.polarctrl.view;
 
 /**
- * The cluster in one line.
+ * A summary of the cluster.
  *
- * @param diskBytes of all ChunkServers that are not lost
- * @param usedBytes of those
- * @param promisedBytes of all replicas of all volumes when they are full; may be more than there is
- * @param waiting replicas that are to be made or moved and have no plan yet
- * @param stuck of those, the ones that can not be begun now; {@code message} says why the first can
- *     not
- * @param differing chunks whose replicas differ though each is intact: {@code polarj ctl chunks}
- * @param unknownChunks chunks that ChunkServers report and that belong to no volume: the database
- *     was lost, see {@code polarj ctl recover}
+ * @param diskBytes the capacity of all ChunkServers that are not lost
+ * @param usedBytes the used part of that capacity
+ * @param promisedBytes the provisioned size of all replicas, which may exceed the capacity
+ * @param mostMoves the number of plans that may run at the same time
+ * @param waiting the replicas to create or move that have no plan yet
+ * @param stuck those that cannot start now; {@code message} gives the reason for the first
+ * @param differing the chunks whose replicas are intact but differ
+ * @param leftovers the orphaned replicas that await deletion
+ * @param unknownChunks the reported chunks that belong to no volume, because the store was lost
  */
 public record ClusterView(
     long clusterId,

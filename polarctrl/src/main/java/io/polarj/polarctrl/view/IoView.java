@@ -1,8 +1,8 @@
 package io.polarj.polarctrl.view;
 
 /**
- * What clients do per second, over the last few seconds, as the leaders count it; latencies are
- * means, from a request's arrival at the ChunkServer to its answer, 0 when there were none.
+ * Client I/O over the last few seconds, as counted by the leaders. Latencies are means from a
+ * request's arrival at the ChunkServer to its reply, or 0 if there were no requests.
  */
 public record IoView(
     double readsPerSecond,

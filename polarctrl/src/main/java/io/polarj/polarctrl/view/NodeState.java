@@ -1,10 +1,10 @@
 package io.polarj.polarctrl.view;
 
-/** Whether a ChunkServer is there. */
+/** The liveness of a ChunkServer. */
 public enum NodeState {
   UP,
-  /** Silent, or its disk has failed; it is waited for, and nothing is made anew because of it. */
+  /** It has missed heartbeats, or its disk has failed. No repair starts yet. */
   SUSPECT,
-  /** Gone for good; its replicas are made anew elsewhere. */
+  /** It has timed out or was declared lost. Its replicas are rebuilt elsewhere. */
   LOST
 }

@@ -6,11 +6,12 @@ import io.polarj.storage.protocol.NodeMetrics;
  * A ChunkServer.
  *
  * @param admin IN_SERVICE, DRAINING, LOST_BY_SILENCE or LOST_BY_ORDER
- * @param silentMillis since its last heartbeat, -1 when none came since PolarCtrl started
- * @param promisedBytes of the chunks it has replicas of, however little of them is written
- * @param drainTotal replicas it had when it was decommissioned; {@code replicas} are left
- * @param leftovers replicas of it that are to be deleted
- * @param metrics of the server and its disk, as the last heartbeat told them
+ * @param silentMillis the time since its last heartbeat, or -1 if none has arrived since PolarCtrl
+ *     started
+ * @param promisedBytes the provisioned size of its replicas, however little of them is written
+ * @param drainTotal its number of replicas when it was decommissioned
+ * @param leftovers its orphaned replicas that await deletion
+ * @param metrics from its last heartbeat
  */
 public record NodeView(
     int node,

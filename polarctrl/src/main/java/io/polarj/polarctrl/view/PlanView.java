@@ -3,13 +3,13 @@ package io.polarj.polarctrl.view;
 /**
  * A plan to move, add or remove one replica of a chunk.
  *
- * @param from 0 when a replica is only added
- * @param to 0 when one is only removed
- * @param step what it is at
- * @param percent how much of the new replica is there
- * @param refusals how often in a row its step was refused
- * @param message the last refusal, or how the plan ended
- * @param retryMillis until the step is tried again, 0 when it is due
+ * @param from 0 if a replica is only added
+ * @param to 0 if a replica is only removed
+ * @param step a description of the current step
+ * @param percent how much of the new replica has been copied
+ * @param refusals the number of consecutive refusals of the step
+ * @param message the last refusal, or the plan's outcome
+ * @param retryMillis the time until the step is retried, or 0 if it is due
  */
 public record PlanView(
     long id,

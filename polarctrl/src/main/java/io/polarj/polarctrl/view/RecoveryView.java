@@ -3,13 +3,13 @@ package io.polarj.polarctrl.view;
 import java.util.List;
 
 /**
- * What can be rebuilt from the ChunkServers' reports.
+ * The volumes that can be rebuilt from the ChunkServers' reports.
  *
- * @param applied whether it was done
- * @param problems what keeps volumes from being rebuilt, each with what to do
+ * @param applied whether they have been rebuilt
+ * @param problems the obstacles, each with its remedy
  */
 public record RecoveryView(boolean applied, List<RecoveredVolume> volumes, List<String> problems) {
-  /** A volume as it is rebuilt; {@code possible} when none of the problems is its own. */
+  /** A volume as it would be rebuilt. It is {@code possible} if no problem concerns it. */
   public record RecoveredVolume(
       long id,
       String name,

@@ -1,15 +1,15 @@
 package io.polarj.polarctrl.view;
 
 /**
- * A replica of a chunk. {@code role} is what the node reports, or VOTER, when it was never heard
- * of.
+ * A replica of a chunk.
  *
- * @param behind it had not caught up in its last two reports
- * @param damagedSectors damaged now; {@code repairedSectors} were, since the node's start
- * @param divergentBlocks that differ from another member's though both are intact (leader only)
- * @param oddNode whose replica alone differs from all others in all these blocks, or 0 (leader
- *     only)
- * @param scrubPasses how often all of it was verified since the node's start
+ * @param role as reported by the node, or VOTER if there is no report
+ * @param behind whether it had not caught up in its last two reports
+ * @param damagedSectors the sectors that are damaged now
+ * @param repairedSectors the sectors repaired since the node started
+ * @param divergentBlocks the intact blocks that differ from another member's (leader only)
+ * @param oddNode the only node that differs in all those blocks, or 0 (leader only)
+ * @param scrubPasses the complete verifications since the node started
  */
 public record ReplicaView(
     int node,

@@ -4,9 +4,9 @@ package io.polarj.polarctrl.view;
  * A snapshot of a volume.
  *
  * @param state TAKING, READY, RESTORING or DELETING
- * @param chunks that are to do what the state says, 0 when it is READY
- * @param chunksLeft those of them that have not done it yet
- * @param clones names of the volumes that are clones of it, with commas
+ * @param chunks the number of chunks in the current operation, or 0 when it is READY
+ * @param chunksLeft the number of those that have not completed it
+ * @param clones the names of its clones, separated by commas
  */
 public record SnapshotView(
     String volume,

@@ -1,13 +1,13 @@
 package io.polarj.polarctrl.view;
 
 /**
- * A volume; the counts are of its chunks by state.
+ * A volume, with the number of its chunks in each state.
  *
- * @param parent the volume that it is a clone of, or empty
- * @param attached replicas that still read the parent's blocks
- * @param toMake replicas that are to be made before it has its target size
- * @param trouble what holds that up, or empty
- * @param warning about a disk of its that may have to hold more than it can, or empty
+ * @param parent the volume that it was cloned from, or empty
+ * @param attached the replicas that still read the parent's blocks
+ * @param toMake the replicas to create before it reaches its target size
+ * @param trouble what delays their creation, or empty
+ * @param warning about an overcommitted disk, or empty
  */
 public record VolumeView(
     long id,

@@ -1,5 +1,5 @@
 /**
- * What PolarCtrl shows to operators: plain records, made by the state machine, written as JSON by
- * the admin API. A field's name is the name in the JSON; fields are added, never renamed.
+ * The records that the state machine builds for operators and the admin API returns as JSON. Their
+ * component names are the JSON field names, so they may be added but never renamed.
  */
 package io.polarj.polarctrl.view;

@@ -62,7 +62,7 @@ final class AdminServerTest {
     report(1, DiskState.HEALTHY);
   }
 
-  /** The ChunkServer's heartbeat; returns when PolarCtrl has it. */
+  /** Sends the ChunkServer's heartbeat, and returns when PolarCtrl has processed it. */
   private void report(long beat, DiskState disk) throws Exception {
     report(beat, disk, NodeMetrics.NONE);
   }
@@ -140,7 +140,7 @@ final class AdminServerTest {
   }
 
   @Test
-  void everythingCanBeLookedAt() throws Exception {
+  void everyViewIsServed() throws Exception {
     assertThat(get("/v1/cluster", 200).path("up").asInt()).isEqualTo(1);
     assertThat(get("/v1/nodes", 200).path(0).path("failureDomain").asText()).isEqualTo("rack/h");
     assertThat(get("/v1/volumes", 200)).isEmpty();
@@ -152,7 +152,7 @@ final class AdminServerTest {
   }
 
   @Test
-  void metricsAreWhatPrometheusReads() throws Exception {
+  void metricsUseThePrometheusFormat() throws Exception {
     HttpResponse<String> response = send("GET", "/metrics", null, "");
     assertThat(response.statusCode()).isEqualTo(200);
     assertThat(response.body())
@@ -162,7 +162,7 @@ final class AdminServerTest {
   }
 
   @Test
-  void whatHappenedOnAServerIsAMetric() throws Exception {
+  void serverEventsAreMetrics() throws Exception {
     NodeMetrics.Latency none = NodeMetrics.Latency.NONE;
     Map<String, Long> events = Map.of("leader_serves", 7L);
     report(
@@ -192,7 +192,7 @@ final class AdminServerTest {
   }
 
   @Test
-  void ordersChangeTheStateAndBadOnesSayWhy() throws Exception {
+  void commandsChangeTheStateAndInvalidOnesGiveAReason() throws Exception {
     assertThat(post("/v1/nodes/5/decommission", "", 200).path(0).path("admin").asText())
         .isEqualTo("DRAINING");
     assertThat(post("/v1/nodes/5/recommission", "{}", 200).path(0).path("admin").asText())
@@ -216,7 +216,7 @@ final class AdminServerTest {
   }
 
   @Test
-  void volumesAreMadeAndGrown() throws Exception {
+  void volumesAreCreatedAndGrown() throws Exception {
     String wanted = "{\"name\":\"%s\",\"sizeBytes\":%d,\"chunkBytes\":65536,\"replicas\":%d}";
     JsonNode made = post("/v1/volumes", wanted.formatted("a", 65537, 1), 200);
     assertThat(made.path("name").asText()).isEqualTo("a");
@@ -224,7 +224,7 @@ final class AdminServerTest {
     assertThat(post("/v1/volumes/a/grow", "{\"sizeBytes\":200000}", 200).path("targetBytes"))
         .hasToString("262144");
     assertThat(post("/v1/volumes/a/grow", "{\"sizeBytes\":65536}", 400).path("error").asText())
-        .contains("'a' has 262144 bytes and does not shrink");
+        .contains("'a' has 262144 bytes and cannot shrink");
     assertThat(post("/v1/volumes/b/grow", "{\"sizeBytes\":65536}", 404).path("error").asText())
         .contains("no volume 'b'");
     assertThat(post("/v1/volumes", wanted.formatted("a", 65536, 1), 409).path("error").asText())
@@ -248,7 +248,7 @@ final class AdminServerTest {
   }
 
   @Test
-  void numbersThatNoNodeCanHaveMeanNoOtherNode() throws Exception {
+  void outOfRangeNodeNumbersAreNotTruncated() throws Exception {
     long other = (1L << 32) + 5;
     assertThat(post("/v1/nodes/" + other + "/decommission", "", 400).path("error").asText())
         .isEqualTo("4294967301 is out of range");
@@ -258,7 +258,7 @@ final class AdminServerTest {
   }
 
   @Test
-  void chunkServerIsToldToVerifyItsDisk() throws Exception {
+  void scrubCommandReachesTheChunkServer() throws Exception {
     CompletableFuture<Message> told = new CompletableFuture<>();
     loop.execute(() -> network.listen(NODE, (from, message) -> told.complete(message)));
     assertThat(post("/v1/nodes/5/scrub", "", 200).path(0).path("node").asInt()).isEqualTo(5);
@@ -267,7 +267,7 @@ final class AdminServerTest {
   }
 
   @Test
-  void whatAForeignPageCouldSendIsRefused() throws Exception {
+  void crossSiteRequestsAreRefused() throws Exception {
     assertThat(send("POST", "/v1/nodes/5/decommission", "text/plain", "").statusCode())
         .isEqualTo(415);
     assertThat(send("PUT", "/v1/nodes", "application/json", "").statusCode()).isEqualTo(405);

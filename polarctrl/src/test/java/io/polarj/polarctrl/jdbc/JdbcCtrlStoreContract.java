@@ -86,7 +86,7 @@ abstract class JdbcCtrlStoreContract extends CtrlStoreContract {
   }
 
   @Test
-  void whoWasTakenOverChangesNothingAnyMore() throws Exception {
+  void aDeposedOwnerCannotWrite() throws Exception {
     VolumeInfo volume = new VolumeInfo(1, "v", 0, 0, 1 << 20, 2, 1, "w");
     VolumeInfo late = new VolumeInfo(1, "v", 0, 0, 1 << 20, 2, 2, "late");
     try (JdbcCtrlStore paused = JdbcCtrlStore.open(url, 1)) {
@@ -149,7 +149,7 @@ abstract class JdbcCtrlStoreContract extends CtrlStoreContract {
   }
 
   @Test
-  void databaseOfTheFirstVersionIsBroughtUpToDateAndANewerOneRefused() throws Exception {
+  void theFirstSchemaIsMigratedAndANewerOneRefused() throws Exception {
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {
       statement.execute(

@@ -1,4 +1,3 @@
-// The store in H2, as PolarCtrl has it unless told otherwise.
 package io.polarj.polarctrl.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** The contract on H2, the default for a single PolarCtrl. */
 final class JdbcCtrlStoreTest extends JdbcCtrlStoreContract {
   @TempDir Path directory;
 

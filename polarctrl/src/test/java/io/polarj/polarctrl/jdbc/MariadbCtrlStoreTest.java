@@ -1,5 +1,3 @@
-// The store in a MariaDB server, where one is installed. Elsewhere these tests are skipped and say
-// so; JdbcCtrlStoreTest has the same contract on H2.
 package io.polarj.polarctrl.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** The contract on the installed MariaDB. Skipped, with a message, if there is none. */
 final class MariadbCtrlStoreTest extends JdbcCtrlStoreContract {
   @TempDir static Path directory;
   private static MariadbServer server;
@@ -48,7 +47,7 @@ final class MariadbCtrlStoreTest extends JdbcCtrlStoreContract {
   }
 
   @Test
-  void aStoreWhoseProgramVanishedHoldsNothingUpThatANewerOneChanges() throws Exception {
+  void anIdleStoreDoesNotBlockASchemaMigration() throws Exception {
     try (JdbcCtrlStore vanished = JdbcCtrlStore.open(url, 1);
         Connection newer = DriverManager.getConnection(url);
         Statement statement = newer.createStatement()) {
@@ -89,7 +88,7 @@ final class MariadbCtrlStoreTest extends JdbcCtrlStoreContract {
   }
 
   @Test
-  void aPasswordIsNotToldWithTheFailure() {
+  void errorsDoNotRevealThePassword() {
     String wrong = url.replace("user=root", "user=nobody&password=secret");
     assertThatThrownBy(() -> JdbcCtrlStore.open(wrong, 1))
         .hasMessageContaining("Access denied")
@@ -99,7 +98,7 @@ final class MariadbCtrlStoreTest extends JdbcCtrlStoreContract {
   }
 
   @Test
-  void theStoreGoesOnWhenTheServerIsBackAfterItsKill() throws Exception {
+  void theStoreReconnectsAfterTheServerWasKilled() throws Exception {
     VolumeInfo before = new VolumeInfo(1, "v", 0, 0, 1 << 20, 2, 41, "w");
     VolumeInfo after = new VolumeInfo(1, "v", 0, 0, 1 << 20, 2, 42, "w");
     try (JdbcCtrlStore store = JdbcCtrlStore.open(url, 1)) {

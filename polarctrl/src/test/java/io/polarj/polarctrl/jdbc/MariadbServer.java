@@ -1,5 +1,3 @@
-// The installed MariaDB as a process of a test: its own data directory and port, on the loopback
-// address only, user root without a password. It may be killed and started again.
 package io.polarj.polarctrl.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,6 +19,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
+/**
+ * The installed MariaDB as a test's process, with its own data directory and loopback port. The
+ * user root has no password. It can be killed and restarted.
+ */
 final class MariadbServer implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -33,7 +35,7 @@ final class MariadbServer implements AutoCloseable {
     this.port = port;
   }
 
-  /** The program that is not installed, or null when both are. */
+  /** The first missing program, or null if both are installed. */
   static String missing() {
     return Stream.of("mariadbd", "mariadb-install-db")
         .filter(program -> find(program) == null)
@@ -41,7 +43,7 @@ final class MariadbServer implements AutoCloseable {
         .orElse(null);
   }
 
-  /** Servers are often where only root has them on the path. */
+  /** Server programs are often only on root's PATH. */
   private static Path find(String program) {
     String folders = System.getenv("PATH") + File.pathSeparator + "/usr/sbin";
     return Stream.of(folders.split(File.pathSeparator))
@@ -76,7 +78,7 @@ final class MariadbServer implements AutoCloseable {
     Awaitility.await("MariaDB answers").atMost(PATIENCE).until(this::answers);
   }
 
-  /** As kill -9 does. */
+  /** Sends SIGKILL. */
   void kill() throws InterruptedException {
     process.destroyForcibly();
     assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
@@ -87,7 +89,7 @@ final class MariadbServer implements AutoCloseable {
     kill();
   }
 
-  /** An empty database of that name, as its operator would make it, and its URL. */
+  /** Creates an empty database and returns its URL. */
   String emptyDatabase(String name) throws SQLException {
     try (Connection connection = DriverManager.getConnection(url(""));
         Statement statement = connection.createStatement()) {

@@ -54,7 +54,7 @@ final class CtrlCodecTest {
 
   @ParameterizedTest
   @MethodSource("messages")
-  void messageComesBackAsItWasAndNoPartOfItIsTaken(CtrlMessage message) {
+  void messageRoundTripsAndEveryPrefixIsRejected(CtrlMessage message) {
     MessageWriter out = new MessageWriter();
     int type = codec.encode(message, out);
     byte[] bytes = out.toByteArray();

@@ -35,7 +35,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Server, client and agreeable ChunkServers on real loops. */
+/** The server, a client and ChunkServers that accept every request, on real loops. */
 final class PolarCtrlServerTest {
   private static final Address CTRL = new Address("ctrl", 1);
   private static final CtrlSettings SETTINGS =
@@ -43,7 +43,7 @@ final class PolarCtrlServerTest {
   @TempDir Path directory;
 
   @Test
-  void clientMakesAVolumeAndBecomesItsWriter() throws Exception {
+  void clientCreatesAVolumeAndBecomesItsWriter() throws Exception {
     InProcessHub hub = new InProcessHub();
     try (ThreadLoop ctrlLoop = ThreadLoop.start("ctrl");
         ThreadLoop clientLoop = ThreadLoop.start("client");
@@ -60,7 +60,7 @@ final class PolarCtrlServerTest {
       assertThat(volume.complete()).isTrue();
       assertThat(ctrl.acquireWriter(volume.id(), "w", false).epoch()).isEqualTo(1);
       assertThat(ctrl.status().volumes()).hasSize(1);
-      deposedWriterIsTold(network, clientLoop, ctrl, volume.id());
+      deposedWriterIsNotified(network, clientLoop, ctrl, volume.id());
       assertThatThrownBy(() -> ctrl.findVolume("none"))
           .isInstanceOfSatisfying(
               CtrlException.class, e -> assertThat(e.status()).isEqualTo(CtrlStatus.NOT_FOUND));
@@ -71,7 +71,7 @@ final class PolarCtrlServerTest {
   }
 
   @Test
-  void answersNobodyAnyMoreOnceItsDatabaseWasTakenOver() throws Exception {
+  void stopsAnsweringOnceItsStoreWasTakenOver() throws Exception {
     String url = "jdbc:h2:file:" + directory.resolve("shared");
     InProcessHub hub = new InProcessHub();
     try (ThreadLoop loop = ThreadLoop.start("ctrl");
@@ -89,7 +89,7 @@ final class PolarCtrlServerTest {
     }
   }
 
-  private static void deposedWriterIsTold(
+  private static void deposedWriterIsNotified(
       InProcessNetwork network, ThreadLoop loop, BlockingPolarCtrl ctrl, long volume)
       throws Exception {
     CompletableFuture<Void> lost = new CompletableFuture<>();
@@ -106,7 +106,7 @@ final class PolarCtrlServerTest {
     WriterLease next =
         WriterLease.acquire(loop, client, volume, "x", false, () -> {}).get(60, TimeUnit.SECONDS);
     long taken = ctrl.acquireWriter(volume, "y", true).epoch();
-    next.release().get(60, TimeUnit.SECONDS); // it has not been told yet
+    next.release().get(60, TimeUnit.SECONDS); // It does not know yet that it is deposed.
     ctrl.releaseWriter(volume, "y", taken);
     assertThat(ctrl.findVolume("data").writer()).isEmpty();
   }

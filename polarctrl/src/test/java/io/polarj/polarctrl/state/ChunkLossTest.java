@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A chunk whose majority is lost for good goes on with what is left, when an operator says so. */
+/** On an operator's command, a chunk that has lost its majority continues with a survivor. */
 final class ChunkLossTest {
   private final MoveBench bench = new MoveBench(5);
   private final long volume = bench.volume("db", 1);
@@ -21,7 +21,7 @@ final class ChunkLossTest {
   }
 
   @Test
-  void replicaThatIsLeftGoesOnAndGetsCompany() {
+  void survivorContinuesAndIsReplicatedAgain() {
     int left = voters.get(1);
     bench.loseByOrder(voters.get(0));
     bench.loseByOrder(voters.get(2));
@@ -38,13 +38,13 @@ final class ChunkLossTest {
     bench.servers.restart(voters.get(0));
     bench.runSeconds(20);
     assertThat(bench.servers.log)
-        .as("who comes back after all loses its replica")
+        .as("a node that returns loses its replica")
         .last()
         .isEqualTo("delete " + chunk + " on " + voters.get(0));
   }
 
   @Test
-  void nothingIsGivenUpThatMayComeBack() {
+  void lossIsRefusedWhileAReplicaMayReturn() {
     bench.servers.node(voters.get(0)).up = false;
     bench.runSeconds(10);
     assertThat(operator().acceptLoss(chunk).leader()).as("two of three work").isPositive();

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The state machine over the real database, with ChunkServers that the test plays. */
+/** The state machine on H2, with ChunkServers that the test simulates. */
 final class ControlPlaneTest {
   private static final long CLUSTER = 9;
   private static final long MIB = 1 << 20;
@@ -59,7 +59,7 @@ final class ControlPlaneTest {
   private CtrlStore store;
   private ControlPlane plane;
   private long requestId = 1000;
-  private int mostChunks = Integer.MAX_VALUE;
+  private int maxChunks = Integer.MAX_VALUE;
 
   @BeforeEach
   void start() {
@@ -86,7 +86,7 @@ final class ControlPlaneTest {
   }
 
   @Test
-  void volumeIsThereOnceEveryReplicaOfEveryChunkIsMade() {
+  void volumeIsCompleteOnceEveryReplicaIsCreated() {
     beatAll(3);
     ask(new CreateVolume(++requestId, "data", 3 * MIB + 1, MIB, 3));
     assertThat(toNodes).hasSize(12);
@@ -120,7 +120,7 @@ final class ControlPlaneTest {
   }
 
   @Test
-  void makingAVolumeGoesOnAfterARestart() {
+  void volumeCreationResumesAfterARestart() {
     beatAll(3);
     ask(new CreateVolume(++requestId, "data", 2 * MIB, MIB, 3));
     answerAll(Status.OK, 4);
@@ -136,7 +136,7 @@ final class ControlPlaneTest {
   }
 
   @Test
-  void volumeGrowsWithoutLosingItsSizeWhileChunksAreMade() {
+  void volumeKeepsItsSizeWhileNewChunksAreCreated() {
     long id = volume("data", 2);
     ask(new GrowVolume(++requestId, "data", 5 * MIB));
     assertThat(replies).isEmpty();
@@ -148,7 +148,7 @@ final class ControlPlaneTest {
 
   /** The disks of these ChunkServers have 1000 blocks, 62.5 MiB. */
   @Test
-  void whoMakesOrGrowsAVolumeBeyondTheDisksIsTold() {
+  void overcommittingTheDisksGivesAWarning() {
     beatAll(3);
     ask(new CreateVolume(++requestId, "data", 62 * MIB, MIB, 3));
     answerAll(Status.OK, 3 * 62);
@@ -187,7 +187,7 @@ final class ControlPlaneTest {
   }
 
   @Test
-  void routesNameTheLeaderThatHeartbeatsTellOf() {
+  void routesNameTheReportedLeader() {
     long id = volume("data", 2);
     beat(2, report(new ChunkId(id, 1), ChunkRole.LEADER, 5));
     beat(3, report(new ChunkId(id, 1), ChunkRole.LEADER, 4));
@@ -202,7 +202,7 @@ final class ControlPlaneTest {
   }
 
   @Test
-  void epochIsGrantedOnlyWhenEveryChunkTookIt() {
+  void epochIsGrantedOnlyWhenEveryChunkHasAcceptedIt() {
     long id = volume("data", 2);
     ask(new AcquireWriter(++requestId, id, "a", false));
     assertThat(toNodes).hasSize(2).allMatch(sent -> sent.message() instanceof FenceEpoch);
@@ -213,7 +213,7 @@ final class ControlPlaneTest {
   }
 
   @Test
-  void epochThatTheDatabaseLostIsNotGrantedAgainWhenAChunkStillTellsIt() {
+  void lostEpochIsNotReusedWhileAChunkReportsIt() {
     long id = volume("data", 1);
     beat(1, leaderUnder(id, 7));
     assertThat(acquire(id, "a", false)).isEqualTo(8);
@@ -242,7 +242,7 @@ final class ControlPlaneTest {
   }
 
   @Test
-  void epochThatAnOldDatabaseDoesNotKnowIsToldAsTheOneInForce() {
+  void outdatedStoreAdoptsTheReportedEpoch() {
     long id = volume("data", 1);
     assertThat(acquire(id, "of the backup", false)).isEqualTo(1);
     beat(1, leaderUnder(id, 7));
@@ -254,7 +254,7 @@ final class ControlPlaneTest {
     assertThat(find("data").writer()).isEqualTo("since then");
     restart();
     assertThat(find("data").epoch()).isEqualTo(7);
-    ask(new AcquireWriter(++requestId, id, "next", true, 7)); // as the winner of the lock does
+    ask(new AcquireWriter(++requestId, id, "next", true, 7)); // As the winner of the lock does.
     answerAll(Status.OK, 1);
     assertThat(((WriterReply) onlyReply()).epoch()).isEqualTo(8);
   }
@@ -263,12 +263,12 @@ final class ControlPlaneTest {
   void fencingFollowsTheLeaderHint() {
     long id = volume("data", 1);
     ask(new AcquireWriter(++requestId, id, "a", false));
-    Sent asked = toNodes.poll();
-    int other = asked.node() == 1 ? 2 : 1;
-    FenceEpoch fence = (FenceEpoch) asked.message();
+    Sent requests = toNodes.poll();
+    int other = requests.node() == 1 ? 2 : 1;
+    FenceEpoch fence = (FenceEpoch) requests.message();
     plane.controlReply(
         new ControlReply(
-            fence.requestId(), asked.node(), fence.chunk(), Status.NOT_LEADER, other, ""));
+            fence.requestId(), requests.node(), fence.chunk(), Status.NOT_LEADER, other, ""));
     assertThat(toNodes.peek().node()).isEqualTo(other);
     answerAll(Status.OK, 1);
     assertThat(((WriterReply) onlyReply()).epoch()).isEqualTo(1);
@@ -291,7 +291,7 @@ final class ControlPlaneTest {
   }
 
   @Test
-  void writerKeepsTheVolumeWhilePolarCtrlStandsStill() {
+  void writerKeepsTheVolumeWhilePolarCtrlIsPaused() {
     long id = volume("data", 1);
     long epoch = acquire(id, "a", false);
     plane.tick();
@@ -335,7 +335,7 @@ final class ControlPlaneTest {
   }
 
   @Test
-  void epochIsRaisedForWhoNamesTheNewestOneAndForNobodyElse() {
+  void conditionalAcquisitionNeedsTheNewestEpoch() {
     long id = volume("data", 1);
     long epoch = acquire(id, "a", false);
     ask(new AcquireWriter(++requestId, id, "b", true, epoch));
@@ -360,7 +360,7 @@ final class ControlPlaneTest {
     assertThat(toNodes).isEmpty();
   }
 
-  /** It may come late, when the writer has long begun: it must not be deposed by itself. */
+  /** A late duplicate must not depose the writer that the request created. */
   @Test
   void acquisitionRepeatedAfterARestartGetsTheEpochItHas() {
     long id = volume("data", 1);
@@ -393,7 +393,7 @@ final class ControlPlaneTest {
   }
 
   @Test
-  void unreachableChunkLeavesTheAskerWithATimeoutNotAnEpoch() {
+  void acquisitionTimesOutOnAnUnreachableChunk() {
     long id = volume("data", 1);
     ask(new AcquireWriter(++requestId, id, "a", false));
     clock.pass(61_000);
@@ -403,7 +403,7 @@ final class ControlPlaneTest {
 
   @Test
   void volumeWithMoreChunksThanChunkServersCanHoldIsRefusedAtOnce() {
-    mostChunks = 5;
+    maxChunks = 5;
     volume("data", 3);
     ask(new CreateVolume(++requestId, "more", 3 * MIB, MIB, 3));
     refused(CtrlStatus.NOT_ENOUGH_NODES);
@@ -413,9 +413,9 @@ final class ControlPlaneTest {
     assertThat(volume("larger chunks", 2)).isEqualTo(2);
   }
 
-  /** 600 replicas are to be made, more than PolarCtrl asks for at a time. */
+  /** The 600 replicas exceed PolarCtrl's limit on requests in flight. */
   @Test
-  void chunkServersThatMakeNoChunksKeepNobodyFromGettingAVolume() {
+  void stalledChunkCreationDoesNotDelayAnAcquisition() {
     long id = volume("data", 1);
     ask(new CreateVolume(++requestId, "large", 200 * MIB, MIB, 3));
     while (!toNodes.isEmpty()) {
@@ -425,7 +425,7 @@ final class ControlPlaneTest {
     assertThat(acquire(id, "a", false)).isEqualTo(1);
     clock.pass(10_000);
     plane.tick();
-    toNodes.clear(); // nobody answers what is repeated
+    toNodes.clear(); // The retries get no reply.
     ask(new AcquireWriter(++requestId, id, "b", true));
     clock.pass(400);
     plane.tick();
@@ -451,7 +451,7 @@ final class ControlPlaneTest {
   }
 
   @Test
-  void statusTellsWhoIsAliveAndWhatIsWhere() {
+  void statusReportsLivenessAndPlacement() {
     volume("data", 2);
     ServiceInfo primary =
         new ServiceInfo(
@@ -538,7 +538,7 @@ final class ControlPlaneTest {
             1000,
             500,
             reports.length,
-            mostChunks,
+            maxChunks,
             List.of(reports),
             NodeMetrics.NONE),
         reply -> {});

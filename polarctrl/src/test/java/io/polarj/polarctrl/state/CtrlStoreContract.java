@@ -120,13 +120,13 @@ public abstract class CtrlStoreContract {
   }
 
   @Test
-  void plansAndLeftoversAreChangedTogetherWithPlacements() {
+  void plansAndOrphansAreChangedTogetherWithPlacements() {
     ChunkId chunk = new ChunkId(1, 0);
     VolumeInfo volume = new VolumeInfo(1, "v", 1 << 20, 1 << 20, 1 << 20, 2, 7, "w");
     StoredPlan open =
         new StoredPlan(4, chunk, PlanKind.REPAIR, 3, 6, PlanState.OPEN, false, 10, 0, "");
     StoredPlan done = open.ended(PlanState.DONE, 20, "x".repeat(2000));
-    Leftover leftover = new Leftover(chunk, 3, 4);
+    OrphanedReplica orphan = new OrphanedReplica(chunk, 3, 4);
     StoredNode node = new StoredNode(3, new Address("h", 1), "r/h", NodeAdmin.LOST_BY_SILENCE, 0);
     try (CtrlStore store = open()) {
       store.saveVolume(volume, List.of(new StoredChunk(chunk, List.of(5, 3))));
@@ -139,13 +139,13 @@ public abstract class CtrlStoreContract {
           new StoreChange()
               .plan(done)
               .placement(new StoredChunk(chunk, List.of(5, 6)))
-              .leftover(leftover));
+              .orphan(orphan));
       assertThat(store.load().plans().getFirst().state()).isEqualTo(PlanState.DONE);
       assertThat(store.load().plans().getFirst().outcome()).hasSize(1000);
       assertThat(store.load().chunks()).containsExactly(new StoredChunk(chunk, List.of(5, 6)));
-      assertThat(store.load().leftovers()).containsExactly(leftover);
-      store.save(new StoreChange().cleared(leftover));
-      assertThat(store.load().leftovers()).isEmpty();
+      assertThat(store.load().orphans()).containsExactly(orphan);
+      store.save(new StoreChange().cleared(orphan));
+      assertThat(store.load().orphans()).isEmpty();
     }
   }
 
@@ -153,7 +153,7 @@ public abstract class CtrlStoreContract {
   void oldFinishedPlansArePrunedButNeverTheNewest() {
     ChunkId chunk = new ChunkId(1, 0);
     try (CtrlStore store = open()) {
-      for (long id : new long[] {1, 2, 3 + CtrlStore.KEPT_PLANS}) {
+      for (long id : new long[] {1, 2, 3 + CtrlStore.RETAINED_PLANS}) {
         PlanState state = id == 2 ? PlanState.OPEN : PlanState.DONE;
         store.save(
             new StoreChange()
@@ -161,7 +161,7 @@ public abstract class CtrlStoreContract {
       }
       assertThat(store.load().plans())
           .extracting("id")
-          .containsExactly(2L, 3L + CtrlStore.KEPT_PLANS);
+          .containsExactly(2L, 3L + CtrlStore.RETAINED_PLANS);
     }
   }
 

@@ -34,15 +34,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * ChunkServers that play their part without data: groups with leaders, members and indices, as the
- * protocol promises them. They check the laws that PolarCtrl must keep towards them and fail the
- * test that breaks one.
+ * ChunkServers without data: groups with leaders, members and indexes that follow the protocol.
+ * They check PolarCtrl's invariants and fail the test that violates one.
  */
 final class FakeChunkServers {
   static final long CLUSTER = 9;
   static final long CHUNK_BYTES = 1 << 20;
 
-  /** A message on its way to a node. */
+  /** A message in flight to a node. */
   record Sent(int node, StorageMessage message) {}
 
   static final class Node {
@@ -93,10 +92,10 @@ final class FakeChunkServers {
     int newestSnapshot;
     int restored;
 
-    /** Blocks that are not the same on all. */
+    /** The number of blocks that differ between replicas. */
     int divergent;
 
-    /** The voter that alone is to blame for that, until the members change. */
+    /** The only divergent voter, until the members change. */
     int odd;
 
     Group(List<Integer> voters) {
@@ -105,25 +104,27 @@ final class FakeChunkServers {
     }
   }
 
-  /** A node whose replicas do not have the newest snapshots yet: no clone is made there. */
+  /** A node whose replicas lack the newest snapshots, so that no clone can be created there. */
   int behindWithSnapshots;
 
   final TreeMap<Integer, Node> nodes = new TreeMap<>();
   final TreeMap<ChunkId, Group> groups = new TreeMap<>();
   final List<Sent> inFlight = new ArrayList<>();
 
-  /** Of these every replica may be deleted. */
+  /** The volumes whose replicas may all be deleted. */
   final TreeSet<Long> deletedVolumes = new TreeSet<>();
 
-  /** Of these a replica is made anew by an operator's word: it may go before there is another. */
+  /**
+   * The chunks with a replica under rebuild, which may be removed before its replacement exists.
+   */
   final TreeSet<ChunkId> remade = new TreeSet<>();
 
   final TreeSet<ChunkId> touched = new TreeSet<>();
 
-  /** What happened, in words, for comparison. */
+  /** A description of each event, for assertions. */
   final List<String> log = new ArrayList<>();
 
-  /** Answered to whatever changes members or leaders or adds replicas, when it is not null. */
+  /** Unless null, the reply to every request that changes members or leaders or adds a replica. */
   Status refuseMoves;
 
   boolean learnersCatchUp = true;
@@ -131,12 +132,12 @@ final class FakeChunkServers {
   /** Nodes that apply nothing new. */
   final TreeSet<Integer> slow = new TreeSet<>();
 
-  /** What every replica takes of its disk. */
+  /** The space that every replica occupies. */
   int replicaBlocks = 4;
 
   int messages;
 
-  /** Leaders that were changed on request. */
+  /** The number of leadership transfers. */
   int handOvers;
 
   Sent lastDeletion;
@@ -179,7 +180,7 @@ final class FakeChunkServers {
     }
   }
 
-  /** Where PolarCtrl's messages go; kept until {@link #deliver} or {@link #deliverSome}. */
+  /** Queues PolarCtrl's messages until {@link #deliver} or {@link #deliverSome}. */
   void send(Address address, StorageMessage message) {
     messages++;
     if (message instanceof ChangeMembers change) {
@@ -245,7 +246,7 @@ final class FakeChunkServers {
     }
   }
 
-  /** Nobody may be asked for it while a majority of the chunk works. */
+  /** PolarCtrl must not request this while a majority of the chunk works. */
   private Status goOnAlone(Node node, AcceptLoss m) {
     Group group = group(m.chunk());
     long working = group.voters.stream().filter(voter -> working(m.chunk(), voter)).count();
@@ -259,7 +260,7 @@ final class FakeChunkServers {
     return Status.OK;
   }
 
-  /** The first request begins it, the next finds it done. */
+  /** The first request starts the operation, and the next finds it complete. */
   private Status detach(Node node, DetachChunk m) {
     Replica replica = node.replicas.get(m.chunk());
     boolean attached = replica != null && replica.origin.present();
@@ -269,7 +270,7 @@ final class FakeChunkServers {
     return attached ? Status.BUSY : Status.OK;
   }
 
-  /** Numbers are used once, and a chunk may not hear of one that the store does not know. */
+  /** Numbers are never reused, and a chunk must not receive one that the store lacks. */
   private Status snapshots(Node node, ChangeSnapshots m) {
     Group group = group(m.chunk());
     if (group.leader != node.number || !leads(m.chunk())) {
@@ -298,7 +299,7 @@ final class FakeChunkServers {
     return Status.OK;
   }
 
-  /** A name is given once, and to a snapshot that is there. */
+  /** A name is assigned once, and only to an existing snapshot. */
   private Status name(Node node, NameSnapshots m) {
     Replica replica = node.replicas.get(m.chunk());
     if (replica == null) {
@@ -440,7 +441,7 @@ final class FakeChunkServers {
     return Status.OK;
   }
 
-  /** The laws of a membership change. */
+  /** Checks the invariants of a membership change. */
   private void checkChange(ChunkId chunk, Group group, List<Integer> voters) {
     Set<Integer> gone = new TreeSet<>(group.voters);
     gone.removeAll(voters);
@@ -464,7 +465,7 @@ final class FakeChunkServers {
     }
   }
 
-  /** Also when the node has stopped since it lost its disk: PolarCtrl can not know that yet. */
+  /** Also true if the node has stopped since it lost its disk, which PolarCtrl cannot know yet. */
   private boolean wiped(ChunkId chunk, int number) {
     return !node(number).replicas.containsKey(chunk);
   }
@@ -594,7 +595,7 @@ final class FakeChunkServers {
         snapshots(chunk, group, replica, node.beat));
   }
 
-  /** Names are told one at a time, so that whoever wants all of them has to wait. */
+  /** Names are reported one at a time, so that a recovery has to wait for all of them. */
   private static SnapshotReport snapshots(ChunkId chunk, Group group, Replica replica, long beat) {
     List<Integer> live = List.copyOf(group.snapshots);
     TreeSet<Integer> unnamed = new TreeSet<>(chunk.index() == 0 ? live : List.of());

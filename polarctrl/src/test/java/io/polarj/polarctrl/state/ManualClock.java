@@ -2,7 +2,7 @@ package io.polarj.polarctrl.state;
 
 import io.polarj.platform.clock.Clock;
 
-/** A clock that a test moves on. */
+/** A clock that the test advances. */
 final class ManualClock implements Clock {
   private long nanos = 5_000_000_000L;
 

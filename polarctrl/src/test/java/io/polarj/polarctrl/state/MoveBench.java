@@ -12,7 +12,7 @@ import io.polarj.storage.protocol.VolumeLabel;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A control plane under a simulated clock, with ChunkServers that play along. */
+/** A control plane with a simulated clock and fake ChunkServers. */
 final class MoveBench {
   final ManualClock clock = new ManualClock();
   final FakeChunkServers servers;
@@ -42,7 +42,7 @@ final class MoveBench {
     start();
   }
 
-  /** PolarCtrl forgets all but its store. */
+  /** Restarts PolarCtrl on the same store. */
   void restart() {
     servers.inFlight.clear();
     servers.groups.values().forEach(group -> group.changing.clear());
@@ -78,14 +78,14 @@ final class MoveBench {
     return id;
   }
 
-  /** A volume of one chunk, as if its replicas had been made with that label. */
+  /** A volume of one chunk, whose replicas report that label. */
   long labelled(VolumeLabel label) {
     long id = volume("labelled", 1);
     servers.relabel(label);
     return id;
   }
 
-  /** That many half seconds, with heartbeats, ticks and delivery of everything. */
+  /** Runs that many half seconds of heartbeats, ticks and message delivery. */
   void run(int halves) {
     for (int i = 0; i < halves; i++) {
       clock.pass(500);

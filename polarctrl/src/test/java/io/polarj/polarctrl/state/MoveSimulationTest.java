@@ -12,16 +12,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hours of a cluster whose nodes stop, come back and lose their disks, whose PolarCtrl forgets all
- * but its store, whose messages are lost, late and double, and whose operators change their minds.
- * The laws hold all the time, and in the end, when all is well again, every chunk is.
+ * Simulates hours in which nodes stop, return and lose their disks, PolarCtrl restarts, messages
+ * are lost, delayed and duplicated, and operators reverse their commands. The invariants must hold
+ * throughout, and every chunk must be healthy once the faults end.
  */
 final class MoveSimulationTest {
   private static final int NODES = 7;
   private static final int CHUNKS = 10;
 
   @Test
-  void lawsHoldUnderEveryFaultAndAllIsWellInTheEnd() {
+  void invariantsHoldUnderEveryFaultAndTheClusterHeals() {
     for (long seed = 1; seed <= Integer.getInteger("polarctrl.seeds", 12); seed++) {
       try {
         run(seed);
@@ -97,12 +97,12 @@ final class MoveSimulationTest {
         }
       }
       default -> {
-        // a quiet half second
+        // No fault in this half second.
       }
     }
   }
 
-  /** Never so many that a chunk's majority is gone for good: that nobody could repair. */
+  /** Never destroys a chunk's majority, which could not be repaired. */
   private static boolean canGo(MoveBench bench, FakeChunkServers.Node node) {
     for (FakeChunkServers.Group group : bench.servers.groups.values()) {
       long others =
@@ -154,7 +154,7 @@ final class MoveSimulationTest {
       try {
         bench.plane.operator().cancel(open.get(random.nextInt(open.size())).id());
       } catch (RefusedException e) {
-        assertThat(e.getMessage()).contains("votes already");
+        assertThat(e.getMessage()).contains("already votes");
       }
     }
   }

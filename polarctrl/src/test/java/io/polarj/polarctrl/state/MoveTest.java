@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Repair, moves, decommissioning and levelling; the ChunkServers here watch over the laws. */
+/** Repairs, moves, decommissioning and rebalancing. The fake ChunkServers check the invariants. */
 final class MoveTest {
   private static final int LOSS_SECONDS = 30 * 60;
   private final MoveBench bench = new MoveBench(4);
@@ -26,7 +26,7 @@ final class MoveTest {
   }
 
   @Test
-  void silentNodeIsSuspectAndNothingIsMadeAnewBecauseOfIt() {
+  void nodeWithoutHeartbeatsIsSuspectAndTriggersNoRepair() {
     long volume = bench.volume("db", 4);
     servers().node(1).up = false;
     bench.runSeconds(LOSS_SECONDS - 10);
@@ -41,7 +41,7 @@ final class MoveTest {
   }
 
   @Test
-  void replicasOfALostNodeAreMadeAnewStepByStep() {
+  void replicasOfALostNodeAreRebuiltStepByStep() {
     long volume = bench.volume("db", 1);
     ChunkId chunk = new ChunkId(volume, 0);
     List<Integer> before = bench.voters(volume, 0);
@@ -71,7 +71,7 @@ final class MoveTest {
   }
 
   @Test
-  void operatorsWordLosesANodeAtOnce() {
+  void operatorDeclaresANodeLostAtOnce() {
     long volume = bench.volume("db", 2);
     assertThatThrownBy(() -> bench.plane.operator().lost(1, false))
         .hasMessageContaining("node 1 is up");
@@ -89,7 +89,7 @@ final class MoveTest {
   }
 
   @Test
-  void nodeThatLivesAndIsCalledLostGivesUpTheChunksThatItLeads() {
+  void runningNodeDeclaredLostLosesTheChunksThatItLeads() {
     long volume = bench.volume("db", 1);
     int leader = servers().group(new ChunkId(volume, 0)).leader;
     bench.plane.operator().lost(leader, true);
@@ -99,11 +99,11 @@ final class MoveTest {
   }
 
   @Test
-  void pauseOfPolarCtrlItselfIsNotSilenceOfTheNodes() {
+  void pauseOfPolarCtrlDoesNotCountAgainstTheNodes() {
     bench.volume("db", 2);
     bench.clock.pass(2 * LOSS_SECONDS * 1000);
     bench.plane.tick();
-    servers().node(4).up = false; // its beats come a little later than the others'
+    servers().node(4).up = false; // Its heartbeats resume a little later than the others'.
     bench.run(4);
     assertThat(bench.plane.operator().nodes()).extracting("admin").containsOnly("IN_SERVICE");
     servers().restart(4);
@@ -135,7 +135,7 @@ final class MoveTest {
   }
 
   @Test
-  void polarCtrlThatIsCutOffLosesNobody() {
+  void partitionedPolarCtrlMarksNoNodeLost() {
     bench.volume("db", 2);
     servers().nodes.values().forEach(node -> node.up = false);
     bench.runSeconds(2 * LOSS_SECONDS);
@@ -147,7 +147,7 @@ final class MoveTest {
   }
 
   @Test
-  void silenceBeginsAnewWhenPolarCtrlWasRestarted() {
+  void lossTimeoutRestartsWithPolarCtrl() {
     bench.volume("db", 1);
     servers().node(1).up = false;
     bench.runSeconds(LOSS_SECONDS - 60);
@@ -163,7 +163,7 @@ final class MoveTest {
     for (int node = 5; node <= 9; node++) {
       servers().add(node);
     }
-    bench.with(bench.moves.withMostMoves(1));
+    bench.with(bench.moves.withMaxMoves(1));
     long volume = bench.volume("db", 18, 5);
     servers().node(1).up = false;
     servers().node(2).up = false;
@@ -206,7 +206,7 @@ final class MoveTest {
   }
 
   @Test
-  void nodeThatIsAwayKeepsItsVoteWhenThereIsNoSpareNode() {
+  void downNodeKeepsItsVoteWhenThereIsNoSpareNode() {
     MoveBench three = new MoveBench(3);
     three.volume("db", 2);
     three.servers.node(2).up = false;
@@ -216,9 +216,9 @@ final class MoveTest {
   }
 
   @Test
-  void neverMorePlansAtWorkThanTheSettingAllows() {
+  void runningPlansNeverExceedTheLimit() {
     servers().add(5);
-    bench.with(bench.moves.withMostMoves(2));
+    bench.with(bench.moves.withMaxMoves(2));
     bench.volume("db", 12);
     servers().learnersCatchUp = false;
     bench.loseByOrder(1);
@@ -268,7 +268,7 @@ final class MoveTest {
   }
 
   @Test
-  void everyStepIsTakenUpAgainAfterARestart() {
+  void everyStepResumesAfterARestart() {
     long volume = bench.volume("db", 1);
     bench.loseByOrder(bench.voters(volume, 0).getFirst());
     for (int round = 0; round < 40; round++) {
@@ -302,7 +302,7 @@ final class MoveTest {
   }
 
   @Test
-  void movesThatCanNotBeAreRefusedWithTheReason() {
+  void impossibleMovesAreRefusedWithTheReason() {
     long volume = bench.volume("db", 1);
     List<Integer> voters = bench.voters(volume, 0);
     int spare = spare(voters);
@@ -321,7 +321,7 @@ final class MoveTest {
         .hasMessageContaining("same host");
     operator.move(volume + ".0", voters.get(1), spare);
     assertThatThrownBy(() -> operator.move(volume + ".0", voters.get(1), spare))
-        .hasMessageContaining("plan 1 works on chunk");
+        .hasMessageContaining("plan 1 is changing chunk");
   }
 
   @Test
@@ -392,7 +392,7 @@ final class MoveTest {
   }
 
   @Test
-  void replicaThatItsNodeNoLongerHasIsMadeAnew() {
+  void replicaThatItsNodeNoLongerHasIsRebuilt() {
     long volume = bench.volume("db", 2);
     List<Integer> before = bench.voters(volume, 0);
     servers().wipe(before.getFirst());
@@ -415,7 +415,7 @@ final class MoveTest {
   }
 
   @Test
-  void failedDiskIsWaitedForLikeSilence() {
+  void failedDiskHasTheSameTimeoutAsMissedHeartbeats() {
     long volume = bench.volume("db", 1);
     int failed = bench.voters(volume, 0).getFirst();
     servers().node(failed).disk = DiskState.FAILED;
@@ -455,7 +455,7 @@ final class MoveTest {
   }
 
   @Test
-  void deletionThatComesLateDoesNotHitTheReplicaMadeSince() {
+  void delayedDeletionSparesANewerReplica() {
     long volume = bench.volume("db", 1);
     List<Integer> before = bench.voters(volume, 0);
     int away = before.getFirst();
@@ -474,11 +474,11 @@ final class MoveTest {
   }
 
   @Test
-  void memberIsNotDeletedWhateverAnOldDatabaseSays() {
+  void memberIsNotDeletedEvenIfAnOutdatedStoreListsItAsOrphaned() {
     long volume = bench.volume("db", 1);
     ChunkId chunk = new ChunkId(volume, 0);
     int member = bench.voters(volume, 0).getFirst();
-    bench.store.save(new StoreChange().leftover(new Leftover(chunk, member, Long.MAX_VALUE)));
+    bench.store.save(new StoreChange().orphan(new OrphanedReplica(chunk, member, Long.MAX_VALUE)));
     bench.restart();
     bench.runSeconds(60);
     assertThat(servers().node(member).replicas).hasSize(1);

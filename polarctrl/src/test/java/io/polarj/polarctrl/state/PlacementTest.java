@@ -13,14 +13,14 @@ final class PlacementTest {
     return node(number, domain, 0);
   }
 
-  private static Placement.Candidate node(int number, String domain, long promised) {
-    return node(number, domain, promised, 0);
+  private static Placement.Candidate node(int number, String domain, long provisioned) {
+    return node(number, domain, provisioned, 0);
   }
 
   private static Placement.Candidate node(
-      int number, String domain, long promised, double requests) {
+      int number, String domain, long provisioned, double requests) {
     return new Placement.Candidate(
-        number, FailureDomain.of(domain), 1 << 30, 1 << 30, promised, requests);
+        number, FailureDomain.of(domain), 1 << 30, 1 << 30, provisioned, requests);
   }
 
   private static List<List<Integer>> place(
@@ -29,7 +29,7 @@ final class PlacementTest {
   }
 
   @Test
-  void ofNodesThatAreAboutEquallyFullTheLeastBusyIsTaken() {
+  void leastBusyOfSimilarlyFullNodesIsChosen() {
     List<Placement.Candidate> nodes =
         List.of(node(1, "a", 0, 900), node(2, "b", 10 << 20, 5), node(3, "c", 500 << 20, 0));
     assertThat(place(nodes, 1, 1)).containsExactly(List.of(2));
@@ -51,7 +51,7 @@ final class PlacementTest {
   }
 
   @Test
-  void disksArePromisedNoMoreThanTheSettingAllows() {
+  void provisioningRespectsTheOvercommitLimit() {
     long gib = 1L << 30;
     List<Placement.Candidate> nodes =
         List.of(node(1, "a", gib), node(2, "b", 3 * gib), node(3, "c", 0));

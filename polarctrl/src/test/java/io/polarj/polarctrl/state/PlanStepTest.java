@@ -22,13 +22,13 @@ final class PlanStepTest {
       StoredPlan plan,
       List<Integer> voters,
       List<Integer> learners,
-      int soundOthers,
-      boolean sourceSound,
+      int healthyOthers,
+      boolean sourceHealthy,
       boolean made,
       boolean caughtUp) {
     return PlanStep.next(
         plan,
-        new Situation(true, voters, learners, soundOthers, sourceSound, true, made, caughtUp));
+        new Situation(true, voters, learners, healthyOthers, sourceHealthy, true, made, caughtUp));
   }
 
   @Test
@@ -46,7 +46,7 @@ final class PlanStepTest {
   }
 
   @Test
-  void workingVoterIsGivenUpOnlyWhenAllOthersWork() {
+  void healthyVoterIsRemovedOnlyWhenAllOthersAreHealthy() {
     List<Integer> both = List.of(1, 2, 3, 4);
     assertThat(next(MOVE, both, List.of(), 2, true, true, true)).isEqualTo(PlanStep.NOT_SAFE);
     assertThat(next(MOVE, both, List.of(), 2, false, true, true)).isEqualTo(PlanStep.REMOVE);

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** A control plane whose database is gone, among ChunkServers that are not. */
+/** A control plane that has lost its store, while the ChunkServers keep their data. */
 final class RecoveryTest {
   private final MoveBench bench = new MoveBench(4);
 
@@ -60,8 +60,8 @@ final class RecoveryTest {
     List<Integer> moved = bench.voters(volume, 0);
     VolumeInfo before = find("db");
     loseDatabase();
-    RecoveryView looked = bench.plane.operator().recover(false, Map.of());
-    assertThat(looked.problems()).isEmpty();
+    RecoveryView checked = bench.plane.operator().recover(false, Map.of());
+    assertThat(checked.problems()).isEmpty();
     assertThat(bench.plane.operator().volumes()).isEmpty();
     assertThat(recover().applied()).isTrue();
     VolumeInfo after = find("db");
@@ -82,9 +82,9 @@ final class RecoveryTest {
     assertThat(bench.plane.operator().move(volume + ".0", from, 0).id()).isGreaterThan(10_000);
   }
 
-  /** A ChunkServer that was away may still hold replicas of what was deleted. */
+  /** A ChunkServer that was down may still hold replicas of the deleted volume. */
   @Test
-  void numberOfADeletedVolumeIsNotGivenAgainAfterTheLossOfTheDatabase() {
+  void deletedVolumeIdIsNotReusedAfterTheLossOfTheStore() {
     bench.volume("db", 1);
     long deleted = bench.volume("gone", 1);
     bench.servers.deletedVolumes.add(deleted);
@@ -97,7 +97,7 @@ final class RecoveryTest {
   }
 
   @Test
-  void livingWriterKeepsItsVolumeThroughTheLossOfTheDatabase() {
+  void liveWriterKeepsItsVolumeThroughTheLossOfTheStore() {
     long volume = bench.volume("db", 2);
     long epoch = acquire(volume, "w", false);
     loseDatabase();
@@ -112,7 +112,7 @@ final class RecoveryTest {
   }
 
   @Test
-  void noNewVolumeIsMadeOverChunksThatTheDatabaseDoesNotKnow() {
+  void noVolumeIsCreatedWhileUnknownChunksExist() {
     bench.volume("db", 1);
     loseDatabase();
     bench.ask(new CreateVolume(bench.nextRequest(), "db", 1 << 20, 1 << 20, 3));
@@ -138,7 +138,7 @@ final class RecoveryTest {
   }
 
   @Test
-  void volumeWithAChunkInDoubtIsTakenAsItIsWhenTheOperatorSaysSo() {
+  void incompleteVolumeIsRecoveredOnRequest() {
     bench.servers.add(5);
     bench.servers.add(6);
     long volume = bench.volume("db", 2);
@@ -166,7 +166,7 @@ final class RecoveryTest {
   }
 
   @Test
-  void chunkThatNobodyReportsIsTakenInWhenItIsBack() {
+  void unreportedChunkIsAdoptedWhenItReturns() {
     long volume = bench.volume("db", 2);
     ChunkId chunk = new ChunkId(volume, 0);
     TreeMap<Integer, FakeChunkServers.Replica> taken = new TreeMap<>();
@@ -185,7 +185,7 @@ final class RecoveryTest {
   }
 
   @Test
-  void chunkThatNobodyReportsKeepsOnlyItsOwnVolumeFromBeingWritten() {
+  void unreportedChunkBlocksOnlyItsOwnVolume() {
     long volume = bench.volume("db", 2);
     long other = bench.volume("other", 1);
     ChunkId chunk = new ChunkId(volume, 0);
@@ -205,7 +205,7 @@ final class RecoveryTest {
   }
 
   @Test
-  void cloneIsNotDetachedWhileNobodyReportsAChunkOfIt() {
+  void cloneIsNotDetachedWhileAChunkIsUnreported() {
     bench.volume("db", 2);
     bench.plane.operator().createSnapshot("db", "");
     bench.run(4);
@@ -249,9 +249,9 @@ final class RecoveryTest {
     assertThat(bench.plane.operator().createSnapshot("db", "next").number()).isEqualTo(3);
   }
 
-  /** Else its first writer would find chunks of two contents, and make that last. */
+  /** Otherwise the first writer would find a mix of two contents, and make it permanent. */
   @Test
-  void restoreThatWasUnderWayIsTakenToItsEnd() {
+  void interruptedRestoreIsCompleted() {
     long volume = bench.volume("db", 3);
     for (int i = 0; i < 2; i++) {
       bench.plane.operator().createSnapshot("db", "");
@@ -303,11 +303,11 @@ final class RecoveryTest {
   }
 
   @Test
-  void replicaThatIsMadeLaterLearnsTheNamesOfSnapshotsToo() {
+  void newReplicaLearnsTheNamesOfSnapshots() {
     long volume = bench.volume("db", 1);
     bench.plane.operator().createSnapshot("db", "monday");
     bench.run(1);
-    bench.restart(); // nobody was told the name yet
+    bench.restart(); // No replica has received the name yet.
     bench.run(4);
     var before = bench.plane.operator().snapshots("db");
     int away = bench.voters(volume, 0).getFirst();
@@ -327,7 +327,7 @@ final class RecoveryTest {
   }
 
   @Test
-  void snapshotWhoseNameNobodyKnowsComesBackWithoutIt() {
+  void snapshotWithoutAStoredNameIsRecoveredUnnamed() {
     long volume = bench.volume("db", 1);
     bench.plane.operator().createSnapshot("db", "monday");
     bench.run(4);
@@ -341,7 +341,7 @@ final class RecoveryTest {
   }
 
   @Test
-  void chunkThatNobodyReportsIsMissedWhenALaterOneIsThere() {
+  void gapInTheReportedChunksIsDetected() {
     long volume = bench.volume("db", 2);
     bench.servers.nodes.values().forEach(node -> node.replicas.remove(new ChunkId(volume, 0)));
     loseDatabase();
@@ -403,7 +403,7 @@ final class RecoveryTest {
   }
 
   @Test
-  void ownerCanNotTakeTheNameOfTheUnknownWriter() {
+  void ownerCannotUseTheNameOfTheUnknownWriter() {
     long volume = bench.volume("db", 1);
     bench.ask(new AcquireWriter(bench.nextRequest(), volume, "?", false));
     assertThat(bench.onlyReply().status()).isEqualTo(CtrlStatus.INVALID);

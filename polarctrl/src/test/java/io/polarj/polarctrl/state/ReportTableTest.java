@@ -12,7 +12,7 @@ import io.polarj.storage.protocol.NodeHeartbeat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who leads a chunk, by what its replicas report. */
+/** Deriving a chunk's leader from the reports of its replicas. */
 final class ReportTableTest {
   private static final ChunkId CHUNK = new ChunkId(1, 0);
   private static final long OLD = 7;
@@ -31,7 +31,7 @@ final class ReportTableTest {
     ChunkReport report =
         new ChunkReport(
             CHUNK, 1 << 20, role, term, 0, 1, index, index, index, 1, 0, voters, List.of());
-    return reports.heard(
+    return reports.onHeartbeat(
         new NodeHeartbeat(
             1,
             node,
@@ -74,7 +74,7 @@ final class ReportTableTest {
   }
 
   @Test
-  void replicaThatWasGivenUpLeadsNothingThoughTheOthersHaveNoLeader() {
+  void abandonedReplicaIsNeverTheLeader() {
     hear(2, ChunkRole.LEADER, OLD, List.of(1, 2, 3));
     assertThat(hear(4, ChunkRole.FOLLOWER, AFTER_LOSS, List.of(1, 4))).containsExactly(CHUNK);
     assertThat(reports.leader(CHUNK)).isNull();

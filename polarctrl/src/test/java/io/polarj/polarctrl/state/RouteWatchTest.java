@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Routes are told to who watches them. */
+/** Route changes are pushed to subscribers. */
 final class RouteWatchTest {
   private final MoveBench bench = new MoveBench(4);
   private final List<CtrlReply> told = new ArrayList<>();
@@ -28,7 +28,7 @@ final class RouteWatchTest {
   }
 
   @Test
-  void newLeaderAndNewMembersAreTold() {
+  void newLeaderAndNewMembersArePublished() {
     long volume = bench.volume("db", 2);
     watch(volume);
     bench.run(2);
@@ -52,7 +52,7 @@ final class RouteWatchTest {
   }
 
   @Test
-  void filesThatChangedAreToldAtOnceToWhoeverCares() {
+  void fileChangesReachTheirSubscribersAtOnce() {
     long volume = bench.volume("db", 1);
     watch(volume);
     List<CtrlReply> readers = new ArrayList<>();
@@ -67,7 +67,7 @@ final class RouteWatchTest {
   }
 
   @Test
-  void whoStopsAskingIsForgotten() {
+  void subscriptionExpiresWithoutRenewal() {
     long volume = bench.volume("db", 1);
     watch(volume);
     bench.runSeconds(61);

@@ -40,7 +40,7 @@ final class SnapshotTableTest {
   }
 
   @Test
-  void theNumberIsKnownHereBeforeAnyChunkHearsOfIt() {
+  void theNumberIsSavedBeforeAnyChunkReceivesIt() {
     create("");
     assertThat(group(0).newestSnapshot).isZero();
     assertThat(bench.store.load().volumes().getFirst().snapshot()).isEqualTo(1);
@@ -48,7 +48,7 @@ final class SnapshotTableTest {
   }
 
   @Test
-  void whatWasIntendedIsDoneAfterARestartOfPolarCtrl() {
+  void anOperationResumesAfterARestartOfPolarCtrl() {
     List<Integer> voters = bench.voters(volume, 1);
     voters.subList(0, 2).forEach(node -> bench.servers.node(node).up = false);
     create("");
@@ -62,7 +62,7 @@ final class SnapshotTableTest {
   }
 
   @Test
-  void restoringTellsHowManyChunksItHasDone() {
+  void aRestoreReportsItsProgress() {
     create("");
     bench.run(4);
     group(1).snapshots.clear(); // it refuses
@@ -77,7 +77,7 @@ final class SnapshotTableTest {
   }
 
   @Test
-  void aSnapshotThatCanNotBeTakenIsGivenUpByDeletingIt() {
+  void aStuckSnapshotCanBeDeleted() {
     List<Integer> voters = bench.voters(volume, 1);
     voters.subList(0, 2).forEach(node -> bench.servers.node(node).up = false);
     create("");
@@ -96,7 +96,7 @@ final class SnapshotTableTest {
   }
 
   @Test
-  void aVolumeIsRestoredOnlyWhenNobodyWritesIt() {
+  void aVolumeIsRestoredOnlyWithoutAWriter() {
     create("");
     bench.run(4);
     bench.ask(new AcquireWriter(bench.nextRequest(), volume, "w", false));
@@ -153,7 +153,7 @@ final class SnapshotTableTest {
   }
 
   @Test
-  void aCloneStandsWhereItsParentStandsAndKeepsTheSnapshot() {
+  void aCloneIsPlacedOnItsParentsNodesAndPinsTheSnapshot() {
     create("");
     bench.run(4);
     VolumeView clone = bench.plane.operator().cloneSnapshot("db", 1, "copy");
@@ -174,7 +174,7 @@ final class SnapshotTableTest {
   }
 
   @Test
-  void whatIsBeingClonedStaysWhereItIs() {
+  void chunksAreNotMovedWhileTheyAreCloned() {
     create("");
     bench.run(4);
     int leaving = bench.voters(volume, 0).getFirst();
@@ -190,7 +190,7 @@ final class SnapshotTableTest {
   }
 
   @Test
-  void aClonesEpochsLieAboveAllThatItsParentWasWrittenUnder() {
+  void aClonesEpochsStartAboveItsParents() {
     bench.ask(new AcquireWriter(bench.nextRequest(), volume, "w", false));
     bench.run(2);
     long epoch = ((WriterReply) bench.onlyReply()).epoch();
@@ -218,7 +218,7 @@ final class SnapshotTableTest {
   }
 
   @Test
-  void whatIsNotThereIsRefusedByName() {
+  void unknownVolumesAndSnapshotsAreRefusedByName() {
     assertThatThrownBy(() -> bench.plane.operator().createSnapshot("no", ""))
         .isInstanceOfSatisfying(
             RefusedException.class, e -> assertThat(e.status()).isEqualTo(CtrlStatus.NOT_FOUND))
@@ -230,9 +230,9 @@ final class SnapshotTableTest {
         .hasMessageContaining("TAKING, not READY");
   }
 
-  /** The last chunk has answered by then, and nothing else reminds PolarCtrl. */
+  /** The last chunk has replied by then, so no further reply triggers the save. */
   @Test
-  void whatCouldNotBeStoredIsStoredWhenTheDatabaseIsBack() {
+  void failedSavesAreRetriedWhenTheStoreReturns() {
     CtrlStore store = bench.store;
     AtomicBoolean away = new AtomicBoolean();
     bench.store =
@@ -249,19 +249,19 @@ final class SnapshotTableTest {
     bench.restart();
     bench.run(4);
     create("");
-    awayForAMoment(away);
+    briefStoreOutage(away);
     bench.run(2);
     assertThat(list().getFirst().state()).isEqualTo("READY");
     bench.plane.operator().restoreSnapshot("db", 1);
-    awayForAMoment(away); // when no chunk can be written any more
+    briefStoreOutage(away); // when no chunk can be written any more
     bench.plane.tick();
     assertThat(list().getFirst().state()).isEqualTo("RESTORING");
-    awayForAMoment(away); // when all are restored
+    briefStoreOutage(away); // when all are restored
     bench.run(2);
     assertThat(list().getFirst().state()).isEqualTo("READY");
   }
 
-  private void awayForAMoment(AtomicBoolean away) {
+  private void briefStoreOutage(AtomicBoolean away) {
     away.set(true);
     assertThatThrownBy(() -> bench.run(4)).isInstanceOf(StoreException.class);
     away.set(false);

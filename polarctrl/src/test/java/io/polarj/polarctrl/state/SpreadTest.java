@@ -6,13 +6,13 @@ import io.polarj.polarctrl.view.PlanView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Replicas that came together when racks or hosts were short are spread again. */
+/** Replicas that shared a rack or host during an outage are separated again. */
 final class SpreadTest {
   private static final int CHUNKS = 8;
   private final MoveBench bench = new MoveBench(6);
   private long volume;
 
-  /** Two nodes in each place. */
+  /** Two nodes in each failure domain. */
   private void places(String first, String second, String third) {
     List<String> places = List.of(first, first, second, second, third, third);
     for (int node = 1; node <= 6; node++) {
@@ -31,7 +31,7 @@ final class SpreadTest {
     return together;
   }
 
-  private void losesThePlaceOfNodes(int one, int other) {
+  private void loseDomainOfNodes(int one, int other) {
     assertThat(together()).isZero();
     bench.loseByOrder(one);
     bench.loseByOrder(other);
@@ -49,7 +49,7 @@ final class SpreadTest {
     bench.plane.operator().recommission(other);
   }
 
-  private void isSpreadOnceAndForAll() {
+  private void assertSpreadOnce() {
     for (int second = 0; second < 600; second++) {
       bench.runSeconds(1);
       assertThat(bench.open().size()).as("plans at a time").isLessThanOrEqualTo(1);
@@ -66,9 +66,9 @@ final class SpreadTest {
     places("a/", "b/", "c/");
     bench.with(bench.moves.withRebalance(true));
     volume = bench.volume("db", CHUNKS);
-    losesThePlaceOfNodes(5, 6);
+    loseDomainOfNodes(5, 6);
     comesBack(5, 6);
-    isSpreadOnceAndForAll();
+    assertSpreadOnce();
   }
 
   @Test
@@ -76,17 +76,17 @@ final class SpreadTest {
     places("rack/a", "rack/b", "rack/c");
     bench.with(new MoveSettings(60_000, 2, true, true, true, 0, 5, 1_000, 60_000));
     volume = bench.volume("db", CHUNKS);
-    losesThePlaceOfNodes(3, 4);
+    loseDomainOfNodes(3, 4);
     comesBack(3, 4);
-    isSpreadOnceAndForAll();
+    assertSpreadOnce();
   }
 
   @Test
-  void nothingIsSpreadWhileAReplicaIsAway() {
+  void nothingIsSpreadWhileAReplicaIsDown() {
     places("a/", "b/", "c/");
     bench.with(bench.moves.withRebalance(true));
     volume = bench.volume("db", CHUNKS);
-    losesThePlaceOfNodes(5, 6);
+    loseDomainOfNodes(5, 6);
     int before = bench.all().size();
     bench.servers.node(1).up = false;
     bench.servers.node(2).up = false;
@@ -96,6 +96,6 @@ final class SpreadTest {
     assertThat(bench.all()).hasSize(before);
     bench.servers.restart(1);
     bench.servers.restart(2);
-    isSpreadOnceAndForAll();
+    assertSpreadOnce();
   }
 }

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Plans that can do nothing for now keep no other chunk from being repaired. */
+/** Blocked plans do not delay the repair of other chunks. */
 final class WaitingPlansTest {
   private static final int SLOTS = 8;
   private final MoveBench bench = new MoveBench(6);
   private long volume;
 
-  /** Repairs of what node 1 had take all slots, and their learners get no further. */
+  /** The repairs of node 1's replicas occupy all slots, and their learners stall. */
   private List<PlanView> beginRepairs() {
-    bench.with(bench.moves.withMostMoves(SLOTS));
+    bench.with(bench.moves.withMaxMoves(SLOTS));
     volume = bench.volume("db", 24);
     bench.servers.learnersCatchUp = false;
     bench.loseByOrder(1);
@@ -28,7 +28,7 @@ final class WaitingPlansTest {
   }
 
   @Test
-  void repairWhoseTargetStaysSilentGoesToAnotherNode() {
+  void repairReplacesATargetWithoutHeartbeats() {
     int target = beginRepairs().getFirst().to();
     bench.servers.node(target).up = false;
     bench.servers.learnersCatchUp = true;
@@ -59,7 +59,7 @@ final class WaitingPlansTest {
     assertThat(bench.plane.operator().cluster().healthy()).isEqualTo(24);
   }
 
-  /** Those of a node that has the chunk too and is up. */
+  /** The chunks of a running node that also holds this chunk. */
   private TreeMap<ChunkId, FakeChunkServers.Replica> replicas(ChunkId chunk) {
     return bench.servers.node(Collections.max(bench.voters(volume, chunk.index()))).replicas;
   }

@@ -6,46 +6,47 @@ import io.polarj.storage.protocol.ChunkReport;
 import java.util.List;
 
 /**
- * Has one replica made anew from the others, when its content is wrong: an operator says so, or
- * {@link OddReplicas}. It goes before there is another one: so a wrong leader hands over and is no
- * source of the copy, and three ChunkServers suffice. The planner then finds too few replicas and
- * makes one, on the same node when there is no better. Refused unless all other voters work and are
- * up to date, for the chunk goes on with them alone.
+ * Rebuilds a replica with wrong content, for an operator or for {@link DivergentReplicas}.
+ *
+ * <p>The replica is removed before its replacement exists. So a divergent leader steps down and
+ * cannot be the source of the copy, and three ChunkServers suffice. The planner then adds the
+ * missing replica, on the same node if there is no better one. All other voters must be healthy and
+ * current, because the chunk depends on them alone in between.
  */
-final class ReplicaRemake {
+final class ReplicaRebuild {
   private final ControlParts parts;
   private final PlanTable plans;
   private final MovePlanner planner;
 
-  ReplicaRemake(ControlParts parts, PlanTable plans, MovePlanner planner) {
+  ReplicaRebuild(ControlParts parts, PlanTable plans, MovePlanner planner) {
     this.parts = parts;
     this.plans = plans;
     this.planner = planner;
   }
 
-  /** Begins it for an operator; the caller has checked that there is no open plan for the chunk. */
+  /** Starts an operator's rebuild. The chunk must have no open plan. */
   PlanTable.Plan begin(ChunkId chunk, int node, long nowNanos) {
-    String wrong = wrongWith(parts.volumes().assess(chunk, nowNanos), node, nowNanos);
-    if (wrong != null) {
-      throw new RefusedException(CtrlStatus.INVALID, wrong);
+    String problem = validate(parts.volumes().assess(chunk, nowNanos), node, nowNanos);
+    if (problem != null) {
+      throw new RefusedException(CtrlStatus.INVALID, problem);
     }
     return create(chunk, PlanKind.OPERATOR, node);
   }
 
-  /** Begins it if it may be done now; says whether. As above, there must be no open plan. */
-  boolean beginOdd(ChunkId chunk, int node, long nowNanos) {
-    boolean may = wrongWith(parts.volumes().assess(chunk, nowNanos), node, nowNanos) == null;
-    if (may) {
+  /** Starts a rebuild and returns true if one is allowed now. The chunk must have no open plan. */
+  boolean beginDivergent(ChunkId chunk, int node, long nowNanos) {
+    boolean allowed = validate(parts.volumes().assess(chunk, nowNanos), node, nowNanos) == null;
+    if (allowed) {
       create(chunk, PlanKind.ODD_REPLICA, node);
     }
-    return may;
+    return allowed;
   }
 
   private PlanTable.Plan create(ChunkId chunk, PlanKind kind, int node) {
     return plans.create(chunk, kind, node, 0, false, parts.clock().wallMillis());
   }
 
-  private String wrongWith(ChunkHealth.Assessment chunk, int node, long nowNanos) {
+  private String validate(ChunkHealth.Assessment chunk, int node, long nowNanos) {
     if (!chunk.changeable()) {
       return "chunk " + chunk.chunk() + " has no leader or no majority now";
     }
@@ -54,13 +55,13 @@ final class ReplicaRemake {
     }
     List<Integer> others = chunk.voters().stream().filter(voter -> voter != node).toList();
     if (others.isEmpty() || chunk.voters().size() < chunk.wanted()) {
-      return "chunk " + chunk.chunk() + " has too few replicas to do without one: " + others;
+      return "chunk " + chunk.chunk() + " has too few replicas to remove one: " + others;
     }
     for (int other : others) {
-      if (!chunk.sound().contains(other) || !parts.reports().caughtUp(chunk.chunk(), other)) {
+      if (!chunk.healthy().contains(other) || !parts.reports().caughtUp(chunk.chunk(), other)) {
         return "the replica on node "
             + other
-            + " does not work or is behind, and the chunk would continue with "
+            + " is unhealthy or behind, and the chunk would continue with "
             + others
             + " alone; wait until `polarj ctl chunks` shows it HEALTHY";
       }
@@ -77,7 +78,7 @@ final class ReplicaRemake {
     }
     return planner.replaceable(chunk, node, nowNanos)
         ? null
-        : "neither node " + node + " nor another ChunkServer could take the replica then";
+        : "neither node " + node + " nor another ChunkServer could hold the new replica";
   }
 
   /** A replica stays on its node as long as a clone there borrows its blocks. */

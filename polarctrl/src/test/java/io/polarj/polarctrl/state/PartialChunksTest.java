@@ -13,13 +13,13 @@ import io.polarj.storage.protocol.CreateChunk;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A chunk that loses its majority while it is being made is begun anew. */
-final class UnbornChunksTest {
+/** A chunk that loses its majority during its creation is recreated. */
+final class PartialChunksTest {
   private final MoveBench bench = new MoveBench(7);
   private final long volume = bench.volume("db", 1);
   private final ChunkId chunk = new ChunkId(volume, 1);
 
-  /** The nodes that are to make the new chunk; none has heard of it yet. */
+  /** The nodes chosen for the new chunk. None has received the request yet. */
   private List<Integer> grow() {
     bench.servers.replicaBlocks = 0;
     bench.ask(new GrowVolume(bench.nextRequest(), "db", 2 * FakeChunkServers.CHUNK_BYTES));
@@ -48,7 +48,7 @@ final class UnbornChunksTest {
   }
 
   @Test
-  void volumeGrowsThoughTheMajorityDiedBeforeItMadeTheChunk() {
+  void volumeGrowsThoughTheMajorityDiedBeforeCreatingTheChunk() {
     List<Integer> lost = grow().subList(0, 2);
     lost.forEach(bench::loseByOrder);
     bench.runSeconds(40);
@@ -56,7 +56,7 @@ final class UnbornChunksTest {
   }
 
   @Test
-  void volumeGrowsThoughAllDiedBeforeTheyMadeTheChunk() {
+  void volumeGrowsThoughAllNodesDiedBeforeCreatingTheChunk() {
     List<Integer> lost = grow();
     lost.forEach(bench::loseByOrder);
     bench.runSeconds(50);
@@ -64,12 +64,12 @@ final class UnbornChunksTest {
   }
 
   @Test
-  void whatTheDeadHadMadeIsDeletedWhenTheyComeBack() {
+  void replicasOfLostNodesAreDeletedWhenTheyReturn() {
     List<Integer> nodes = grow();
     List<Integer> lost = nodes.subList(0, 2);
     bench.servers.node(nodes.get(2)).up = false;
     bench.runSeconds(2);
-    assertThat(bench.voters(volume, 1)).as("a majority has made it").isEqualTo(nodes);
+    assertThat(bench.voters(volume, 1)).as("a majority has created it").isEqualTo(nodes);
     lost.forEach(bench::loseByOrder);
     bench.servers.restart(nodes.get(2));
     bench.runSeconds(40);
@@ -84,7 +84,7 @@ final class UnbornChunksTest {
   }
 
   @Test
-  void growthGoesOnAfterARestartOfPolarCtrl() {
+  void growthResumesAfterARestartOfPolarCtrl() {
     List<Integer> lost = grow().subList(0, 2);
     lost.forEach(bench::loseByOrder);
     for (int i = 0; i < 8; i++) {
@@ -98,7 +98,7 @@ final class UnbornChunksTest {
   }
 
   @Test
-  void silentNodesAreWaitedForAndNobodyHearsOfTheChunkMeanwhile() {
+  void chunkStaysUnpublishedWhileItsNodesAreSuspect() {
     List<Integer> nodes = grow();
     bench.ask(new WatchRoutes(bench.nextRequest(), volume, false));
     bench.servers.node(nodes.get(0)).up = false;
@@ -113,7 +113,7 @@ final class UnbornChunksTest {
     bench.servers.restart(nodes.get(0));
     bench.runSeconds(2);
     assertThat(bench.replies)
-        .as("now it is told")
+        .as("now it is published")
         .anyMatch(reply ->
             reply instanceof RouteReply told
                 && told.volume().chunks() == 2
@@ -121,7 +121,7 @@ final class UnbornChunksTest {
   }
 
   @Test
-  void chunkThatHoldsSomethingIsLeftToAnOperator() {
+  void chunkWithDataIsLeftToAnOperator() {
     List<Integer> lost = grow().subList(0, 2);
     bench.servers.replicaBlocks = 1; // an old database was restored: the chunk was in use
     lost.forEach(bench::loseByOrder);

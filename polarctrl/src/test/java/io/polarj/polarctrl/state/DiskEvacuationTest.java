@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Disks that work but are full, failing or slow give replicas away, and no replica swings back. */
-final class DiskReliefTest {
+/** Full, failing and slow disks are evacuated, and no replica moves back. */
+final class DiskEvacuationTest {
   private static final int CHUNKS = 20;
   private final MoveBench bench = new MoveBench(3);
 
@@ -39,7 +39,7 @@ final class DiskReliefTest {
   }
 
   @Test
-  void fullDiskGivesAwayUntilItHasRoomAgainAndKeepsTheRest() {
+  void fullDiskShedsReplicasOnlyUntilItHasFreeSpace() {
     begin();
     node(1).freeBlocks = 5;
     bench.servers.add(4);
@@ -88,7 +88,7 @@ final class DiskReliefTest {
   }
 
   @Test
-  void failingDiskGivesAwayEverythingAndGetsNothingBackForAnHour() {
+  void failingDiskIsEmptiedAndAvoidedForAnHour() {
     begin();
     node(1).disk = DiskState.FAILING;
     bench.runSeconds(40);
@@ -104,7 +104,7 @@ final class DiskReliefTest {
   }
 
   @Test
-  void decommissionedNodeIsEmptiedOntoADiskThatHadTroubleWhenThereIsNoOther() {
+  void drainUsesARecentlyDegradedDiskAsALastResort() {
     bench.servers.add(4);
     begin();
     node(4).disk = DiskState.SLOW;
@@ -119,7 +119,7 @@ final class DiskReliefTest {
   void oneFailedReadMovesNothing() {
     begin();
     bench.runSeconds(60);
-    bench.servers.add(4).disk = DiskState.SLOW; // it is there, but no place for levelling
+    bench.servers.add(4).disk = DiskState.SLOW; // It is up, but no target for rebalancing.
     for (int read = 0; read < 5; read++) {
       node(1).disk = DiskState.FAILING;
       bench.runSeconds(10);
@@ -130,9 +130,9 @@ final class DiskReliefTest {
   }
 
   @Test
-  void slowDiskComesLastAndStopsGivingWhenItIsWell() {
+  void slowDiskComesLastAndStopsSheddingWhenItRecovers() {
     begin();
-    bench.with(bench.moves.withMostMoves(1));
+    bench.with(bench.moves.withMaxMoves(1));
     node(1).disk = DiskState.SLOW;
     node(2).disk = DiskState.FAILING;
     bench.runSeconds(40);
@@ -153,7 +153,7 @@ final class DiskReliefTest {
   }
 
   @Test
-  void lostReplicasAreMadeAnewBeforeAnyDiskIsRelieved() {
+  void lostReplicasAreRebuiltBeforeAnyDiskIsEvacuated() {
     bench.servers.add(4);
     bench.servers.add(5);
     begin();
@@ -177,7 +177,7 @@ final class DiskReliefTest {
   }
 
   @Test
-  void nothingIsRelievedWhenLevellingIsOff() {
+  void nothingIsEvacuatedWhenRebalancingIsOff() {
     bench.volume("db", CHUNKS);
     bench.servers.add(4);
     node(1).disk = DiskState.FAILING;

@@ -8,8 +8,8 @@ import io.polarj.storage.protocol.ChunkId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Replicas that differ are shown, and the one an operator names is made anew from the others. */
-final class ReplicaRemakeTest {
+/** Differences are reported, and the replica that an operator names is rebuilt from the others. */
+final class ReplicaRebuildTest {
   private final MoveBench bench = new MoveBench(3);
   private final long volume = bench.volume("db", 1);
   private final ChunkId chunk = new ChunkId(volume, 0);
@@ -35,14 +35,14 @@ final class ReplicaRemakeTest {
   }
 
   @Test
-  void replicaIsMadeAnewInPlaceWithThreeChunkServersAlsoTheLeaders() {
-    for (int wrong : List.of(group().leader, 1, 2, 3)) {
-      long before = bench.servers.node(wrong).replicas.get(chunk).generation;
+  void replicaIsRebuiltInPlaceOnThreeChunkServersEvenIfItLeads() {
+    for (int problem : List.of(group().leader, 1, 2, 3)) {
+      long before = bench.servers.node(problem).replicas.get(chunk).generation;
       bench.servers.remade.add(chunk);
-      PlanView plan = operator().remake(chunk.toString(), wrong);
+      PlanView plan = operator().rebuild(chunk.toString(), problem);
       bench.runSeconds(30);
       assertThat(bench.voters(volume, 0)).containsExactlyInAnyOrder(1, 2, 3);
-      assertThat(bench.servers.node(wrong).replicas.get(chunk).generation)
+      assertThat(bench.servers.node(problem).replicas.get(chunk).generation)
           .isGreaterThan(plan.id())
           .isGreaterThan(before);
       assertThat(bench.open()).isEmpty();
@@ -52,36 +52,36 @@ final class ReplicaRemakeTest {
   }
 
   @Test
-  void refusedWhileAnotherReplicaIsAwayOrBehind() {
+  void refusedWhileAnotherReplicaIsDownOrBehind() {
     bench.servers.node(1).up = false;
     bench.runSeconds(10);
-    assertThatThrownBy(() -> operator().remake(chunk.toString(), 2))
-        .hasMessageContaining("node 1 does not work or is behind");
+    assertThatThrownBy(() -> operator().rebuild(chunk.toString(), 2))
+        .hasMessageContaining("node 1 is unhealthy or behind");
     bench.servers.restart(1);
     bench.runSeconds(10);
     bench.servers.slow.add(1);
     bench.runSeconds(10);
-    assertThatThrownBy(() -> operator().remake(chunk.toString(), 2))
-        .hasMessageContaining("node 1 does not work or is behind");
+    assertThatThrownBy(() -> operator().rebuild(chunk.toString(), 2))
+        .hasMessageContaining("node 1 is unhealthy or behind");
     bench.servers.slow.clear();
     bench.runSeconds(10);
     bench.servers.remade.add(chunk);
-    operator().remake(chunk.toString(), 2);
-    assertThatThrownBy(() -> operator().remake(chunk.toString(), 3))
-        .hasMessageContaining("works on chunk");
+    operator().rebuild(chunk.toString(), 2);
+    assertThatThrownBy(() -> operator().rebuild(chunk.toString(), 3))
+        .hasMessageContaining("is changing chunk");
   }
 
   @Test
-  void refusedWhereNoReplicaCouldBeMadeAfterwards() {
-    assertThatThrownBy(() -> operator().remake(chunk.toString(), 9))
+  void refusedWithoutATargetForTheNewReplica() {
+    assertThatThrownBy(() -> operator().rebuild(chunk.toString(), 9))
         .hasMessageContaining("no node 9");
     operator().decommission(2);
     bench.run(2);
-    assertThatThrownBy(() -> operator().remake(chunk.toString(), 2))
+    assertThatThrownBy(() -> operator().rebuild(chunk.toString(), 2))
         .hasMessageContaining("neither node 2 nor another ChunkServer");
     long single = bench.volume("single", 1, 1);
     int only = bench.voters(single, 0).getFirst();
-    assertThatThrownBy(() -> operator().remake(single + ".0", only))
+    assertThatThrownBy(() -> operator().rebuild(single + ".0", only))
         .hasMessageContaining("too few replicas");
   }
 
@@ -91,11 +91,11 @@ final class ReplicaRemakeTest {
     bench.runSeconds(5);
     operator().cloneSnapshot("db", 1, "copy");
     bench.runSeconds(5);
-    assertThatThrownBy(() -> operator().remake(chunk.toString(), 2))
+    assertThatThrownBy(() -> operator().rebuild(chunk.toString(), 2))
         .hasMessageContaining("polarj ctl volume detach copy");
     operator().detach("copy");
     bench.runSeconds(10);
     bench.servers.remade.add(chunk);
-    assertThat(operator().remake(chunk.toString(), 2).from()).isEqualTo(2);
+    assertThat(operator().rebuild(chunk.toString(), 2).from()).isEqualTo(2);
   }
 }

@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Leadership is spread over the ChunkServers slowly, and only where nothing else is going on. */
-final class LeaderLevellerTest {
+/** Leadership is balanced slowly, and only for volumes without other activity. */
+final class LeaderBalancerTest {
   private static final int CHUNKS = 12;
   private final MoveBench bench = new MoveBench(3);
 
-  /** All chunks are led by node 1, as after a restart in which it was there first. */
+  /** Node 1 leads all chunks, as after a restart in which it started first. */
   private void begin() {
     bench.with(bench.moves.withRebalance(true));
     bench.volume("db", CHUNKS);
@@ -38,7 +38,7 @@ final class LeaderLevellerTest {
   }
 
   @Test
-  void leadershipIsLevelledOneChunkAfterAnotherAndThenStays() {
+  void leadershipIsBalancedOneChunkAtATimeAndThenStays() {
     begin();
     for (int second = 1; leads(1) > 4; second++) {
       assertThat(second).isLessThan(60);
@@ -53,7 +53,7 @@ final class LeaderLevellerTest {
   }
 
   @Test
-  void differenceOfOneIsNoneThatCanBeLevelled() {
+  void differenceOfOneIsBalanced() {
     bench.with(bench.moves.withRebalance(true));
     bench.volume("db", 1);
     bench.runSeconds(600);
@@ -61,7 +61,7 @@ final class LeaderLevellerTest {
   }
 
   @Test
-  void nothingIsHandedOverWhileAReplicaIsAway() {
+  void nothingIsTransferredWhileAReplicaIsDown() {
     begin();
     bench.servers.node(3).up = false;
     bench.runSeconds(10);
@@ -74,10 +74,10 @@ final class LeaderLevellerTest {
   }
 
   @Test
-  void nothingIsHandedOverWhileTheVolumeIsMoved() {
+  void nothingIsTransferredWhileTheVolumeIsMoved() {
     begin();
     bench.servers.learnersCatchUp = false;
-    bench.servers.add(4); // replicas are moved there, but do not arrive
+    bench.servers.add(4); // Replicas start moving there, but never catch up.
     bench.runSeconds(60);
     assertThat(bench.open()).isNotEmpty();
     assertThat(leads(1)).isEqualTo(CHUNKS);
@@ -88,7 +88,7 @@ final class LeaderLevellerTest {
 
   @ParameterizedTest
   @EnumSource(names = {"FULL", "SLOW", "FAILING"})
-  void diskInTroubleIsNotGivenAnythingToLead(DiskState trouble) {
+  void degradedDiskReceivesNoLeadership(DiskState trouble) {
     begin();
     bench.servers.node(3).disk = trouble;
     bench.runSeconds(120);
@@ -110,7 +110,7 @@ final class LeaderLevellerTest {
   }
 
   @Test
-  void whoRefusesIsAskedForOtherChunksFirst() {
+  void refusedTransferIsFollowedByOtherChunks() {
     begin();
     bench.servers.refuseMoves = Status.BUSY;
     bench.runSeconds(60);
@@ -122,7 +122,7 @@ final class LeaderLevellerTest {
   }
 
   @Test
-  void nothingIsHandedOverWhenLevellingIsOff() {
+  void nothingIsTransferredWhenRebalancingIsOff() {
     bench.volume("db", CHUNKS);
     allLedBy(2);
     bench.runSeconds(60);

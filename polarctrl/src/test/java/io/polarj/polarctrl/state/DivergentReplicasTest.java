@@ -7,8 +7,8 @@ import io.polarj.storage.protocol.ChunkId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A replica that alone differs from all others is made anew by itself; no other one is. */
-final class OddReplicasTest {
+/** Only a replica that differs from all others is rebuilt automatically. */
+final class DivergentReplicasTest {
   private final MoveBench bench = new MoveBench(3);
   private final long volume = bench.volume("db", 2);
   private final ChunkId chunk = new ChunkId(volume, 0);
@@ -28,13 +28,15 @@ final class OddReplicasTest {
   }
 
   @Test
-  void oddReplicaIsMadeAnewFromTheOthersAlsoTheLeaders() {
+  void divergentReplicaIsRebuiltEvenIfItLeads() {
     for (ChunkId id : List.of(chunk, new ChunkId(volume, 1))) {
       int odd = id.equals(chunk) ? bench.servers.group(id).leader : bench.voters(volume, 1).get(1);
       long before = generation(id, odd);
       differ(id, odd);
       bench.runSeconds(25);
-      assertThat(generation(id, odd)).as("rebuilt before it is sure").isEqualTo(before);
+      assertThat(generation(id, odd))
+          .as("rebuilt before the reports have settled")
+          .isEqualTo(before);
       bench.runSeconds(40);
       assertThat(bench.voters(volume, id.index())).containsExactlyInAnyOrder(1, 2, 3);
       assertThat(generation(id, odd)).isGreaterThan(before);
@@ -45,11 +47,11 @@ final class OddReplicasTest {
   }
 
   @Test
-  void nothingIsDoneWhereNobodyIsOddOrTheSettingIsOff() {
+  void nothingIsRebuiltWithoutASingleDivergentReplicaOrWhenDisabled() {
     differ(chunk, 0);
     bench.runSeconds(120);
     assertThat(bench.all()).isEmpty();
-    bench.with(bench.moves.withRemakeOdd(false));
+    bench.with(bench.moves.withRebuildDivergent(false));
     differ(chunk, 2);
     bench.runSeconds(120);
     assertThat(bench.all()).isEmpty();
@@ -85,7 +87,7 @@ final class OddReplicasTest {
     bench.restart();
     bench.runSeconds(120);
     assertThat(remakes()).hasSize(2);
-    bench.clock.pass(OddReplicas.REST_MILLIS);
+    bench.clock.pass(DivergentReplicas.COOLDOWN_MILLIS);
     bench.runSeconds(60);
     assertThat(remakes()).hasSize(3);
   }

@@ -9,43 +9,42 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a replica made anew that alone differs from all others, as the chunk's leader reports it:
- * most likely its disk lost a write that it had confirmed. {@link ReplicaRemake} does it and says
- * when it may be done.
+ * Rebuilds a replica that, according to the chunk's leader, differs from all others. Its disk has
+ * most likely lost an acknowledged write. {@link ReplicaRebuild} checks the preconditions.
  *
- * <p>A replica that works goes, so this is in no hurry: the leader has to say the same for half a
- * minute, in which it compares again; one replica in the cluster at a time, the next when that
- * chunk is whole again; and no chunk twice a day, for what comes back so soon has a cause that only
- * an operator can find.
+ * <p>This removes a working replica, so it is cautious. The leader must report the same replica for
+ * 30 s, during which it compares again. Only one replica in the cluster is rebuilt at a time, and
+ * the next only after that chunk is healthy. A chunk is rebuilt at most once per day, because a
+ * recurrence has a cause that needs an operator.
  */
-final class OddReplicas {
+final class DivergentReplicas {
   static final long SETTLE_NANOS = 30_000_000_000L;
-  static final long REST_MILLIS = 86_400_000L;
-  private static final Logger LOG = LoggerFactory.getLogger(OddReplicas.class);
-  private static final long LOOK_NANOS = 1_000_000_000L;
+  static final long COOLDOWN_MILLIS = 86_400_000L;
+  private static final Logger LOG = LoggerFactory.getLogger(DivergentReplicas.class);
+  private static final long CHECK_INTERVAL_NANOS = 1_000_000_000L;
 
   private record Suspect(int node, long sinceNanos) {}
 
   private final ControlParts parts;
   private final PlanTable plans;
-  private final ReplicaRemake remake;
+  private final ReplicaRebuild rebuild;
   private TreeMap<ChunkId, Suspect> suspects = new TreeMap<>();
-  private boolean looked;
-  private long lookedNanos;
+  private boolean checked;
+  private long checkedNanos;
 
-  OddReplicas(ControlParts parts, PlanTable plans, ReplicaRemake remake) {
+  DivergentReplicas(ControlParts parts, PlanTable plans, ReplicaRebuild rebuild) {
     this.parts = parts;
     this.plans = plans;
-    this.remake = remake;
+    this.rebuild = rebuild;
   }
 
   void tick(long nowNanos) {
-    boolean early = looked && nowNanos - lookedNanos < LOOK_NANOS;
-    if (early || !parts.settings().moves().remakeOdd()) {
+    boolean early = checked && nowNanos - checkedNanos < CHECK_INTERVAL_NANOS;
+    if (early || !parts.settings().moves().rebuildDivergent()) {
       return;
     }
-    looked = true;
-    lookedNanos = nowNanos;
+    checked = true;
+    checkedNanos = nowNanos;
     suspects = suspects(nowNanos);
     if (suspects.isEmpty() || plans.full() || working(nowNanos)) {
       return;
@@ -55,11 +54,11 @@ final class OddReplicas {
       Suspect suspect = entry.getValue();
       if (nowNanos - suspect.sinceNanos >= SETTLE_NANOS
           && plans.of(chunk) == null
-          && !rests(chunk)
-          && remake.beginOdd(chunk, suspect.node, nowNanos)) {
+          && !coolingDown(chunk)
+          && rebuild.beginDivergent(chunk, suspect.node, nowNanos)) {
         LOG.warn(
             "chunk {}: the replica on node {} differs in {} blocks from all others, which"
-                + " agree: it is rebuilt from them; check that node's disk",
+                + " agree, and is rebuilt from them; check that node's disk",
             chunk,
             suspect.node,
             health(chunk).divergent());
@@ -70,12 +69,12 @@ final class OddReplicas {
 
   private TreeMap<ChunkId, Suspect> suspects(long nowNanos) {
     TreeMap<ChunkId, Suspect> found = new TreeMap<>();
-    for (ChunkId chunk : parts.volumes().chunksMade()) {
-      int odd = health(chunk).odd();
-      if (odd != 0) {
+    for (ChunkId chunk : parts.volumes().createdChunks()) {
+      int divergent = health(chunk).odd();
+      if (divergent != 0) {
         Suspect before = suspects.get(chunk);
-        boolean same = before != null && before.node == odd;
-        found.put(chunk, same ? before : new Suspect(odd, nowNanos));
+        boolean same = before != null && before.node == divergent;
+        found.put(chunk, same ? before : new Suspect(divergent, nowNanos));
       }
     }
     return found;
@@ -86,7 +85,7 @@ final class OddReplicas {
     return leader == null ? ChunkReport.Health.SOUND : leader.report().health();
   }
 
-  /** Whether the last one is still to go, or its chunk to get another. */
+  /** Whether the previous rebuild is still removing its replica or adding the new one. */
   private boolean working(long nowNanos) {
     for (PlanTable.Plan plan : plans.open()) {
       if (plan.stored().kind() == PlanKind.ODD_REPLICA) {
@@ -103,12 +102,12 @@ final class OddReplicas {
     return false;
   }
 
-  private boolean rests(ChunkId chunk) {
+  private boolean coolingDown(ChunkId chunk) {
     long now = parts.clock().wallMillis();
     return plans.ended().stream()
         .anyMatch(plan ->
             plan.kind() == PlanKind.ODD_REPLICA
                 && plan.chunk().equals(chunk)
-                && now - plan.endedMillis() < REST_MILLIS);
+                && now - plan.endedMillis() < COOLDOWN_MILLIS);
   }
 }

@@ -11,8 +11,8 @@ import io.polarj.storage.protocol.ChunkId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Volumes that are deleted, and clones that are made independent first. */
-final class VolumeEndTest {
+/** Deleting volumes, and detaching their clones first. */
+final class VolumeDeletionTest {
   private final MoveBench bench = new MoveBench(4);
   private final long volume = bench.volume("db", 3);
 
@@ -36,7 +36,7 @@ final class VolumeEndTest {
   }
 
   @Test
-  void replicasOfADeletedVolumeGoWheneverTheirNodeIsThere() {
+  void replicasOfADeletedVolumeAreDeletedWhenTheirNodeIsUp() {
     long other = bench.volume("other", 1);
     int away = bench.voters(volume, 0).getFirst();
     bench.servers.node(away).up = false;
@@ -57,7 +57,7 @@ final class VolumeEndTest {
   }
 
   @Test
-  void numberOfADeletedVolumeIsNeverGivenAgain() {
+  void deletedVolumeIdIsNeverReused() {
     long newest = bench.volume("newest", 1);
     delete("newest", newest);
     bench.runSeconds(5);
@@ -68,7 +68,7 @@ final class VolumeEndTest {
   }
 
   @Test
-  void volumeThatOnlyTheDatabaseKnowsToBeDeletedGetsNoWriterAndHindersNoRepair() {
+  void unacknowledgedDeletionAdmitsNoWriterAndBlocksNoRepair() {
     MoveBench unsure = new MoveBench(4);
     unsure.store = JdbcCtrlStore.open("jdbc:h2:mem:unsure", FakeChunkServers.CLUSTER);
     unsure.start();
@@ -88,7 +88,7 @@ final class VolumeEndTest {
   }
 
   @Test
-  void volumeThatIsWrittenIsNotDeletedUnlessForced() {
+  void volumeWithAWriterIsNotDeletedUnlessForced() {
     bench.ask(new AcquireWriter(bench.nextRequest(), volume, "w", false));
     bench.run(2);
     bench.replies.clear();
@@ -139,7 +139,7 @@ final class VolumeEndTest {
   }
 
   @Test
-  void chunksNobodyKnowsCanBeForgotten() {
+  void unknownChunksCanBeForgotten() {
     bench.store = new MemoryCtrlStore();
     bench.restart();
     bench.runSeconds(5);

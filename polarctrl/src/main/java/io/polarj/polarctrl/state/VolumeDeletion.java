@@ -7,35 +7,35 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes volumes. One transaction ends the volume; from then on whatever a ChunkServer reports of
- * it is deleted there, whenever that is, and its number is never given again.
+ * Deletes volumes in one transaction. From then on, any replica of the volume that a ChunkServer
+ * reports is deleted, however late, and the volume's ID is never reused.
  */
-final class VolumeEnd {
-  private static final Logger LOG = LoggerFactory.getLogger(VolumeEnd.class);
+final class VolumeDeletion {
+  private static final Logger LOG = LoggerFactory.getLogger(VolumeDeletion.class);
 
   private final ControlParts parts;
   private final VolumeOrders orders;
   private final Mover mover;
-  private final LeftoverTable leftovers;
+  private final OrphanTable orphans;
   private final SnapshotTable snapshots;
   private final WriterTable writers;
 
-  VolumeEnd(
+  VolumeDeletion(
       ControlParts parts,
       VolumeOrders orders,
       Mover mover,
-      LeftoverTable leftovers,
+      OrphanTable orphans,
       SnapshotTable snapshots,
       WriterTable writers) {
     this.parts = parts;
     this.orders = orders;
     this.mover = mover;
-    this.leftovers = leftovers;
+    this.orphans = orphans;
     this.snapshots = snapshots;
     this.writers = writers;
   }
 
-  /** {@code force}: also when somebody has it mounted for writing. */
+  /** With {@code force}, the volume is deleted even if it is mounted for writing. */
   void delete(Volume volume, boolean force, long nowNanos) {
     VolumeInfo info = volume.info;
     for (VolumeInfo other : parts.volumes().infos()) {
@@ -46,10 +46,10 @@ final class VolumeEnd {
                 .formatted(other.name(), info.name()));
       }
     }
-    boolean written =
+    boolean hasWriter =
         volume.acquisition != null
             || !info.writer().isEmpty() && nowNanos - volume.leaseEndNanos < 0;
-    if (written && !force) {
+    if (hasWriter && !force) {
       throw new RefusedException(
           CtrlStatus.WRITER_BUSY,
           "volume '%s' is mounted for writing by '%s'; unmount it, or use --force"
@@ -61,13 +61,13 @@ final class VolumeEnd {
     LOG.info("volume '{}', number {}, is deleted", info.name(), info.id());
   }
 
-  /** Deletes the replicas of a volume that the database does not know. */
+  /** Deletes the replicas of a volume that the store does not know. */
   void forget(long id) {
-    boolean there = false;
+    boolean reported = false;
     for (ChunkId chunk : parts.volumes().unknownChunks()) {
-      there |= chunk.volume() == id;
+      reported |= chunk.volume() == id;
     }
-    if (!there) {
+    if (!reported) {
       throw new RefusedException(
           CtrlStatus.NOT_FOUND,
           "no ChunkServer reports a volume number " + id + " that is not known");
@@ -80,7 +80,7 @@ final class VolumeEnd {
     parts.store().save(new StoreChange().deleted(id));
     parts.volumes().remove(id);
     snapshots.deleted(id);
-    leftovers.deleted(id);
+    orphans.deleted(id);
     orders.forget(id);
   }
 }

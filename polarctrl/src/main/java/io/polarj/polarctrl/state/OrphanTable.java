@@ -15,27 +15,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replicas that their groups do without. Each is deleted when its node is there, and while the
- * chunk's leader says that it is neither a voter nor a learner; nothing else is ever deleted.
+ * Deletes orphaned replicas. A replica is deleted only while its node is up and the chunk's leader
+ * lists it as neither a voter nor a learner.
  */
-final class LeftoverTable {
-  private static final Logger LOG = LoggerFactory.getLogger(LeftoverTable.class);
+final class OrphanTable {
+  private static final Logger LOG = LoggerFactory.getLogger(OrphanTable.class);
   private static final long RETRY_NANOS = 5_000_000_000L;
-  private static final int MOST_AT_ONCE = 16;
+  private static final int MAX_REQUESTS = 16;
 
-  /** For so long a replica must be no member before it counts as left over. */
+  /** How long an unrecorded non-member must be reported before it counts as orphaned. */
   private static final long STRAY_NANOS = 60_000_000_000L;
 
   private record Stray(ChunkId chunk, int node, long generation) {}
 
   private static final class Entry {
-    final Leftover leftover;
+    final OrphanedReplica orphan;
     long requestId;
     long dueNanos;
     boolean warned;
 
-    Entry(Leftover leftover, long dueNanos) {
-      this.leftover = leftover;
+    Entry(OrphanedReplica orphan, long dueNanos) {
+      this.orphan = orphan;
       this.dueNanos = dueNanos;
     }
   }
@@ -46,11 +46,11 @@ final class LeftoverTable {
   private final CtrlStore store;
   private final BiConsumer<Address, StorageMessage> send;
   private final TreeMap<ChunkId, TreeMap<Integer, Entry>> entries = new TreeMap<>();
-  private final TreeMap<Long, Entry> asked = new TreeMap<>();
+  private final TreeMap<Long, Entry> requests = new TreeMap<>();
   private final LinkedHashMap<Stray, Long> strays = new LinkedHashMap<>();
   private long nowNanos;
 
-  LeftoverTable(ControlParts parts, BiConsumer<Address, StorageMessage> send) {
+  OrphanTable(ControlParts parts, BiConsumer<Address, StorageMessage> send) {
     this.nodes = parts.nodes();
     this.reports = parts.reports();
     this.calls = parts.calls();
@@ -58,23 +58,23 @@ final class LeftoverTable {
     this.send = send;
   }
 
-  void restore(List<Leftover> leftovers) {
-    leftovers.forEach(this::add);
+  void restore(List<OrphanedReplica> orphans) {
+    orphans.forEach(this::add);
   }
 
-  /** One that is in the store already. */
-  void add(Leftover leftover) {
+  /** Adds an orphan that has already been saved. */
+  void add(OrphanedReplica orphan) {
     entries
-        .computeIfAbsent(leftover.chunk(), chunk -> new TreeMap<>())
-        .put(leftover.node(), new Entry(leftover, nowNanos));
+        .computeIfAbsent(orphan.chunk(), chunk -> new TreeMap<>())
+        .put(orphan.node(), new Entry(orphan, nowNanos));
   }
 
   /**
-   * Looks for replicas that are no members, though nobody recorded them as left over: made by a
-   * message that came late, or in a database that was lost. To be called about once a second for
-   * every chunk that no plan works on.
+   * Finds non-members that are not recorded as orphans. A delayed message may have created them, or
+   * their record was in a lost store. Must be called about once per second for every chunk without
+   * a plan.
    */
-  void look(ChunkHealth.Assessment chunk, long now) {
+  void findStrays(ChunkHealth.Assessment chunk, long now) {
     if (!chunk.changeable()) {
       return;
     }
@@ -88,24 +88,26 @@ final class LeftoverTable {
       long since = strays.computeIfAbsent(stray, key -> now);
       if (now - since >= STRAY_NANOS) {
         strays.remove(stray);
-        Leftover leftover = new Leftover(stray.chunk(), node, stray.generation());
-        store.save(new StoreChange().leftover(leftover));
-        add(leftover);
+        OrphanedReplica orphan = new OrphanedReplica(stray.chunk(), node, stray.generation());
+        store.save(new StoreChange().orphan(orphan));
+        add(orphan);
         LOG.info(
-            "chunk {}: the replica on node {} is no member: it is deleted", stray.chunk(), node);
+            "chunk {}: the replica on node {} is not a member and will be deleted",
+            stray.chunk(),
+            node);
       }
     }
   }
 
-  /** The chunk is being worked on: what is no member now may become one. */
-  void overlook(ChunkId chunk) {
+  /** Forgets the chunk's non-members, because its plan may make one of them a member. */
+  void forgetStrays(ChunkId chunk) {
     strays.keySet().removeIf(stray -> stray.chunk().equals(chunk));
   }
 
-  /** The volume is gone: all of its replicas are deleted, not only these. */
+  /** Forgets a deleted volume, all of whose replicas are deleted anyway. */
   void deleted(long volume) {
     entries.keySet().removeIf(chunk -> chunk.volume() == volume);
-    asked.values().removeIf(entry -> entry.leftover.chunk().volume() == volume);
+    requests.values().removeIf(entry -> entry.orphan.chunk().volume() == volume);
   }
 
   boolean has(ChunkId chunk, int node) {
@@ -126,8 +128,8 @@ final class LeftoverTable {
     for (TreeMap<Integer, Entry> ofChunk : entries.values()) {
       for (Entry entry : ofChunk.values()) {
         if (now - entry.dueNanos >= 0) {
-          asked.remove(entry.requestId);
-          if (asked.size() < MOST_AT_ONCE && deletable(entry.leftover)) {
+          requests.remove(entry.requestId);
+          if (requests.size() < MAX_REQUESTS && deletable(entry.orphan)) {
             delete(entry);
           }
         }
@@ -135,51 +137,51 @@ final class LeftoverTable {
     }
   }
 
-  private boolean deletable(Leftover leftover) {
-    ReportTable.Leader leader = reports.leader(leftover.chunk());
-    return nodes.answers(leftover.node(), nowNanos)
+  private boolean deletable(OrphanedReplica orphan) {
+    ReportTable.Leader leader = reports.leader(orphan.chunk());
+    return nodes.responds(orphan.node(), nowNanos)
         && leader != null
-        && !leader.report().voters().contains(leftover.node())
-        && !leader.report().learners().contains(leftover.node());
+        && !leader.report().voters().contains(orphan.node())
+        && !leader.report().learners().contains(orphan.node());
   }
 
   private void delete(Entry entry) {
-    Leftover leftover = entry.leftover;
+    OrphanedReplica orphan = entry.orphan;
     entry.requestId = calls.newId();
     entry.dueNanos = nowNanos + RETRY_NANOS;
-    asked.put(entry.requestId, entry);
+    requests.put(entry.requestId, entry);
     send.accept(
-        nodes.address(leftover.node()),
-        new DeleteChunk(entry.requestId, leftover.chunk(), leftover.upToGeneration()));
+        nodes.address(orphan.node()),
+        new DeleteChunk(entry.requestId, orphan.chunk(), orphan.upToGeneration()));
   }
 
-  /** False when the answer is not to a deletion. */
+  /** Returns false if the reply is not for a deletion. */
   boolean replied(ControlReply reply) {
-    Entry entry = asked.remove(reply.requestId());
+    Entry entry = requests.remove(reply.requestId());
     if (entry == null) {
       return false;
     }
-    Leftover leftover = entry.leftover;
-    if (reply.status() == Status.OK && leftover.chunk().equals(reply.chunk())) {
-      store.save(new StoreChange().cleared(leftover));
-      TreeMap<Integer, Entry> ofChunk = entries.get(leftover.chunk());
-      ofChunk.remove(leftover.node());
+    OrphanedReplica orphan = entry.orphan;
+    if (reply.status() == Status.OK && orphan.chunk().equals(reply.chunk())) {
+      store.save(new StoreChange().cleared(orphan));
+      TreeMap<Integer, Entry> ofChunk = entries.get(orphan.chunk());
+      ofChunk.remove(orphan.node());
       if (ofChunk.isEmpty()) {
-        entries.remove(leftover.chunk());
+        entries.remove(orphan.chunk());
       }
     } else if (!entry.warned) {
       entry.warned = true;
       LOG.warn(
-          "chunk {}: node {} does not delete its replica: {} {}; asked again",
-          leftover.chunk(),
-          leftover.node(),
+          "chunk {}: node {} refuses to delete its replica: {} {}; retrying",
+          orphan.chunk(),
+          orphan.node(),
           reply.status(),
           reply.message());
     }
     return true;
   }
 
-  /** What is to be deleted on that node. */
+  /** The chunks with an orphan on that node. */
   List<ChunkId> on(int node) {
     List<ChunkId> chunks = new ArrayList<>();
     entries.forEach((chunk, ofChunk) -> {

@@ -4,27 +4,27 @@ import java.util.Collection;
 import java.util.Comparator;
 
 /**
- * What the volumes may need of a disk when all their chunks are full. Chunks take room as they are
- * written, so that may be more than the disk has.
+ * The space that volumes would need on a disk if all their chunks were full. Chunks are thinly
+ * provisioned, so this may exceed the disk's size.
  */
-record Promise(int node, long promisedBytes, long diskBytes) {
-  private static final Promise NONE = new Promise(0, 0, 0);
+record Provisioning(int node, long provisionedBytes, long diskBytes) {
+  private static final Provisioning NONE = new Provisioning(0, 0, 0);
 
-  /** That of the disk with the most for its size. */
-  static Promise most(Collection<Placement.Candidate> disks) {
+  /** The provisioning of the most overcommitted disk. */
+  static Provisioning worst(Collection<Placement.Candidate> disks) {
     return disks.stream()
         .max(Comparator.comparingDouble(Placement.Candidate::load))
-        .map(disk -> new Promise(disk.node(), disk.promised(), disk.totalBytes()))
+        .map(disk -> new Provisioning(disk.node(), disk.provisioned(), disk.totalBytes()))
         .orElse(NONE);
   }
 
   double factor() {
-    return (double) promisedBytes / Math.max(1, diskBytes);
+    return (double) provisionedBytes / Math.max(1, diskBytes);
   }
 
-  /** What whoever made or grew that volume should know, or nothing. */
+  /** The warning for the caller that created or grew the volume, or an empty string. */
   String warning(String volume, long volumeBytes) {
-    return promisedBytes <= diskBytes
+    return provisionedBytes <= diskBytes
         ? ""
         : "volume "
             + volume
@@ -42,7 +42,7 @@ record Promise(int node, long promisedBytes, long diskBytes) {
   @Override
   public String toString() {
     return "volumes may need "
-        + size(promisedBytes)
+        + size(provisionedBytes)
         + " of ChunkServer "
         + node
         + ", whose disk has "

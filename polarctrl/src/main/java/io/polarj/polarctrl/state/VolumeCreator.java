@@ -24,12 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes and grows volumes: places their chunks and has ChunkServers make them. A volume whose size
- * is behind its target has chunks that some ChunkServer has not made yet; that goes on after a
+ * Creates and grows volumes: it places their chunks and has the ChunkServers create the replicas.
+ * While a volume's size is below its target, some replicas are missing. Creation resumes after a
  * restart.
  */
-final class VolumeMaker {
-  private static final Logger LOG = LoggerFactory.getLogger(VolumeMaker.class);
+final class VolumeCreator {
+  private static final Logger LOG = LoggerFactory.getLogger(VolumeCreator.class);
   private static final int MAX_NAME_CHARACTERS = 64;
   private static final int MAX_CHUNKS = 1 << 20;
 
@@ -41,7 +41,7 @@ final class VolumeMaker {
   private final Placement placement;
   private final long timeoutNanos;
 
-  VolumeMaker(
+  VolumeCreator(
       VolumeTable volumes,
       NodeTable nodes,
       ReportTable reports,
@@ -58,18 +58,18 @@ final class VolumeMaker {
     this.timeoutNanos = timeoutNanos;
   }
 
-  /** Goes on with what was not made when PolarCtrl ended. */
+  /** Resumes the creation that a restart interrupted. */
   void resume(long nowNanos) {
-    volumes.all().forEach(volume -> makeChunks(volume, nowNanos));
+    volumes.all().forEach(volume -> createChunks(volume, nowNanos));
   }
 
-  /** Chunks being made that have a leader, but not the members to become part of the volume. */
-  List<ChunkId> chunksTooWeak() {
+  /** The new chunks that have a leader, but too few members to become part of their volume. */
+  List<ChunkId> chunksLackingReplicas() {
     List<ChunkId> weak = new ArrayList<>();
     for (Volume volume : volumes.all()) {
       for (int index = volume.info.chunks(); index < volume.chunks.size(); index++) {
         ChunkId chunk = new ChunkId(volume.info.id(), index);
-        if (reports.leader(chunk) != null && !lasts(volume, chunk)) {
+        if (reports.leader(chunk) != null && !hasDurableMajority(volume, chunk)) {
           weak.add(chunk);
         }
       }
@@ -77,11 +77,11 @@ final class VolumeMaker {
     return weak;
   }
 
-  /** Their replicas stay where they are: the clone's are made of them. */
+  /** The chunks whose replicas must not move, because a clone is being created from them. */
   TreeSet<ChunkId> chunksBeingCloned() {
     TreeSet<ChunkId> cloned = new TreeSet<>();
     for (Volume volume : volumes.all()) {
-      for (ControlCalls.Call call : volume.making) {
+      for (ControlCalls.Call call : volume.creations) {
         CreateChunk.Origin from = origin(volume.info, call.chunk().index());
         if (from.present() && !call.ended()) {
           cloned.add(from.chunk());
@@ -92,11 +92,11 @@ final class VolumeMaker {
   }
 
   /**
-   * Whether the chunk is to be on enough nodes that are not lost: what is written must be on most
-   * of the replicas there will be. One that was made may have lost them since, and one that was
-   * begun anew ({@link UnbornChunks}) has a single one at first.
+   * Whether a majority of the chunk's eventual replicas is on nodes that are not lost. Writes must
+   * reach that many. A new chunk may have lost nodes since its creation, and a recreated one starts
+   * with a single replica.
    */
-  private boolean lasts(Volume volume, ChunkId chunk) {
+  private boolean hasDurableMajority(Volume volume, ChunkId chunk) {
     ReportTable.Leader leader = reports.leader(chunk);
     List<Integer> on = leader == null ? volume.chunks.get(chunk.index()) : leader.report().voters();
     long left = on.stream().filter(node -> !nodes.admin(node).lost()).count();
@@ -109,9 +109,9 @@ final class VolumeMaker {
   }
 
   void create(CreateVolume request, Consumer<CtrlReply> reply, long nowNanos) {
-    String wrong = wrongWith(request);
-    if (wrong != null) {
-      reply.accept(new Refusal(request.requestId(), CtrlStatus.INVALID, wrong));
+    String problem = validate(request);
+    if (problem != null) {
+      reply.accept(new Refusal(request.requestId(), CtrlStatus.INVALID, problem));
       return;
     }
     long target = roundUp(request.sizeBytes(), request.chunkBytes());
@@ -160,8 +160,8 @@ final class VolumeMaker {
     }
     long chunkBytes = volume.info.chunkBytes();
     if (volume.info.parent() != 0 && volume.info.sizeBytes() == 0) {
-      String wrong = "volume '" + request.name() + "' is still being cloned; grow it afterwards";
-      reply.accept(new Refusal(request.requestId(), CtrlStatus.INVALID, wrong));
+      String problem = "volume '" + request.name() + "' is still being cloned; grow it afterwards";
+      reply.accept(new Refusal(request.requestId(), CtrlStatus.INVALID, problem));
       return;
     }
     if (request.sizeBytes() <= 0 || request.sizeBytes() / chunkBytes >= MAX_CHUNKS) {
@@ -178,17 +178,18 @@ final class VolumeMaker {
     }
   }
 
-  /** Saves what could not be saved before, and refuses those who have waited too long. */
+  /** Retries failed saves, and refuses the requests that have timed out. */
   void tick(long nowNanos) {
     for (Volume volume : volumes.all()) {
-      endNeedless(volume, nowNanos);
-      completeIfMade(volume);
+      cancelUnnecessary(volume, nowNanos);
+      completeIfCreated(volume);
       Iterator<Volume.Waiter> waiters = volume.waiters.iterator();
       while (waiters.hasNext()) {
         Volume.Waiter waiter = waiters.next();
         if (nowNanos - waiter.deadlineNanos() >= 0) {
           waiters.remove();
-          String left = volume.replicasToMake + " replicas of volume '" + volume.info.name() + "'";
+          String left =
+              volume.replicasToCreate + " replicas of volume '" + volume.info.name() + "'";
           waiter
               .reply()
               .accept(
@@ -201,7 +202,7 @@ final class VolumeMaker {
     }
   }
 
-  /** Places and makes the chunks up to the target. The volume may be new. */
+  /** Places and creates the chunks up to the target size. The volume may be new. */
   private void extend(
       Volume volume, long target, long requestId, Consumer<CtrlReply> reply, long nowNanos) {
     VolumeInfo info = volume.info;
@@ -211,7 +212,7 @@ final class VolumeMaker {
     try {
       placed =
           placement.place(
-              nodes.candidates(volumes.promisedBytes(), nowNanos),
+              nodes.candidates(volumes.provisionedBytes(), nowNanos),
               wanted,
               info.replicas(),
               info.chunkBytes());
@@ -233,34 +234,34 @@ final class VolumeMaker {
     }
     logWarning(volume);
     answerWhenComplete(volume, requestId, reply, nowNanos);
-    makeChunks(volume, present, nowNanos);
+    createChunks(volume, present, nowNanos);
   }
 
   /**
-   * A ChunkServer refuses replicas beyond a number, and the volume would wait for them for ever.
+   * A ChunkServer refuses replicas beyond its limit, and the volume would wait indefinitely.
    *
-   * @throws IllegalArgumentException when one would get so many
+   * @throws IllegalArgumentException if a node would exceed its limit
    */
   private void checkCount(List<List<Integer>> placed) {
     TreeMap<Integer, Integer> replicas = volumes.replicasOfNodes();
-    TreeSet<Integer> taking = new TreeSet<>();
+    TreeSet<Integer> targets = new TreeSet<>();
     for (List<Integer> chunk : placed) {
-      taking.addAll(chunk);
+      targets.addAll(chunk);
       chunk.forEach(node -> replicas.merge(node, 1, Integer::sum));
     }
-    for (int node : taking) {
-      if (replicas.get(node) > nodes.mostChunks(node)) {
+    for (int node : targets) {
+      if (replicas.get(node) > nodes.maxChunks(node)) {
         throw new IllegalArgumentException(
-            "ChunkServer %d would have %d chunks and can hold %d: take larger chunks, or add ChunkServers"
-                .formatted(node, replicas.get(node), nodes.mostChunks(node)));
+            "ChunkServer %d would have %d chunks and can hold %d: use larger chunks, or add ChunkServers"
+                .formatted(node, replicas.get(node), nodes.maxChunks(node)));
       }
     }
   }
 
   /**
-   * Makes a volume whose chunks begin as what a snapshot shows, on the nodes that have it. Repeated
-   * with the same name it is the same volume. Its epochs begin above the parent's, so that what the
-   * parent's writer left in the snapshot is nobody's claim to the clone.
+   * Creates a clone of a snapshot on the nodes that hold the snapshot. Idempotent for the same
+   * name. The clone's epochs start above the parent's, so the lock that the parent's writer left in
+   * the snapshot does not apply to the clone.
    */
   void cloneOf(Volume parent, StoredSnapshot snapshot, String name, long nowNanos) {
     Volume known = volumes.find(name);
@@ -270,15 +271,16 @@ final class VolumeMaker {
           known.info.parent() == from.id() && known.info.parentSnapshot() == snapshot.number();
       if (!same) {
         throw new RefusedException(
-            CtrlStatus.ALREADY_EXISTS, "volume '" + name + "' exists and is no such clone");
+            CtrlStatus.ALREADY_EXISTS,
+            "volume '" + name + "' exists and is not a clone of this snapshot");
       }
       return;
     }
     CreateVolume request =
         new CreateVolume(0, name, snapshot.sizeBytes(), from.chunkBytes(), from.replicas());
-    String wrong = wrongWith(request);
-    if (wrong != null) {
-      throw new RefusedException(CtrlStatus.INVALID, wrong);
+    String problem = validate(request);
+    if (problem != null) {
+      throw new RefusedException(CtrlStatus.INVALID, problem);
     }
     VolumeInfo info =
         new VolumeInfo(
@@ -308,36 +310,36 @@ final class VolumeMaker {
     store.saveVolume(info, stored);
     volumes.add(volume);
     logWarning(volume);
-    makeChunks(volume, 0, nowNanos);
+    createChunks(volume, 0, nowNanos);
   }
 
-  /** Takes in volumes that are in the store already. */
+  /** Adds a volume that has already been saved. */
   void add(VolumeInfo info, List<List<Integer>> chunks, long nowNanos, long leaseMillis) {
     Volume volume = new Volume(info);
     volume.chunks.addAll(chunks);
     volume.leaseEndNanos = nowNanos + leaseMillis * 1_000_000;
     volumes.add(volume);
-    makeChunks(volume, nowNanos);
+    createChunks(volume, nowNanos);
   }
 
-  private void makeChunks(Volume volume, long nowNanos) {
+  private void createChunks(Volume volume, long nowNanos) {
     if (!volume.info.complete()) {
-      makeChunks(volume, volume.info.chunks(), nowNanos);
+      createChunks(volume, volume.info.chunks(), nowNanos);
     }
   }
 
-  private void makeChunks(Volume volume, int first, long nowNanos) {
+  private void createChunks(Volume volume, int first, long nowNanos) {
     int last = volume.chunks.size();
     for (int index = first; index < last; index++) {
-      volume.replicasToMake += volume.chunks.get(index).size();
+      volume.replicasToCreate += volume.chunks.get(index).size();
     }
     for (int index = first; index < last; index++) {
       ChunkId chunk = new ChunkId(volume.info.id(), index);
-      volume.chunks.get(index).forEach(node -> make(volume, chunk, node, nowNanos));
+      volume.chunks.get(index).forEach(node -> createReplica(volume, chunk, node, nowNanos));
     }
   }
 
-  private void make(Volume volume, ChunkId chunk, int node, long nowNanos) {
+  private void createReplica(Volume volume, ChunkId chunk, int node, long nowNanos) {
     VolumeLabel label = new VolumeLabel(volume.info.name(), volume.info.replicas());
     List<GroupMember> members = nodes.members(volume.chunks.get(chunk.index()));
     ControlCalls.Call call =
@@ -355,53 +357,53 @@ final class VolumeMaker {
                     label,
                     0,
                     origin(volume.info, chunk.index())),
-            done -> made(volume));
-    volume.making.add(call);
+            done -> created(volume));
+    volume.creations.add(call);
     calls.startInBackground(call, nowNanos);
   }
 
-  /** A clone's chunks behind the snapshot's end begin empty, like any other. */
+  /** A clone's chunks beyond the end of the snapshot start empty. */
   private CreateChunk.Origin origin(VolumeInfo info, int index) {
     Volume parent = volumes.find(info.parent());
     if (parent == null || info.sizeBytes() > 0) {
-      return CreateChunk.Origin.NONE; // it has grown since it was cloned
+      return CreateChunk.Origin.NONE; // It has grown since it was cloned.
     }
     return new CreateChunk.Origin(new ChunkId(info.parent(), index), info.parentSnapshot());
   }
 
-  private void made(Volume volume) {
-    volume.replicasToMake--;
-    completeIfMade(volume);
+  private void created(Volume volume) {
+    volume.replicasToCreate--;
+    completeIfCreated(volume);
   }
 
   /**
-   * What a lost node was to make is not waited for where the chunk's others can do without it: once
-   * the volume has the chunk, it is repaired like any other. Nor is anything that the first members
-   * were to make once there are others.
+   * Cancels the requests to lost nodes for chunks that have a majority without them. Such a chunk
+   * is repaired like any other once the volume has it. Also cancels the requests to the first
+   * members of a chunk whose members have changed.
    */
-  private void endNeedless(Volume volume, long nowNanos) {
-    for (ControlCalls.Call call : volume.making) {
+  private void cancelUnnecessary(Volume volume, long nowNanos) {
+    for (ControlCalls.Call call : volume.creations) {
       if (!call.ended()
           && (nodes.state(call.node(), nowNanos) == NodeState.LOST || membersChanged(call.chunk()))
           && volumes.assess(call.chunk(), nowNanos).changeable()) {
         call.cancel();
-        volume.replicasToMake--;
+        volume.replicasToCreate--;
       }
     }
   }
 
   /**
-   * Has one more node make a replica of a chunk that is being made and that has lost all its nodes.
-   * They stay members, so that it leads nothing before it is told to go on without them. False when
-   * no node can take it.
+   * Creates a replica on another node for a new chunk that has lost all its nodes. The lost nodes
+   * stay members, so the new replica cannot lead until it is told to continue alone. Returns false
+   * if no node qualifies.
    */
-  boolean makeElsewhere(ChunkId chunk, long nowNanos) {
+  boolean createElsewhere(ChunkId chunk, long nowNanos) {
     Volume volume = volumes.find(chunk.volume());
     List<Integer> lost = volume.chunks.get(chunk.index());
     Placement.Candidate newcomer =
-        placement.best(nodes.candidates(volumes.promisedBytes(), nowNanos), lost, List.of());
+        placement.best(nodes.candidates(volumes.provisionedBytes(), nowNanos), lost, List.of());
     if (newcomer == null || origin(volume.info, chunk.index()).present()) {
-      return false; // a clone's chunk begins as what only its parent's nodes have
+      return false; // A clone's chunk needs data that only its parent's nodes have.
     }
     List<Integer> members =
         Stream.concat(Stream.of(newcomer.node()), lost.stream())
@@ -409,26 +411,26 @@ final class VolumeMaker {
             .toList();
     store.save(new StoreChange().placement(new StoredChunk(chunk, members)));
     volumes.place(chunk, members);
-    volume.replicasToMake++;
-    make(volume, chunk, newcomer.node(), nowNanos);
+    volume.replicasToCreate++;
+    createReplica(volume, chunk, newcomer.node(), nowNanos);
     return true;
   }
 
-  private void completeIfMade(Volume volume) {
-    if (volume.replicasToMake > 0 || volume.info.complete()) {
+  private void completeIfCreated(Volume volume) {
+    if (volume.replicasToCreate > 0 || volume.info.complete()) {
       return;
     }
     for (int index = volume.info.chunks(); index < volume.chunks.size(); index++) {
-      if (!lasts(volume, new ChunkId(volume.info.id(), index))) {
+      if (!hasDurableMajority(volume, new ChunkId(volume.info.id(), index))) {
         return;
       }
     }
     VolumeInfo complete = volume.withSize(volume.info.targetBytes(), volume.info.targetBytes());
     store.saveVolume(complete);
     volume.info = complete;
-    volume.making.clear();
+    volume.creations.clear();
     for (Volume.Waiter waiter : volume.waiters) {
-      waiter.reply().accept(made(waiter.requestId(), volume));
+      waiter.reply().accept(created(waiter.requestId(), volume));
     }
     volume.waiters.clear();
   }
@@ -436,39 +438,39 @@ final class VolumeMaker {
   private void answerWhenComplete(
       Volume volume, long requestId, Consumer<CtrlReply> reply, long nowNanos) {
     if (volume.info.complete()) {
-      reply.accept(made(requestId, volume));
+      reply.accept(created(requestId, volume));
       return;
     }
     volume.waiters.removeIf(waiter -> waiter.requestId() == requestId);
     volume.waiters.add(new Volume.Waiter(requestId, nowNanos + timeoutNanos, reply));
   }
 
-  /** What holds up the making of its chunks, or nothing. */
-  static String trouble(Volume volume) {
-    return volume.making.stream()
+  /** What delays the creation of the volume's chunks, or an empty string. */
+  static String problem(Volume volume) {
+    return volume.creations.stream()
         .filter(call -> !call.ended())
-        .map(ControlCalls.Call::trouble)
-        .filter(trouble -> !trouble.isEmpty())
+        .map(ControlCalls.Call::problem)
+        .filter(problem -> !problem.isEmpty())
         .findFirst()
         .orElse("");
   }
 
-  private VolumeReply made(long requestId, Volume volume) {
+  private VolumeReply created(long requestId, Volume volume) {
     return new VolumeReply(requestId, volume.info, warning(volume, disks()));
   }
 
-  /** All that are in service, with what they are promised to. */
+  /** The disks in service, with their provisioned bytes. */
   List<Placement.Candidate> disks() {
-    return nodes.inService(volumes.promisedBytes());
+    return nodes.inService(volumes.provisionedBytes());
   }
 
-  /** About one of the disks that has chunks of the volume and may have to hold more than it can. */
+  /** A warning if one of the volume's disks is overcommitted, or an empty string. */
   static String warning(Volume volume, List<Placement.Candidate> disks) {
     TreeSet<Integer> on = new TreeSet<>();
     volume.chunks.forEach(on::addAll);
-    List<Placement.Candidate> its =
+    List<Placement.Candidate> used =
         disks.stream().filter(disk -> on.contains(disk.node())).toList();
-    return Promise.most(its).warning(volume.info.name(), volume.info.targetBytes());
+    return Provisioning.worst(used).warning(volume.info.name(), volume.info.targetBytes());
   }
 
   private void logWarning(Volume volume) {
@@ -478,7 +480,7 @@ final class VolumeMaker {
     }
   }
 
-  private static String wrongWith(CreateVolume request) {
+  private static String validate(CreateVolume request) {
     if (request.name().isBlank() || request.name().length() > MAX_NAME_CHARACTERS) {
       return "a volume's name has 1 to " + MAX_NAME_CHARACTERS + " characters";
     }
