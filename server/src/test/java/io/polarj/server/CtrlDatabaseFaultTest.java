@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.jdbc.JdbcCtrlStore;
-import io.polarj.polarctrl.jdbc.StoreCandidate;
-import io.polarj.polarctrl.state.StoreException;
-import io.polarj.polarctrl.state.StoredNode;
+import io.polarj.polarctrl.store.StoreCandidate;
+import io.polarj.polarctrl.store.StoreException;
+import io.polarj.polarctrl.store.StoredNode;
 import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.config.Settings;
 import io.polarj.server.embedded.EmbeddedPolarJ;

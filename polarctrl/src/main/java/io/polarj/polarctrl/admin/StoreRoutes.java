@@ -2,9 +2,9 @@ package io.polarj.polarctrl.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.polarctrl.protocol.CtrlStatus;
+import io.polarj.polarctrl.protocol.RefusedException;
 import io.polarj.polarctrl.server.CtrlInstance;
 import io.polarj.polarctrl.server.PolarCtrlServer;
-import io.polarj.polarctrl.state.RefusedException;
 import io.polarj.polarctrl.view.StoreView;
 import java.io.IOException;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.polarj.polarctrl.jdbc;
 
-import io.polarj.polarctrl.state.CtrlStore;
-import io.polarj.polarctrl.state.OrphanedReplica;
-import io.polarj.polarctrl.state.PlanKind;
-import io.polarj.polarctrl.state.PlanState;
-import io.polarj.polarctrl.state.StoredChunk;
-import io.polarj.polarctrl.state.StoredPlan;
+import io.polarj.polarctrl.store.CtrlStore;
+import io.polarj.polarctrl.store.OrphanedReplica;
+import io.polarj.polarctrl.store.PlanKind;
+import io.polarj.polarctrl.store.PlanState;
+import io.polarj.polarctrl.store.StoredChunk;
+import io.polarj.polarctrl.store.StoredPlan;
 import io.polarj.storage.protocol.ChunkId;
 import java.sql.SQLException;
 import java.util.ArrayList;

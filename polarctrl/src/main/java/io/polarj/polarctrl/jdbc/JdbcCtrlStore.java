@@ -1,16 +1,17 @@
 package io.polarj.polarctrl.jdbc;
 
 import io.polarj.polarctrl.protocol.VolumeInfo;
-import io.polarj.polarctrl.state.CtrlStore;
-import io.polarj.polarctrl.state.OrphanedReplica;
-import io.polarj.polarctrl.state.StoreChange;
-import io.polarj.polarctrl.state.StoreException;
-import io.polarj.polarctrl.state.StoredChunk;
-import io.polarj.polarctrl.state.StoredNode;
-import io.polarj.polarctrl.state.StoredPlan;
-import io.polarj.polarctrl.state.StoredSnapshot;
-import io.polarj.polarctrl.state.StoredState;
-import io.polarj.polarctrl.state.VolumeOrder;
+import io.polarj.polarctrl.store.CtrlStore;
+import io.polarj.polarctrl.store.OrphanedReplica;
+import io.polarj.polarctrl.store.StoreCandidate;
+import io.polarj.polarctrl.store.StoreChange;
+import io.polarj.polarctrl.store.StoreException;
+import io.polarj.polarctrl.store.StoredChunk;
+import io.polarj.polarctrl.store.StoredNode;
+import io.polarj.polarctrl.store.StoredPlan;
+import io.polarj.polarctrl.store.StoredSnapshot;
+import io.polarj.polarctrl.store.StoredState;
+import io.polarj.polarctrl.store.VolumeOrder;
 import io.polarj.polarctrl.topology.Topology;
 import java.nio.file.Files;
 import java.nio.file.Path;

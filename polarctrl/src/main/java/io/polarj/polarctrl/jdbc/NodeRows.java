@@ -1,8 +1,8 @@
 package io.polarj.polarctrl.jdbc;
 
 import io.polarj.platform.net.Address;
-import io.polarj.polarctrl.state.NodeAdmin;
-import io.polarj.polarctrl.state.StoredNode;
+import io.polarj.polarctrl.store.NodeAdmin;
+import io.polarj.polarctrl.store.StoredNode;
 import java.sql.SQLException;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.polarj.polarctrl.jdbc;
 
-import io.polarj.polarctrl.state.StoreException;
+import io.polarj.polarctrl.store.StoreException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

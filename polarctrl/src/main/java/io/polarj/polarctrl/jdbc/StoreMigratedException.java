@@ -1,6 +1,6 @@
 package io.polarj.polarctrl.jdbc;
 
-import io.polarj.polarctrl.state.StoreException;
+import io.polarj.polarctrl.store.StoreException;
 
 /** The database is out of use, because its state was migrated to the built-in store. */
 public final class StoreMigratedException extends StoreException {

@@ -1,6 +1,7 @@
 package io.polarj.polarctrl.jdbc;
 
-import io.polarj.polarctrl.state.StoreException;
+import io.polarj.polarctrl.store.StoreCandidate;
+import io.polarj.polarctrl.store.StoreException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;

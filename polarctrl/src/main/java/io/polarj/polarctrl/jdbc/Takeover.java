@@ -1,6 +1,7 @@
 package io.polarj.polarctrl.jdbc;
 
-import io.polarj.polarctrl.state.StoreException;
+import io.polarj.polarctrl.store.StoreCandidate;
+import io.polarj.polarctrl.store.StoreException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.sql.Connection;

@@ -1,10 +1,10 @@
 package io.polarj.polarctrl.jdbc;
 
 import io.polarj.polarctrl.protocol.VolumeInfo;
-import io.polarj.polarctrl.state.SnapshotState;
-import io.polarj.polarctrl.state.StoreException;
-import io.polarj.polarctrl.state.StoredSnapshot;
-import io.polarj.polarctrl.state.VolumeOrder;
+import io.polarj.polarctrl.store.SnapshotState;
+import io.polarj.polarctrl.store.StoreException;
+import io.polarj.polarctrl.store.StoredSnapshot;
+import io.polarj.polarctrl.store.VolumeOrder;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

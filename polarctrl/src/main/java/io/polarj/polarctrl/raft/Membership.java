@@ -1,7 +1,7 @@
 package io.polarj.polarctrl.raft;
 
 import io.polarj.polarctrl.protocol.CtrlStatus;
-import io.polarj.polarctrl.state.RefusedException;
+import io.polarj.polarctrl.protocol.RefusedException;
 import io.polarj.polarctrl.view.StoreView;
 import io.polarj.polarctrl.view.StoreView.State;
 import java.util.Collection;

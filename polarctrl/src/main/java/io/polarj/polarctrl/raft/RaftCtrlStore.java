@@ -1,12 +1,12 @@
 package io.polarj.polarctrl.raft;
 
 import io.polarj.polarctrl.protocol.VolumeInfo;
-import io.polarj.polarctrl.state.CtrlStore;
-import io.polarj.polarctrl.state.StoreChange;
-import io.polarj.polarctrl.state.StoreException;
-import io.polarj.polarctrl.state.StoredChunk;
-import io.polarj.polarctrl.state.StoredNode;
-import io.polarj.polarctrl.state.StoredState;
+import io.polarj.polarctrl.store.CtrlStore;
+import io.polarj.polarctrl.store.StoreChange;
+import io.polarj.polarctrl.store.StoreException;
+import io.polarj.polarctrl.store.StoredChunk;
+import io.polarj.polarctrl.store.StoredNode;
+import io.polarj.polarctrl.store.StoredState;
 import io.polarj.polarctrl.topology.Topology;
 import java.io.IOException;
 import java.util.List;

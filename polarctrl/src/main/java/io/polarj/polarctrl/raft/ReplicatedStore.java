@@ -2,10 +2,10 @@ package io.polarj.polarctrl.raft;
 
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.net.Network;
-import io.polarj.polarctrl.jdbc.StoreCandidate;
 import io.polarj.polarctrl.protocol.CtrlStatus;
-import io.polarj.polarctrl.state.CtrlStore;
-import io.polarj.polarctrl.state.RefusedException;
+import io.polarj.polarctrl.protocol.RefusedException;
+import io.polarj.polarctrl.store.CtrlStore;
+import io.polarj.polarctrl.store.StoreCandidate;
 import io.polarj.polarctrl.view.StoreView;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.polarj.polarctrl.raft;
 
-import io.polarj.polarctrl.state.CtrlStore;
-import io.polarj.polarctrl.state.StoreChange;
-import io.polarj.polarctrl.state.StoredChunk;
-import io.polarj.polarctrl.state.StoredState;
+import io.polarj.polarctrl.store.CtrlStore;
+import io.polarj.polarctrl.store.StoreChange;
+import io.polarj.polarctrl.store.StoredChunk;
+import io.polarj.polarctrl.store.StoredState;
 import io.polarj.polarctrl.topology.Topology;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.polarj.polarctrl.server;
 
 import io.polarj.polarctrl.jdbc.JdbcCtrlStore;
-import io.polarj.polarctrl.jdbc.StoreCandidate;
 import io.polarj.polarctrl.jdbc.StoreMigratedException;
 import io.polarj.polarctrl.protocol.CtrlStatus;
+import io.polarj.polarctrl.protocol.RefusedException;
 import io.polarj.polarctrl.raft.ReplicatedStore;
-import io.polarj.polarctrl.state.CtrlStore;
-import io.polarj.polarctrl.state.RefusedException;
+import io.polarj.polarctrl.store.CtrlStore;
+import io.polarj.polarctrl.store.StoreCandidate;
 import io.polarj.polarctrl.view.StoreView;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

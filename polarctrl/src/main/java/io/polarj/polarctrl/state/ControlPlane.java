@@ -3,6 +3,7 @@ package io.polarj.polarctrl.state;
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.clock.Clock;
 import io.polarj.platform.net.Address;
+import io.polarj.polarctrl.config.CtrlSettings;
 import io.polarj.polarctrl.protocol.AcquireWriter;
 import io.polarj.polarctrl.protocol.CreateVolume;
 import io.polarj.polarctrl.protocol.CtrlReply;
@@ -24,6 +25,36 @@ import io.polarj.polarctrl.protocol.ServiceStatus;
 import io.polarj.polarctrl.protocol.StatusReply;
 import io.polarj.polarctrl.protocol.StatusRequest;
 import io.polarj.polarctrl.protocol.WatchRoutes;
+import io.polarj.polarctrl.state.node.ChunkHealth;
+import io.polarj.polarctrl.state.node.ControlCalls;
+import io.polarj.polarctrl.state.node.IoTable;
+import io.polarj.polarctrl.state.node.NodeTable;
+import io.polarj.polarctrl.state.node.ReportTable;
+import io.polarj.polarctrl.state.node.ServiceTable;
+import io.polarj.polarctrl.state.placement.Placement;
+import io.polarj.polarctrl.state.repair.ChunkLoss;
+import io.polarj.polarctrl.state.repair.DivergentReplicas;
+import io.polarj.polarctrl.state.repair.LeaderBalancer;
+import io.polarj.polarctrl.state.repair.MovePlanner;
+import io.polarj.polarctrl.state.repair.Mover;
+import io.polarj.polarctrl.state.repair.OrphanTable;
+import io.polarj.polarctrl.state.repair.PartialChunks;
+import io.polarj.polarctrl.state.repair.PlanTable;
+import io.polarj.polarctrl.state.repair.ReplicaRebuild;
+import io.polarj.polarctrl.state.volume.ControlParts;
+import io.polarj.polarctrl.state.volume.ElectionStorage;
+import io.polarj.polarctrl.state.volume.RouteWatchers;
+import io.polarj.polarctrl.state.volume.SnapshotNames;
+import io.polarj.polarctrl.state.volume.SnapshotTable;
+import io.polarj.polarctrl.state.volume.Volume;
+import io.polarj.polarctrl.state.volume.VolumeCreator;
+import io.polarj.polarctrl.state.volume.VolumeOrders;
+import io.polarj.polarctrl.state.volume.VolumeTable;
+import io.polarj.polarctrl.state.volume.WriterTable;
+import io.polarj.polarctrl.store.CtrlStore;
+import io.polarj.polarctrl.store.StoreException;
+import io.polarj.polarctrl.store.StoredNode;
+import io.polarj.polarctrl.store.StoredState;
 import io.polarj.polarctrl.topology.Coordinator;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.ControlReply;
@@ -179,7 +210,7 @@ public final class ControlPlane {
     return services.status(clock.nanoTime()).stream()
         .filter(ServiceStatus::live)
         .map(ServiceStatus::service)
-        .filter(service -> volume != null && service.volume() == volume.info.id())
+        .filter(service -> volume != null && service.volume() == volume.info().id())
         .flatMap(service -> Stream.ofNullable(service.details().get(ServiceInfo.FORMAT_LEVEL)))
         .map(code -> FormatLevel.ofCode(Integer.parseInt(code)).orElse(FormatLevel.NEWEST))
         .max(Comparator.naturalOrder());

@@ -5,7 +5,26 @@ import io.polarj.polarctrl.protocol.CtrlReply;
 import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.GrowVolume;
 import io.polarj.polarctrl.protocol.Refusal;
+import io.polarj.polarctrl.protocol.RefusedException;
 import io.polarj.polarctrl.protocol.VolumeInfo;
+import io.polarj.polarctrl.state.node.ChunkHealth;
+import io.polarj.polarctrl.state.node.NodeTable;
+import io.polarj.polarctrl.state.repair.ChunkLoss;
+import io.polarj.polarctrl.state.repair.MovePlanner;
+import io.polarj.polarctrl.state.repair.Mover;
+import io.polarj.polarctrl.state.repair.PlanTable;
+import io.polarj.polarctrl.state.repair.ReplicaRebuild;
+import io.polarj.polarctrl.state.volume.ControlParts;
+import io.polarj.polarctrl.state.volume.Recovery;
+import io.polarj.polarctrl.state.volume.SnapshotTable;
+import io.polarj.polarctrl.state.volume.Volume;
+import io.polarj.polarctrl.state.volume.VolumeOrders;
+import io.polarj.polarctrl.store.NodeAdmin;
+import io.polarj.polarctrl.store.PlanKind;
+import io.polarj.polarctrl.store.StoreChange;
+import io.polarj.polarctrl.store.StoredChunk;
+import io.polarj.polarctrl.store.StoredNode;
+import io.polarj.polarctrl.store.StoredSnapshot;
 import io.polarj.polarctrl.view.ChunkView;
 import io.polarj.polarctrl.view.ClusterView;
 import io.polarj.polarctrl.view.NodeState;
@@ -79,7 +98,7 @@ public final class Operator {
 
   /** Starts growing a volume. It is complete when its size equals its target. */
   public VolumeView growVolume(String name, long sizeBytes) {
-    long known = volume(name).info.targetBytes();
+    long known = volume(name).info().targetBytes();
     if (sizeBytes < known) {
       throw new RefusedException(
           CtrlStatus.INVALID, "volume '" + name + "' has " + known + " bytes and cannot shrink");
@@ -107,8 +126,8 @@ public final class Operator {
   /** Starts making a clone independent. It is complete when the volume lists no parent. */
   public VolumeView detach(String name) {
     Volume clone = volume(name);
-    if (clone.info.parent() != 0) {
-      if (clone.info.sizeBytes() == 0) {
+    if (clone.info().parent() != 0) {
+      if (clone.info().sizeBytes() == 0) {
         throw new RefusedException(
             CtrlStatus.INVALID,
             "volume '" + name + "' is still being cloned; detach it afterwards");
@@ -164,8 +183,8 @@ public final class Operator {
   public VolumeView cloneSnapshot(String volume, int number, String name) {
     Volume parent = volume(volume);
     StoredSnapshot snapshot = snapshots.ready(parent, number);
-    for (int index = 0; index < parent.info.chunks(); index++) {
-      ChunkId chunk = new ChunkId(parent.info.id(), index);
+    for (int index = 0; index < parent.info().chunks(); index++) {
+      ChunkId chunk = new ChunkId(parent.info().id(), index);
       if (plans.of(chunk) != null) {
         throw new RefusedException(
             CtrlStatus.ALREADY_EXISTS,

@@ -1,5 +1,20 @@
 package io.polarj.polarctrl.state;
 
+import io.polarj.polarctrl.state.node.ChunkHealth;
+import io.polarj.polarctrl.state.node.IoTable;
+import io.polarj.polarctrl.state.node.NodeTable;
+import io.polarj.polarctrl.state.node.ReportTable;
+import io.polarj.polarctrl.state.placement.Placement;
+import io.polarj.polarctrl.state.repair.MovePlanner;
+import io.polarj.polarctrl.state.repair.OrphanTable;
+import io.polarj.polarctrl.state.repair.PlanStep;
+import io.polarj.polarctrl.state.repair.PlanTable;
+import io.polarj.polarctrl.state.volume.ControlParts;
+import io.polarj.polarctrl.state.volume.Volume;
+import io.polarj.polarctrl.state.volume.VolumeCreator;
+import io.polarj.polarctrl.state.volume.VolumeOrders;
+import io.polarj.polarctrl.store.PlanState;
+import io.polarj.polarctrl.store.StoredPlan;
 import io.polarj.polarctrl.view.ChunkState;
 import io.polarj.polarctrl.view.ChunkView;
 import io.polarj.polarctrl.view.ClusterView;
@@ -134,8 +149,8 @@ final class Views {
       EnumMap<ChunkState, Integer> states = new EnumMap<>(ChunkState.class);
       IoTable.Rates rates = new IoTable.Rates();
       long allocated = 0;
-      for (int index = 0; index < volume.info.chunks(); index++) {
-        ChunkId chunk = new ChunkId(volume.info.id(), index);
+      for (int index = 0; index < volume.info().chunks(); index++) {
+        ChunkId chunk = new ChunkId(volume.info().id(), index);
         ChunkHealth.Assessment found = parts.volumes().assess(chunk, nowNanos);
         states.merge(state(found), 1, Integer::sum);
         rates.add(io.of(chunk, nowNanos));
@@ -143,24 +158,24 @@ final class Views {
       }
       views.add(
           new VolumeView(
-              volume.info.id(),
-              volume.info.name(),
-              volume.info.sizeBytes(),
-              volume.info.targetBytes(),
-              volume.info.chunkBytes(),
-              volume.info.replicas(),
-              volume.info.epoch(),
-              volume.info.writer(),
-              volume.info.chunks(),
+              volume.info().id(),
+              volume.info().name(),
+              volume.info().sizeBytes(),
+              volume.info().targetBytes(),
+              volume.info().chunkBytes(),
+              volume.info().replicas(),
+              volume.info().epoch(),
+              volume.info().writer(),
+              volume.info().chunks(),
               states.getOrDefault(ChunkState.HEALTHY, 0),
               states.getOrDefault(ChunkState.DEGRADED, 0),
               states.getOrDefault(ChunkState.UNDER_REPLICATED, 0),
               states.getOrDefault(ChunkState.UNAVAILABLE, 0),
               allocated,
               parentOf(volume),
-              volume.info.parentSnapshot(),
+              volume.info().parentSnapshot(),
               orders.attached(volume),
-              volume.replicasToCreate,
+              volume.replicasToCreate(),
               VolumeCreator.problem(volume),
               VolumeCreator.warning(volume, disks),
               rates.view()));
@@ -186,9 +201,9 @@ final class Views {
   }
 
   private String parentOf(Volume volume) {
-    long parent = volume.info.parent();
+    long parent = volume.info().parent();
     Volume known = parts.volumes().find(parent);
-    return known != null ? known.info.name() : parent == 0 ? "" : "number " + parent;
+    return known != null ? known.info().name() : parent == 0 ? "" : "number " + parent;
   }
 
   /** The chunks of one volume, or of all if it is null. */
@@ -196,7 +211,7 @@ final class Views {
     List<ChunkView> views = new ArrayList<>();
     for (Volume volume : parts.volumes().all()) {
       if (only == null || only == volume) {
-        for (int index = 0; index < volume.chunks.size(); index++) {
+        for (int index = 0; index < volume.chunks().size(); index++) {
           views.add(chunk(volume, index, nowNanos));
         }
       }
@@ -205,7 +220,7 @@ final class Views {
   }
 
   private ChunkView chunk(Volume volume, int index, long nowNanos) {
-    ChunkId id = new ChunkId(volume.info.id(), index);
+    ChunkId id = new ChunkId(volume.info().id(), index);
     ChunkHealth.Assessment found = parts.volumes().assess(id, nowNanos);
     List<Integer> members = new ArrayList<>(found.voters());
     members.addAll(found.learners());
@@ -215,7 +230,7 @@ final class Views {
     }
     PlanTable.Plan plan = plans.of(id);
     IoView rates = io.of(id, nowNanos).view();
-    boolean created = index < volume.info.chunks();
+    boolean created = index < volume.info().chunks();
     return new ChunkView(
         id.toString(),
         created ? state(found) : ChunkState.CREATING,
@@ -259,17 +274,15 @@ final class Views {
 
   PlanView plan(PlanTable.Plan plan, long nowNanos) {
     StoredPlan stored = plan.stored();
-    PlanStep step = plan.admitted() || plan.waits() ? plan.step : PlanStep.QUEUED;
+    PlanStep step = plan.admitted() || plan.waits() ? plan.step() : PlanStep.QUEUED;
     return view(
         stored,
         stored.cancelled() ? "CANCELLING" : stored.state().name(),
         step.text(),
-        plan.percent,
-        plan.refusals,
-        plan.message,
-        plan.attempt != null || plan.refusals == 0
-            ? 0
-            : Math.max(0, (plan.notBeforeNanos - nowNanos) / 1_000_000));
+        plan.percent(),
+        plan.refusals(),
+        plan.message(),
+        plan.retryMillis(nowNanos));
   }
 
   private static PlanView ended(StoredPlan plan) {

@@ -1,7 +1,16 @@
 package io.polarj.polarctrl.state;
 
 import io.polarj.polarctrl.protocol.CtrlStatus;
+import io.polarj.polarctrl.protocol.RefusedException;
 import io.polarj.polarctrl.protocol.VolumeInfo;
+import io.polarj.polarctrl.state.repair.Mover;
+import io.polarj.polarctrl.state.repair.OrphanTable;
+import io.polarj.polarctrl.state.volume.ControlParts;
+import io.polarj.polarctrl.state.volume.SnapshotTable;
+import io.polarj.polarctrl.state.volume.Volume;
+import io.polarj.polarctrl.state.volume.VolumeOrders;
+import io.polarj.polarctrl.state.volume.WriterTable;
+import io.polarj.polarctrl.store.StoreChange;
 import io.polarj.storage.protocol.ChunkId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +46,7 @@ final class VolumeDeletion {
 
   /** With {@code force}, the volume is deleted even if it is mounted for writing. */
   void delete(Volume volume, boolean force, long nowNanos) {
-    VolumeInfo info = volume.info;
+    VolumeInfo info = volume.info();
     for (VolumeInfo other : parts.volumes().infos()) {
       if (other.parent() == info.id()) {
         throw new RefusedException(
@@ -46,10 +55,7 @@ final class VolumeDeletion {
                 .formatted(other.name(), info.name()));
       }
     }
-    boolean hasWriter =
-        volume.acquisition != null
-            || !info.writer().isEmpty() && nowNanos - volume.leaseEndNanos < 0;
-    if (hasWriter && !force) {
+    if (volume.hasWriter(nowNanos) && !force) {
       throw new RefusedException(
           CtrlStatus.WRITER_BUSY,
           "volume '%s' is mounted for writing by '%s'; unmount it, or use --force"

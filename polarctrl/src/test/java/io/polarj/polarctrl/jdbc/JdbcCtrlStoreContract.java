@@ -6,10 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.protocol.VolumeInfo;
-import io.polarj.polarctrl.state.CtrlStore;
-import io.polarj.polarctrl.state.CtrlStoreContract;
-import io.polarj.polarctrl.state.StoreException;
-import io.polarj.polarctrl.state.StoredNode;
+import io.polarj.polarctrl.store.CtrlStore;
+import io.polarj.polarctrl.store.CtrlStoreContract;
+import io.polarj.polarctrl.store.StoreCandidate;
+import io.polarj.polarctrl.store.StoreException;
+import io.polarj.polarctrl.store.StoredNode;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.polarj.polarctrl.protocol.VolumeInfo;
-import io.polarj.polarctrl.state.StoreException;
+import io.polarj.polarctrl.store.StoreException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.platform.net.Address;
-import io.polarj.polarctrl.state.StoreException;
-import io.polarj.polarctrl.state.StoredNode;
+import io.polarj.polarctrl.store.StoreCandidate;
+import io.polarj.polarctrl.store.StoreException;
+import io.polarj.polarctrl.store.StoredNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

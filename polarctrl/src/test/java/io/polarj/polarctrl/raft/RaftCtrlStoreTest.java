@@ -1,7 +1,7 @@
 package io.polarj.polarctrl.raft;
 
-import io.polarj.polarctrl.state.CtrlStore;
-import io.polarj.polarctrl.state.CtrlStoreContract;
+import io.polarj.polarctrl.store.CtrlStore;
+import io.polarj.polarctrl.store.CtrlStoreContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

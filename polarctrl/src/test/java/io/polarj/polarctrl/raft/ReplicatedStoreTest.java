@@ -5,10 +5,10 @@ import static io.polarj.polarctrl.raft.StoreCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.polarctrl.protocol.RefusedException;
 import io.polarj.polarctrl.protocol.VolumeInfo;
-import io.polarj.polarctrl.state.CtrlStore;
-import io.polarj.polarctrl.state.RefusedException;
-import io.polarj.polarctrl.state.StoreException;
+import io.polarj.polarctrl.store.CtrlStore;
+import io.polarj.polarctrl.store.StoreException;
 import io.polarj.polarctrl.view.StoreView.State;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package io.polarj.polarctrl.raft;
 import static io.polarj.polarctrl.raft.StoreCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.polarj.polarctrl.jdbc.StoreCandidate;
-import io.polarj.polarctrl.state.CtrlStore;
-import io.polarj.polarctrl.state.StoreException;
+import io.polarj.polarctrl.store.CtrlStore;
+import io.polarj.polarctrl.store.StoreCandidate;
+import io.polarj.polarctrl.store.StoreException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,7 @@ package io.polarj.polarctrl.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.platform.net.Address;
+import io.polarj.polarctrl.config.CtrlSettings;
 import io.polarj.polarctrl.jdbc.JdbcCtrlStore;
 import io.polarj.polarctrl.protocol.AcquireWriter;
 import io.polarj.polarctrl.protocol.CreateVolume;
@@ -23,6 +24,7 @@ import io.polarj.polarctrl.protocol.StatusRequest;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.protocol.VolumeReply;
 import io.polarj.polarctrl.protocol.WriterReply;
+import io.polarj.polarctrl.store.CtrlStore;
 import io.polarj.polarctrl.view.VolumeView;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.ChunkReport;

@@ -2,6 +2,7 @@ package io.polarj.polarctrl.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.polarctrl.state.repair.DivergentReplicas;
 import io.polarj.polarctrl.view.PlanView;
 import io.polarj.storage.protocol.ChunkId;
 import java.util.List;

@@ -2,10 +2,14 @@ package io.polarj.polarctrl.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.polarctrl.config.CtrlSettings;
+import io.polarj.polarctrl.config.MoveSettings;
 import io.polarj.polarctrl.protocol.CreateVolume;
 import io.polarj.polarctrl.protocol.CtrlReply;
 import io.polarj.polarctrl.protocol.CtrlRequest;
 import io.polarj.polarctrl.protocol.VolumeReply;
+import io.polarj.polarctrl.store.CtrlStore;
+import io.polarj.polarctrl.store.MemoryCtrlStore;
 import io.polarj.polarctrl.view.PlanView;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.VolumeLabel;

@@ -3,7 +3,9 @@ package io.polarj.polarctrl.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.platform.random.RandomStream;
+import io.polarj.polarctrl.config.MoveSettings;
 import io.polarj.polarctrl.protocol.CreateVolume;
+import io.polarj.polarctrl.protocol.RefusedException;
 import io.polarj.polarctrl.view.PlanView;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.DiskState;

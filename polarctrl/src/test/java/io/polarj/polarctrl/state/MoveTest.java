@@ -3,7 +3,10 @@ package io.polarj.polarctrl.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.polarctrl.config.MoveSettings;
 import io.polarj.polarctrl.protocol.GrowVolume;
+import io.polarj.polarctrl.store.OrphanedReplica;
+import io.polarj.polarctrl.store.StoreChange;
 import io.polarj.polarctrl.view.ChunkView;
 import io.polarj.polarctrl.view.NodeState;
 import io.polarj.polarctrl.view.PlanView;

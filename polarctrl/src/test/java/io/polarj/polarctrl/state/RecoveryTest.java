@@ -14,6 +14,7 @@ import io.polarj.polarctrl.protocol.RenewWriter;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.protocol.VolumeReply;
 import io.polarj.polarctrl.protocol.WriterReply;
+import io.polarj.polarctrl.store.MemoryCtrlStore;
 import io.polarj.polarctrl.view.RecoveryView;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.IoCounters;

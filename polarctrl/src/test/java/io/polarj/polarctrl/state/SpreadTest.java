@@ -2,6 +2,7 @@ package io.polarj.polarctrl.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.polarctrl.config.MoveSettings;
 import io.polarj.polarctrl.view.PlanView;
 import java.util.List;
 import org.junit.jupiter.api.Test;

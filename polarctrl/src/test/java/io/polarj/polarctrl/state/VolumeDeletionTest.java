@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.polarj.polarctrl.jdbc.JdbcCtrlStore;
 import io.polarj.polarctrl.protocol.AcquireWriter;
 import io.polarj.polarctrl.protocol.CtrlStatus;
+import io.polarj.polarctrl.store.MemoryCtrlStore;
+import io.polarj.polarctrl.store.StoreChange;
 import io.polarj.polarctrl.view.VolumeView;
 import io.polarj.storage.protocol.ChunkId;
 import java.util.List;

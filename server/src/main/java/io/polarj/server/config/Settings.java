@@ -6,7 +6,7 @@ import io.polarj.pfs.polarswitch.ring.DaemonSettings;
 import io.polarj.platform.disk.DeviceMode;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.spill.SpillSpace;
-import io.polarj.polarctrl.state.MoveSettings;
+import io.polarj.polarctrl.config.MoveSettings;
 import io.polarj.storage.raft.RaftSettings;
 import io.polarj.storage.repair.ScrubSettings;
 import io.polarj.storage.store.DiskOptions;

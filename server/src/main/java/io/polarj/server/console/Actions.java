@@ -1,7 +1,7 @@
 package io.polarj.server.console;
 
 import io.polarj.polarctrl.protocol.CtrlStatus;
-import io.polarj.polarctrl.state.RefusedException;
+import io.polarj.polarctrl.protocol.RefusedException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.polarj.polarctrl.admin.AdminExtension;
 import io.polarj.polarctrl.admin.Answer;
 import io.polarj.polarctrl.protocol.CtrlStatus;
-import io.polarj.polarctrl.state.RefusedException;
+import io.polarj.polarctrl.protocol.RefusedException;
 import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;

@@ -1,6 +1,6 @@
 package io.polarj.server.ctl;
 
-import io.polarj.polarctrl.state.NodeAdmin;
+import io.polarj.polarctrl.store.NodeAdmin;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.MemberState;
 import io.polarj.polarctrl.topology.TopologyAction;

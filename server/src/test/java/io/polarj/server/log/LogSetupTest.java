@@ -36,7 +36,7 @@ final class LogSetupTest {
     for (String name :
         List.of(
             "polarctrl.topology.Election",
-            "polarctrl.state.Mover",
+            "polarctrl.state.repair.Mover",
             "storage.chunkserver.Group",
             "storage.chunkserver.LeadershipTransfers",
             "replication.failover.NodeAgent")) {

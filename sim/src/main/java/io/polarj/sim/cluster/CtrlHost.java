@@ -7,10 +7,10 @@ import io.polarj.platform.sim.SimFabric;
 import io.polarj.platform.sim.SimLoop;
 import io.polarj.platform.sim.SimNetwork;
 import io.polarj.platform.sim.SimScheduler;
+import io.polarj.polarctrl.config.CtrlSettings;
+import io.polarj.polarctrl.config.MoveSettings;
 import io.polarj.polarctrl.server.PolarCtrlServer;
-import io.polarj.polarctrl.state.CtrlSettings;
-import io.polarj.polarctrl.state.MemoryCtrlStore;
-import io.polarj.polarctrl.state.MoveSettings;
+import io.polarj.polarctrl.store.MemoryCtrlStore;
 
 /** PolarCtrl on a host of its own. What it had stored is there when it comes back. */
 final class CtrlHost {

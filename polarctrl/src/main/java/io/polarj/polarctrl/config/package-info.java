@@ -1,0 +1,2 @@
+/** PolarCtrl's settings. */
+package io.polarj.polarctrl.config;

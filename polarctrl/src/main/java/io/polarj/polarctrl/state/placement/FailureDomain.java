@@ -1,0 +1,12 @@
+package io.polarj.polarctrl.state.placement;
+
+/**
+ * A node's location, written {@code rack/host}. The rack may have several levels. A single name is
+ * a host that forms its own rack.
+ */
+public record FailureDomain(String rack, String host) {
+  public static FailureDomain of(String text) {
+    int slash = text.lastIndexOf('/');
+    return new FailureDomain(slash <= 0 ? text : text.substring(0, slash), text);
+  }
+}

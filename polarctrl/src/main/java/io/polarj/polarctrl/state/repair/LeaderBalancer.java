@@ -1,0 +1,160 @@
+package io.polarj.polarctrl.state.repair;
+
+import io.polarj.platform.net.Address;
+import io.polarj.polarctrl.state.node.ChunkHealth;
+import io.polarj.polarctrl.state.volume.ControlParts;
+import io.polarj.polarctrl.view.ChunkState;
+import io.polarj.storage.protocol.ChunkId;
+import io.polarj.storage.protocol.StorageMessage;
+import io.polarj.storage.protocol.TransferLeadership;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.IntPredicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Balances the leadership of chunks. A leader serves all of a chunk's reads and writes, and the
+ * first node to start would otherwise lead indefinitely. Leadership moves from the node that leads
+ * the most chunks to a voter that leads at least two fewer, which guarantees termination. It also
+ * moves away from slow and failing disks.
+ *
+ * <p>A transfer stalls the chunk's writes for some milliseconds. So only one runs at a time, a
+ * chunk is transferred at most once per minute, and volumes under repair are skipped. Nothing is
+ * stored or retried: leaders are read from the reports each time.
+ */
+public final class LeaderBalancer {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderBalancer.class);
+
+  /** With a smaller difference, a transfer would only swap the two counts. */
+  private static final int MIN_GAP = 2;
+
+  private static final long TRANSFER_TIMEOUT_NANOS = 5_000_000_000L;
+  private static final long COOLDOWN_NANOS = 60_000_000_000L;
+
+  /** A proposed transfer. {@code gap} is how many fewer chunks the target leads. */
+  private record Transfer(ChunkId chunk, int from, int to, boolean evacuates, int leads, int gap) {}
+
+  private static final Comparator<Transfer> URGENCY =
+      Comparator.comparing(Transfer::evacuates)
+          .thenComparingInt(Transfer::leads)
+          .thenComparingInt(Transfer::gap)
+          .reversed()
+          .thenComparing(Transfer::chunk);
+
+  private final ControlParts parts;
+  private final PlanTable plans;
+  private final BiConsumer<Address, StorageMessage> send;
+  private final TreeMap<ChunkId, Long> transferredNanos = new TreeMap<>();
+  private Transfer awaited;
+
+  public LeaderBalancer(
+      ControlParts parts, PlanTable plans, BiConsumer<Address, StorageMessage> send) {
+    this.parts = parts;
+    this.plans = plans;
+    this.send = send;
+  }
+
+  /**
+   * Starts at most one transfer. Must be called about once per second.
+   *
+   * @param chunks all chunks
+   * @param eligible the nodes that may lead more chunks
+   * @param degraded whether a node should lead nothing
+   */
+  void check(
+      List<ChunkHealth.Assessment> chunks,
+      Set<Integer> eligible,
+      IntPredicate degraded,
+      long nowNanos) {
+    if (awaited != null && inProgress(nowNanos)) {
+      return;
+    }
+    awaited = null;
+    transferredNanos.values().removeIf(since -> nowNanos - since >= COOLDOWN_NANOS);
+    TreeMap<Integer, Integer> leads = new TreeMap<>();
+    TreeSet<Long> unstableVolumes = new TreeSet<>();
+    for (ChunkHealth.Assessment chunk : chunks) {
+      if (chunk.leader() != null) {
+        leads.merge(chunk.leader().node(), 1, Integer::sum);
+      }
+      if (!stable(chunk)) {
+        unstableVolumes.add(chunk.chunk().volume());
+      }
+    }
+    List<Transfer> found = new ArrayList<>();
+    for (ChunkHealth.Assessment chunk : chunks) {
+      if (stable(chunk) && !transferredNanos.containsKey(chunk.chunk())) {
+        boolean evacuates = degraded.test(chunk.leader().node());
+        boolean balances = !unstableVolumes.contains(chunk.chunk().volume()) && allCaughtUp(chunk);
+        Transfer best = evacuates || balances ? best(chunk, eligible, evacuates, leads) : null;
+        if (best != null && (evacuates || best.gap() >= MIN_GAP)) {
+          found.add(best);
+        }
+      }
+    }
+    found.stream().min(URGENCY).ifPresent(transfer -> begin(transfer, nowNanos));
+  }
+
+  /** Whether the last transfer may still be in progress. */
+  private boolean inProgress(long nowNanos) {
+    int leader = parts.reports().leaderNode(awaited.chunk());
+    return (leader == 0 || leader == awaited.from())
+        && nowNanos - transferredNanos.get(awaited.chunk()) < TRANSFER_TIMEOUT_NANOS;
+  }
+
+  /** Whether all replicas are healthy and no membership change is in progress. */
+  private boolean stable(ChunkHealth.Assessment chunk) {
+    return chunk.leader() != null
+        && chunk.state() == ChunkState.HEALTHY
+        && chunk.learners().isEmpty()
+        && plans.of(chunk.chunk()) == null;
+  }
+
+  /** Otherwise the leader may be running a state transfer, which a new leader would restart. */
+  private boolean allCaughtUp(ChunkHealth.Assessment chunk) {
+    return chunk.voters().stream()
+        .allMatch(
+            node -> node == chunk.leader().node() || parts.reports().caughtUp(chunk.chunk(), node));
+  }
+
+  /** The transfer to the least loaded voter that can take over at once, or null. */
+  private Transfer best(
+      ChunkHealth.Assessment chunk,
+      Set<Integer> eligible,
+      boolean evacuates,
+      TreeMap<Integer, Integer> leads) {
+    ChunkId id = chunk.chunk();
+    int from = chunk.leader().node();
+    int led = leads.get(from);
+    return chunk.voters().stream()
+        .filter(node -> node != from && eligible.contains(node))
+        .filter(node -> parts.reports().caughtUp(id, node))
+        .filter(node -> parts.reports().replica(id, node).report().health().open() == 0)
+        .map(
+            node -> new Transfer(id, from, node, evacuates, led, led - leads.getOrDefault(node, 0)))
+        .min(URGENCY.thenComparingInt(Transfer::to))
+        .orElse(null);
+  }
+
+  private void begin(Transfer transfer, long nowNanos) {
+    LOG.info(
+        "chunk {}: node {}, which leads {} chunks, transfers leadership to node {}, which leads {}",
+        transfer.chunk(),
+        transfer.from(),
+        transfer.leads(),
+        transfer.to(),
+        transfer.leads() - transfer.gap());
+    transferredNanos.put(transfer.chunk(), nowNanos);
+    awaited = transfer;
+    long id = parts.calls().newId();
+    send.accept(
+        parts.nodes().address(transfer.from()),
+        new TransferLeadership(id, transfer.chunk(), transfer.to()));
+  }
+}

@@ -1,0 +1,42 @@
+package io.polarj.polarctrl.state.volume;
+
+import io.polarj.platform.clock.Clock;
+import io.polarj.polarctrl.store.CtrlStore;
+import io.polarj.polarctrl.topology.Coordinator;
+import io.polarj.polarctrl.topology.Topology;
+import io.polarj.storage.protocol.ChunkId;
+import java.util.stream.IntStream;
+
+/** Answers the coordinator's questions from the control plane's tables. */
+public record ElectionStorage(VolumeTable volumes, CtrlStore store, Clock clock)
+    implements Coordinator.Storage {
+  @Override
+  public long epoch(String name) {
+    Volume volume = volumes.find(name);
+    return volume == null ? 0 : volume.info.epoch();
+  }
+
+  @Override
+  public String liveWriter(String name) {
+    Volume volume = volumes.find(name);
+    if (volume == null || volume.info.writer().equals(Volume.UNKNOWN_WRITER)) {
+      return "";
+    }
+    boolean live = volume.acquisition != null || volume.leaseEndNanos - clock.nanoTime() > 0;
+    return live ? volume.info.writer() : "";
+  }
+
+  @Override
+  public boolean available(String name) {
+    Volume volume = volumes.find(name);
+    return volume != null
+        && IntStream.range(0, volume.info.chunks())
+            .mapToObj(index -> new ChunkId(volume.info.id(), index))
+            .allMatch(chunk -> volumes.assess(chunk, clock.nanoTime()).changeable());
+  }
+
+  @Override
+  public void save(Topology topology) {
+    store.saveTopology(topology);
+  }
+}
