@@ -294,7 +294,7 @@ public final class AdminServer implements AutoCloseable {
     if (what.equals("chunks") && path.length == 4 && path[3].equals("accept-loss")) {
       return json(operator -> operator.acceptLoss(path[2]));
     }
-    if (what.equals("chunks") && path.length == 4 && path[3].equals("remake")) {
+    if (what.equals("chunks") && path.length == 4 && path[3].matches("rebuild|remake")) {
       int node = intNumber(body, "node");
       return json(operator -> operator.rebuild(path[2], node));
     }

@@ -12,7 +12,8 @@ import picocli.CommandLine.Parameters;
  * wrong. Needs no spare ChunkServer.
  */
 @Command(
-    name = "remake",
+    name = "rebuild",
+    aliases = "remake",
     mixinStandardHelpOptions = true,
     description = {
       "Delete one replica of a chunk and rebuild it from the others.",
