@@ -17,6 +17,7 @@ import io.polarj.sql.validate.FromColumns.Column;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.view.ViewDefinition;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -74,6 +75,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
   private final Map<SqlNode, FromColumns> columns = new IdentityHashMap<>();
   private final Map<SqlNode, Boolean> feeds = new IdentityHashMap<>();
   private final IdentityHashMap<SqlNode, SelectValidation> selects = new IdentityHashMap<>();
+  private final Set<SqlNode> mergeCandidates = Collections.newSetFromMap(new IdentityHashMap<>(0));
   private SelectValidation current;
   private boolean definesView;
   private List<SqlNode> commonTables = List.of();
@@ -165,6 +167,11 @@ public final class MySqlValidator extends SqlValidatorImpl {
 
   boolean isFeed(SqlSelect select) {
     return feeds.containsKey(select);
+  }
+
+  /** Whether the query is a view or derived table that MySQL merges if its clauses allow that. */
+  boolean isMergeCandidate(SqlSelect select) {
+    return !definesView && mergeCandidates.contains(select);
   }
 
   boolean prefersFirst(SqlSelect select) {
@@ -311,28 +318,18 @@ public final class MySqlValidator extends SqlValidatorImpl {
 
   /** The full name of a column that the statement reads, which needs the SELECT privilege. */
   SqlIdentifier identifier(Column column) {
-    Privileges privileges = catalog.privileges();
-    if (!privileges.unrestricted() && column.item().resource() != null) {
-      privileges.require(Privilege.SELECT, column.item().resource().withColumn(column.name()));
-    }
-    return read(column);
+    current.reads(views().columnRead(column));
+    return fullName(column);
   }
 
-  /** Like {@link #identifier}, for a column of {@code *}. */
+  /** Like {@link #identifier}, for a column of {@code *}, which must be readable even if unused. */
   SqlIdentifier starColumn(Column column) {
     Privileges privileges = catalog.privileges();
     if (!privileges.unrestricted() && column.item().resource() != null) {
       privileges.requireImplied(
           Privilege.SELECT, column.item().resource().withColumn(column.name()), column.ordinal());
     }
-    return read(column);
-  }
-
-  private SqlIdentifier read(Column column) {
-    if (column.item().query() != null) {
-      column.item().query().requireReadable(column.ordinal());
-    }
-    return fullName(column);
+    return identifier(column);
   }
 
   /** The column's full name, with its type recorded. */
@@ -376,6 +373,13 @@ public final class MySqlValidator extends SqlValidatorImpl {
   @Override
   protected void validateFrom(SqlNode item, RelDataType targetRowType, SqlValidatorScope scope) {
     ViewAlias alias = ViewAlias.of(item);
+    if (item.getKind() == SqlKind.AS
+        && !(((SqlCall) item).operand(1) instanceof LateralAlias)
+        && !current.passesAllColumns()
+        && ((SqlCall) item).operand(0) instanceof SqlSelect select
+        && (alias == null || alias.view().algorithm() != ViewDefinition.Algorithm.TEMPTABLE)) {
+      mergeCandidates.add(select);
+    }
     Runnable validation = () -> super.validateFrom(item, targetRowType, scope);
     if (item.getKind() == SqlKind.AS && ((SqlCall) item).operand(1) instanceof LateralAlias) {
       current.lateral(validation);

@@ -11,14 +11,24 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.util.Litmus;
 
-/** The validated items of a select list, and their lookup by name or position. */
+/**
+ * The validated items of a select list, and their lookup by name or position, which counts as a
+ * use.
+ */
 final class SelectList {
-  record Item(String name, SqlNode expression) {}
+  /** {@code unchecked}: the reads whose privileges are checked when the item is first used. */
+  record Item(String name, SqlNode expression, List<ColumnRead> unchecked) {}
 
   private final List<Item> items = new ArrayList<>();
 
-  void add(String name, SqlNode expression) {
-    items.add(new Item(name, expression));
+  void add(Item item) {
+    items.add(item);
+  }
+
+  void requireReadable(int index) {
+    List<ColumnRead> unchecked = items.get(index).unchecked();
+    unchecked.forEach(ColumnRead::require);
+    unchecked.clear();
   }
 
   List<Item> items() {
@@ -39,6 +49,7 @@ final class SelectList {
       if (!items.get(i).name().equalsIgnoreCase(name)) {
         continue;
       }
+      requireReadable(i);
       if (!(expression(i) instanceof SqlIdentifier)) {
         return i;
       }
@@ -65,6 +76,7 @@ final class SelectList {
     if (number == 0 || number > items.size()) {
       throw SqlError.BAD_FIELD.with(number, clause);
     }
+    requireReadable((int) (number - 1));
     return (int) (number - 1);
   }
 

@@ -2,9 +2,9 @@ package io.polarj.sql.validate;
 
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.validate.FromColumns.Column;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
@@ -34,8 +34,8 @@ final class SelectValidation {
   /** The tables to the left of the item of FROM that is being validated. */
   private FromColumns preceding = FromColumns.NONE;
 
-  /** By position in the select list, the columns whose SELECT privilege is not checked yet. */
-  private final Map<Integer, Column> unchecked = new HashMap<>(0);
+  /** The reads of the select item that is being validated, if their checks are deferred. */
+  private List<ColumnRead> deferred;
 
   SelectValidation(MySqlValidator validator, SqlSelect select, SelectValidation enclosing) {
     this.validator = validator;
@@ -69,6 +69,9 @@ final class SelectValidation {
     if (grouped() && validator.onlyFullGroupBy()) {
       GroupCheck.check(select, scope, dependencies(scope.groups));
     }
+    if (validator.isMergeCandidate(select) && !new Updatability(validator).mergeable(select)) {
+      IntStream.range(0, items.items().size()).forEach(items::requireReadable);
+    }
     RelDataTypeFactory.Builder type = validator.getTypeFactory().builder();
     items.items().forEach(item -> type.add(item.name(), validator.typeOf(item.expression())));
     return type.build();
@@ -76,6 +79,11 @@ final class SelectValidation {
 
   boolean grouped() {
     return scope.grouped();
+  }
+
+  /** Whether the result has the columns of FROM without naming them. */
+  boolean passesAllColumns() {
+    return select instanceof OrderedRows;
   }
 
   private SqlNode expand(SqlNode expression) {
@@ -122,39 +130,58 @@ final class SelectValidation {
 
   private void item(SqlNode item) {
     if (item instanceof SqlCall as) {
-      items.add(as.<SqlIdentifier>operand(1).getSimple(), selected(as.operand(0)));
+      add(as.<SqlIdentifier>operand(1).getSimple(), as.operand(0));
       return;
     }
     ColumnName name = ColumnName.of((SqlIdentifier) item);
     if (!Expressions.isStar(item)) {
-      items.add(name.name(), selected(item));
+      add(name.name(), item);
     } else if (select.getFrom() == null) {
       throw SqlError.NO_TABLES_USED.with();
     } else {
       for (Column column : name.table() == null ? scope.from.star() : scope.from.starOf(name)) {
-        items.add(column.name(), validator.starColumn(column));
+        add(column.name(), true, () -> validator.starColumn(column));
       }
     }
   }
 
-  private SqlNode selected(SqlNode expression) {
-    if (expression instanceof SqlIdentifier id && validator.views().writtenView(select) != null) {
-      List<Column> found = scope.from.candidates(ColumnName.of(id));
-      if (found.size() == 1) {
-        unchecked.put(items.items().size(), found.getFirst());
-        return validator.fullName(found.getFirst());
-      }
-    }
-    return expand(expression);
+  private void add(String name, SqlNode expression) {
+    add(
+        name,
+        expression instanceof SqlIdentifier || isInertInView(expression),
+        () -> expand(expression));
   }
 
-  /** Checks the SELECT privilege for a column of a {@linkplain ViewExpansion#writtenView view}. */
+  /**
+   * Whether an unused expression cannot reveal its operands. The expressions of a derived table
+   * never qualify, because the caller wrote them.
+   */
+  private boolean isInertInView(SqlNode expression) {
+    return validator.views().current() != null
+        && !Expressions.hasSubQuery(expression)
+        && !StoredFunctions.occurIn(expression);
+  }
+
+  /** As in MySQL, an item of a merged view or derived table needs privileges only if it is used. */
+  private void add(String name, boolean deferrable, Supplier<SqlNode> validation) {
+    List<ColumnRead> reads = new ArrayList<>(0);
+    deferred = deferrable && validator.isMergeCandidate(select) ? reads : null;
+    SqlNode expression = validation.get();
+    deferred = null;
+    items.add(new SelectList.Item(name, expression, reads));
+  }
+
+  void reads(ColumnRead read) {
+    if (deferred == null) {
+      read.require();
+    } else {
+      deferred.add(read);
+    }
+  }
+
+  /** Makes the deferred checks of a select item, which the enclosing query uses. */
   void requireReadable(int ordinal) {
-    Column column = unchecked.get(ordinal);
-    if (column != null) {
-      ViewExpansion views = validator.views();
-      views.inside(views.writtenView(select), () -> validator.identifier(column));
-    }
+    items.requireReadable(ordinal);
   }
 
   private void group() {

@@ -7,6 +7,7 @@ import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.program.RoutineKind;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
+import org.apache.calcite.sql.SqlNode;
 
 /** Resolves calls of stored functions and checks the EXECUTE privilege. */
 final class StoredFunctions {
@@ -16,6 +17,12 @@ final class StoredFunctions {
   static boolean isCalledBy(SqlCall call) {
     return ((SqlFunction) call.getOperator()).getNameAsId().names.size() > 1
         || !FunctionTable.INSTANCE.has(Expressions.function(call));
+  }
+
+  /** Whether an expression, as written, calls a stored function outside its subqueries. */
+  static boolean occurIn(SqlNode expression) {
+    return (Expressions.function(expression) != null && isCalledBy((SqlCall) expression))
+        || Expressions.children(expression).stream().anyMatch(StoredFunctions::occurIn);
   }
 
   static SqlCall resolve(

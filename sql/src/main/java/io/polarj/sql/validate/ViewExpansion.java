@@ -29,6 +29,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -59,7 +60,6 @@ public final class ViewExpansion {
   private final List<ViewAlias> open = new ArrayList<>(0);
   private final List<ViewDefinition> used = new ArrayList<>(0);
   private final IdentityHashMap<TableReference, List<Privilege>> changed = new IdentityHashMap<>(2);
-  private final IdentityHashMap<SqlNode, ViewAlias> written = new IdentityHashMap<>(0);
 
   ViewExpansion(TableLookup lookup, SessionContext session) {
     this.lookup = lookup;
@@ -177,38 +177,33 @@ public final class ViewExpansion {
       new LockClause(name.lock(), List.of()).applyTo(query);
     }
     List<SqlNode> operands = new ArrayList<>();
-    boolean writesThrough = !needed.contains(Privilege.SELECT) && listsColumnsOfOneTable(query);
-    if (writesThrough) {
-      changes(((SqlSelect) query).getFrom(), needed);
+    SqlNode body =
+        query instanceof SqlOrderBy ordered && ordered.fetch == null ? ordered.query : query;
+    if (changed.containsKey(name) && returnsRowsOfOneTable(view, body)) {
+      // A multi-table DELETE needs SELECT on the names that it lists, but not beneath a view.
+      changes(
+          ((SqlSelect) body).getFrom(),
+          needed.equals(List.of(Privilege.SELECT))
+              ? List.of(Privilege.SELECT, Privilege.DELETE)
+              : needed);
     }
     inside(alias, () -> operands.add(query.accept(rewriter)));
-    if (writesThrough) {
-      written.put(operands.getFirst(), alias);
-    }
     operands.add(alias);
     view.columns().forEach(column -> operands.add(new SqlIdentifier(column, SqlParserPos.ZERO)));
     return SqlStdOperatorTable.AS.createCall(SqlParserPos.ZERO, operands);
   }
 
-  /** Whether no part of the query uses the values of its select list. */
-  private static boolean listsColumnsOfOneTable(SqlNode query) {
-    return query instanceof SqlSelect select
+  private static boolean returnsRowsOfOneTable(ViewDefinition view, SqlNode query) {
+    return view.algorithm() != ViewDefinition.Algorithm.TEMPTABLE
+        && query instanceof SqlSelect select
         && select.getFrom() != null
         && SqlUtil.stripAs(select.getFrom()) instanceof TableReference
         && !select.isDistinct()
         && select.getGroup() == null
         && select.getHaving() == null
-        && !select.hasOrderBy()
-        && select.getSelectList().stream()
-            .allMatch(item -> SqlUtil.stripAs(item) instanceof SqlIdentifier);
-  }
-
-  /**
-   * The view with this query if the statement writes through it, and else null. The columns that it
-   * lists need SELECT only if the statement reads them.
-   */
-  ViewAlias writtenView(SqlSelect query) {
-    return written.get(query);
+        && select.getFetch() == null
+        && !Expressions.hasAggregate(select.getSelectList())
+        && !Expressions.hasWindow(select.getSelectList());
   }
 
   /** Only an account that could repair the view learns the name of its missing definer. */
@@ -236,6 +231,11 @@ public final class ViewExpansion {
       throw SqlError.TABLEACCESS_DENIED.with(
           "SELECT with locking clause", privileges().account().quoted(), resource.name());
     }
+  }
+
+  /** A read of the column at the current point of validation. */
+  ColumnRead columnRead(FromColumns.Column column) {
+    return new ColumnRead(column, privileges(), open.isEmpty() ? null : open.getFirst().view());
   }
 
   void inside(ViewAlias alias, Runnable work) {
