@@ -23,7 +23,6 @@ final class SessionHistory {
   private final Dice dice;
   private final Recording history;
   private boolean hasForeignKey;
-  private int lastChildId = 100;
   private boolean hasFunction;
   private boolean hasProcedure;
 
@@ -35,17 +34,21 @@ final class SessionHistory {
   void generate() throws SQLException {
     createTables();
     createPrograms();
+    Set<Client> lockingGaps = EnumSet.noneOf(Client.class);
     for (Client client : CLIENTS) {
       String level =
           dice.percent(55)
               ? "REPEATABLE READ"
               : dice.pick("READ COMMITTED", "READ COMMITTED", "SERIALIZABLE", "READ UNCOMMITTED");
       history.run(client, "SET SESSION TRANSACTION ISOLATION LEVEL " + level);
+      if (!level.startsWith("READ")) {
+        lockingGaps.add(client);
+      }
       if (dice.percent(65)) {
         history.run(client, dice.pick("BEGIN", "START TRANSACTION WITH CONSISTENT SNAPSHOT"));
       }
     }
-    interleave();
+    interleave(lockingGaps);
     for (Client client : CLIENTS) {
       history.run(client, dice.pick("COMMIT", "COMMIT", "ROLLBACK"));
     }
@@ -54,31 +57,32 @@ final class SessionHistory {
   }
 
   /**
-   * PolarJ keeps the key of an undone insert until purge, and InnoDB does not, so their locks
-   * differ afterwards. Inserts are therefore undone only at the end of the history.
+   * Where gaps are locked, InnoDB locks the gap of an insert that a failed statement has undone,
+   * and PolarJ only its key. Such a statement therefore ends the history.
    */
-  private void interleave() throws SQLException {
-    Set<Client> inserting = EnumSet.noneOf(Client.class);
+  private void interleave(Set<Client> lockingGaps) throws SQLException {
     int lockWaits = 0;
     for (int i = 0; i < STATEMENTS && lockWaits < MAX_LOCK_WAITS; i++) {
       Client client = dice.pick(CLIENTS);
-      String sql = statement(inserting.contains(client));
+      String sql = statement();
       int error = history.run(client, sql).error();
       if (error == SUBQUERY_READS_TARGET) {
         // PolarJ accepts these statements.
         history.retract();
-      } else if (error == MISSING_PARENT || (error != 0 && sql.contains(") SELECT "))) {
+      } else if (lockingGaps.contains(client) && mayHaveUndoneInsert(sql, error)) {
         return;
       } else if (error == Failure.LOCK_WAIT_TIMEOUT) {
         lockWaits++;
-      } else if (sql.startsWith("INSERT") || sql.startsWith("REPLACE")) {
-        inserting.add(client);
-      } else if (sql.equals("COMMIT") || sql.equals("BEGIN")) {
-        inserting.remove(client);
       } else if (sql.startsWith("CALL") || sql.startsWith("SET")) {
         history.run(client, "SELECT @x + 0");
       }
     }
+  }
+
+  private static boolean mayHaveUndoneInsert(String sql, int error) {
+    return error == MISSING_PARENT
+        || (error == Failure.LOCK_WAIT_TIMEOUT && sql.contains("(id, n, r)"))
+        || (error != 0 && sql.contains(") SELECT "));
   }
 
   private void createTables() throws SQLException {
@@ -138,10 +142,10 @@ final class SessionHistory {
     };
   }
 
-  private String statement(boolean hasInserted) {
+  private String statement() {
     String table = table();
     return switch (dice.below(20)) {
-      case 0, 1 -> dice.pick("BEGIN", "COMMIT", hasInserted ? "COMMIT" : "ROLLBACK");
+      case 0, 1 -> dice.pick("BEGIN", "COMMIT", "ROLLBACK");
       case 2, 3, 4 -> "SELECT id, n FROM " + table + where();
       case 5 ->
           "SELECT id, n FROM %s%s FOR %s%s"
@@ -165,10 +169,7 @@ final class SessionHistory {
   private String insert(String table) {
     String row = "%s (id, n) VALUES (%d, %s)".formatted(table, key(), value());
     if (table.equals("sale") && hasForeignKey && dice.percent(70)) {
-      // The id is new, because PolarJ would lock the parent of a duplicate too.
-      row =
-          "sale (id, n, r) VALUES (%d, %s, %d)"
-              .formatted(++lastChildId, value(), 2 * dice.between(1, 3));
+      row = "sale (id, n, r) VALUES (%d, %s, %d)".formatted(key(), value(), 2 * dice.between(1, 3));
     }
     return switch (dice.below(6)) {
       case 0 -> "REPLACE INTO " + row;

@@ -1,5 +1,8 @@
 package io.polarj.engine.api;
 
+import io.polarj.engine.schema.IndexDef;
+import java.util.function.Consumer;
+
 /**
  * The changes that one statement makes to one table. Each method means what it does in {@link
  * Table}, but the engine may write several rows together later. That is not visible to the
@@ -8,7 +11,12 @@ package io.polarj.engine.api;
  */
 public interface RowBatch {
   /** The array must not be changed afterwards. */
-  void insert(Object[] row);
+  default void insert(Object[] row) {
+    insert(row, _ -> {});
+  }
+
+  /** {@code beforeIndex} is called before this method returns, at least once for each index. */
+  void insert(Object[] row, Consumer<IndexDef> beforeIndex);
 
   void update(Row current, Object[] row);
 
@@ -21,8 +29,8 @@ public interface RowBatch {
   static RowBatch immediate(Table table, Transaction transaction) {
     return new RowBatch() {
       @Override
-      public void insert(Object[] row) {
-        table.insert(transaction, row, LockMode.SHARED);
+      public void insert(Object[] row, Consumer<IndexDef> beforeIndex) {
+        table.insert(transaction, row, LockMode.SHARED, beforeIndex);
       }
 
       @Override

@@ -60,6 +60,16 @@ public interface Table {
     insert(transaction, row);
   }
 
+  /**
+   * Adds a row index by index, and calls {@code beforeIndex} before it writes to each. The callback
+   * may lock rows, and may throw; the caller then rolls back the statement.
+   */
+  default void insert(
+      Transaction transaction, Object[] row, LockMode onDuplicate, Consumer<IndexDef> beforeIndex) {
+    def().indexes().forEach(beforeIndex);
+    insert(transaction, row, onDuplicate);
+  }
+
   /** Updates a row that this transaction has read under an exclusive lock. */
   void update(Transaction transaction, Row current, Object[] row);
 

@@ -2,6 +2,7 @@ package io.polarj.engine.table;
 
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.error.EngineException.DuplicateKey;
+import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.trx.DeferredWrites;
 import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.Transactions;
@@ -59,7 +60,7 @@ final class BulkWriter implements DeferredWrites {
     this.onLateDuplicate = onLateDuplicate;
   }
 
-  void insert(Object[] row) {
+  void insert(Object[] row, Consumer<IndexDef> beforeIndex) {
     RowEdit edit = writer.edits().insert(transaction.writeId(), row);
     byte[] key = edit.key();
     boolean ascends = lastInserted != null && Arrays.compareUnsigned(key, lastInserted) > 0;
@@ -67,11 +68,14 @@ final class BulkWriter implements DeferredWrites {
     lastInserted = key;
     inKnownGap &=
         ascends && (nextExisting == null || Arrays.compareUnsigned(key, nextExisting) < 0);
-    if (inKnownGap && defer(edit)) {
-      return;
+    if (inKnownGap && mayDefer(edit)) {
+      table.def().indexes().forEach(beforeIndex);
+      if (defer(edit)) {
+        return;
+      }
     }
     inKnownGap = false;
-    writer.insert(transaction, edit, LockMode.SHARED);
+    writer.insert(transaction, edit, LockMode.SHARED, beforeIndex);
     if (ascendingInserts >= FIRST_ROWS && mayDefer(edit)) {
       nextExisting = table.clustered().tree().ceilingKey(Arrays.copyOf(key, key.length + 1));
       inKnownGap = true;
@@ -211,7 +215,7 @@ final class BulkWriter implements DeferredWrites {
       writer.update(transaction, edit.base(), edit.values());
     } else {
       try {
-        writer.insert(transaction, edit, LockMode.SHARED);
+        writer.insert(transaction, edit, LockMode.SHARED, _ -> {});
       } catch (DuplicateKey e) {
         onLateDuplicate.accept(e);
       }

@@ -192,7 +192,13 @@ public final class EngineTable implements Table {
 
   @Override
   public void insert(Transaction transaction, Object[] row, LockMode onDuplicate) {
-    writer.insert(writing(transaction), row, onDuplicate);
+    insert(transaction, row, onDuplicate, _ -> {});
+  }
+
+  @Override
+  public void insert(
+      Transaction transaction, Object[] row, LockMode onDuplicate, Consumer<IndexDef> beforeIndex) {
+    writer.insert(writing(transaction), row, onDuplicate, beforeIndex);
     count(counts.inserted);
   }
 
@@ -219,8 +225,8 @@ public final class EngineTable implements Table {
         new BulkWriter(table, writer, transactions, writing(transaction), onLateDuplicate);
     return new RowBatch() {
       @Override
-      public void insert(Object[] row) {
-        bulk.insert(row);
+      public void insert(Object[] row, Consumer<IndexDef> beforeIndex) {
+        bulk.insert(row, beforeIndex);
         count(counts.inserted);
       }
 

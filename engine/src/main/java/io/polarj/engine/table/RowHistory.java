@@ -1,5 +1,6 @@
 package io.polarj.engine.table;
 
+import io.polarj.engine.api.Row;
 import io.polarj.engine.trx.RowChanges;
 import io.polarj.engine.trx.TransactionTable;
 import io.polarj.engine.trx.UndoRecord;
@@ -12,9 +13,10 @@ import java.util.stream.Collectors;
 /**
  * Undoes and purges row changes. Thread-safe.
  *
- * <p>Rollback removes nothing. It delete-marks the rows and index entries that the transaction
- * added. Purge later removes them by its one rule: a record is removed if it was delete-marked by a
- * transaction that ended at or below the purge horizon.
+ * <p>Rollback can remove a row whose key was new, because no snapshot sees a version of it. It only
+ * delete-marks the other rows and index entries that the transaction added. Purge later removes
+ * them by its one rule: a record is removed if it was delete-marked by a transaction that ended at
+ * or below the purge horizon.
  *
  * <p>The undo record of a change identifies every entry that the change marked. It lists the entry
  * itself, or its row, or the row's previous columns.
@@ -30,7 +32,7 @@ public final class RowHistory implements RowChanges {
   }
 
   @Override
-  public void undo(UndoRecord record, long rollPointer) {
+  public void undo(UndoRecord record, long rollPointer, Inserts inserts) {
     TableData table = pinned(record.tableId());
     if (table == null) {
       return;
@@ -40,6 +42,10 @@ public final class RowHistory implements RowChanges {
       if (version != null
           && Version.pointer(version) == rollPointer
           && Version.trx(version) == record.trxId()) {
+        if (record.kind() == UndoRecord.Kind.INSERT && inserts == Inserts.REMOVE) {
+          remove(table, record.key(), version);
+          return;
+        }
         byte[] previous = Version.before(version, record);
         if (record.kind() == UndoRecord.Kind.INSERT || record.indexesChanged()) {
           undoEntries(table, record, version, previous);
@@ -66,6 +72,16 @@ public final class RowHistory implements RowChanges {
       table = now;
     }
     return null;
+  }
+
+  /** The entries go first, so after a crash the row still leads to the remaining ones. */
+  private static void remove(TableData table, byte[] key, byte[] version) {
+    Row row = table.rows().row(version, Version.HEADER);
+    for (IndexTree index : table.secondaries()) {
+      index.codec().obsoleteEntries(row::get, table.rowId(key)).forEach(index.tree()::remove);
+    }
+    table.clustered().tree().remove(key);
+    table.counters().rows.add(Version.deleted(version) ? 0 : -1);
   }
 
   private static void undoEntries(

@@ -4,7 +4,9 @@ import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.btree.LeafChange;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.trx.EngineTransaction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -27,17 +29,29 @@ final class RowWriter {
     return edits;
   }
 
-  void insert(EngineTransaction transaction, Object[] row, LockMode onDuplicate) {
-    insert(transaction, edits.insert(transaction.writeId(), row), onDuplicate);
+  void insert(
+      EngineTransaction transaction,
+      Object[] row,
+      LockMode onDuplicate,
+      Consumer<IndexDef> beforeIndex) {
+    insert(transaction, edits.insert(transaction.writeId(), row), onDuplicate, beforeIndex);
   }
 
-  void insert(EngineTransaction transaction, RowEdit edit, LockMode onDuplicate) {
+  void insert(
+      EngineTransaction transaction,
+      RowEdit edit,
+      LockMode onDuplicate,
+      Consumer<IndexDef> beforeIndex) {
     atomically(
         transaction,
         () -> {
+          beforeIndex.accept(table.clustered().def());
           insertClustered(transaction, edit, onDuplicate);
           count(transaction, edit);
-          writeEntries(transaction, edit, onDuplicate);
+          for (EntryChange change : edit.entries()) {
+            beforeIndex.accept(change.index().def());
+            writeEntries(transaction, change, edit.values(), onDuplicate);
+          }
         });
   }
 
@@ -48,7 +62,7 @@ final class RowWriter {
         () -> {
           if (edits.moves(current, row)) {
             delete(transaction, current);
-            insert(transaction, row, LockMode.SHARED);
+            insert(transaction, row, LockMode.SHARED, _ -> {});
           } else {
             replace(transaction, current, base -> edits.update(id, base, row));
           }
@@ -121,7 +135,9 @@ final class RowWriter {
               LockMode.EXCLUSIVE);
       if (write.run()) {
         count(transaction, edit);
-        writeEntries(transaction, edit, LockMode.SHARED);
+        for (EntryChange entries : edit.entries()) {
+          writeEntries(transaction, entries, edit.values(), LockMode.SHARED);
+        }
         return;
       }
       byte[] found = Version.checked(write.found());
@@ -139,12 +155,6 @@ final class RowWriter {
     transaction.countModifiedRow();
     if (edit.addedRows() != 0) {
       table.counters().rows.add(edit.addedRows());
-    }
-  }
-
-  private void writeEntries(EngineTransaction transaction, RowEdit edit, LockMode onDuplicate) {
-    for (EntryChange change : edit.entries()) {
-      writeEntries(transaction, change, edit.values(), onDuplicate);
     }
   }
 

@@ -181,11 +181,19 @@ public final class EngineTransaction implements Transaction {
       try {
         // Aborting discards earlier statements too, so if there are any, only KILL ends the wait.
         shared.undoTo(
-            lease, limit, () -> limit == lease.start() || owner.takeInterrupt() || owner.killed());
+            lease,
+            limit,
+            undoneInserts(),
+            () -> limit == lease.start() || owner.takeInterrupt() || owner.killed());
       } catch (RuntimeException e) {
         throw abandon(e); // A statement that is half undone must never commit.
       }
     }
+  }
+
+  /** An undone insert has seen that its key was free. Where gaps are locked, it must stay free. */
+  private RowChanges.Inserts undoneInserts() {
+    return isolation().locksGaps() ? RowChanges.Inserts.MARK : RowChanges.Inserts.REMOVE;
   }
 
   /**
@@ -241,7 +249,7 @@ public final class EngineTransaction implements Transaction {
       return;
     }
     try {
-      shared.rollBack(id, lease);
+      shared.rollBack(id, lease, RowChanges.Inserts.REMOVE);
     } catch (RuntimeException e) {
       RuntimeException error = abandon(e);
       if (e instanceof EngineException.NoSpace) {
@@ -277,7 +285,7 @@ public final class EngineTransaction implements Transaction {
         .add(
             id,
             () -> {
-              shared.rollBack(id, lease);
+              shared.rollBack(id, lease, RowChanges.Inserts.MARK);
               releaseRows();
               shared.signalEnd();
             });

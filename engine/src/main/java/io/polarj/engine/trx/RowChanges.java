@@ -11,11 +11,19 @@ public interface RowChanges {
    */
   record Ended(UndoRecord record, boolean undone) {}
 
+  /** What a rollback does with the records of an insert whose key was new. */
+  enum Inserts {
+    /** Removes them, so that no later statement can lock them. */
+    REMOVE,
+    /** Leaves them to purge. Their keys stay locked until the transaction ends. */
+    MARK
+  }
+
   /**
    * Undoes the change if the row still has the version with that roll pointer. Otherwise the change
    * never happened or is already undone, and this does nothing.
    */
-  void undo(UndoRecord record, long rollPointer);
+  void undo(UndoRecord record, long rollPointer, Inserts inserts);
 
   /**
    * Removes the records that the changes made obsolete, if they are delete-marked by a transaction

@@ -265,13 +265,13 @@ public final class Transactions {
    * reserve is used up and {@code mayAbort} is true, and {@code StorageFailure} once the engine is
    * closing. After any exception the transaction can only be rolled back completely.
    */
-  void undoTo(UndoLease lease, long limit, BooleanSupplier mayAbort) {
+  void undoTo(UndoLease lease, long limit, RowChanges.Inserts inserts, BooleanSupplier mayAbort) {
     SpaceReserve.use(() -> {
       for (UndoLog.Entry entry = undoLog.backward(lease.rollbackPosition(), limit);
           entry != null && !entry.isEnd();
           entry = undoLog.backward(entry.position(), limit)) {
         try {
-          undo(entry, mayAbort);
+          undo(entry, inserts, mayAbort);
         } catch (RuntimeException e) {
           lease.suspendRollback(entry.next());
           throw e;
@@ -281,7 +281,7 @@ public final class Transactions {
   }
 
   /** Undoing a record twice is harmless. */
-  private void undo(UndoLog.Entry entry, BooleanSupplier mayAbort) {
+  private void undo(UndoLog.Entry entry, RowChanges.Inserts inserts, BooleanSupplier mayAbort) {
     long begin = System.nanoTime();
     while (entry.isRowChange()) {
       if (log.closing()) {
@@ -289,7 +289,7 @@ public final class Transactions {
       }
       try {
         undoLog.awaitSpaceToContinue();
-        rowChanges.undo(entry.record(), entry.position());
+        rowChanges.undo(entry.record(), entry.position(), inserts);
         return;
       } catch (EngineException.NoSpace e) {
         if (System.nanoTime() - begin >= MIN_SPACE_WAIT_NANOS && mayAbort.getAsBoolean()) {
@@ -303,8 +303,8 @@ public final class Transactions {
   /**
    * Undoes all changes of the lease and ends its transaction. It can be repeated after an error.
    */
-  void rollBack(long trxId, UndoLease lease) {
-    undoTo(lease, lease.start(), () -> true);
+  void rollBack(long trxId, UndoLease lease, RowChanges.Inserts inserts) {
+    undoTo(lease, lease.start(), inserts, () -> true);
     end(trxId, lease, true);
   }
 
@@ -320,7 +320,7 @@ public final class Transactions {
   }
 
   private void rollBackLoser(long trxId, UndoLease lease) {
-    rollBack(trxId, lease);
+    rollBack(trxId, lease, RowChanges.Inserts.MARK);
     rowLocks.releaseAll(rowLocks.writer(trxId));
     signalEnd();
   }

@@ -379,7 +379,7 @@ class BulkWriteTest {
     private int batches;
 
     @Override
-    public void undo(UndoRecord record, long rollPointer) {
+    public void undo(UndoRecord record, long rollPointer, Inserts inserts) {
       throw new AssertionError("purge undoes nothing");
     }
 

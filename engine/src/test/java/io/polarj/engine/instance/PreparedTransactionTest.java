@@ -108,7 +108,7 @@ class PreparedTransactionTest {
         .rowChanges(
             new RowChanges() {
               @Override
-              public void undo(UndoRecord record, long position) {
+              public void undo(UndoRecord record, long position, Inserts inserts) {
                 engine.kernel().waitDurable(engine.kernel().newestLsn());
                 throw new EngineException.StorageFailure("power loss", null);
               }

@@ -10,7 +10,7 @@ import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.sql.catalog.ForeignKeyText;
 import io.polarj.sql.error.SqlError;
-import java.util.List;
+import java.util.Arrays;
 
 /** The child's side of one foreign key during a statement: finds and locks parent rows. */
 final class ParentCheck {
@@ -18,6 +18,7 @@ final class ParentCheck {
   private final Transaction transaction;
   private final Reference reference;
   private final KeyColumns childColumns;
+  private final String childIndex;
   private Table parent;
   private KeyColumns parentColumns;
 
@@ -26,6 +27,7 @@ final class ParentCheck {
     this.transaction = transaction;
     this.reference = reference;
     childColumns = new KeyColumns(reference.child(), reference.key().columns());
+    childIndex = childColumns.index().name();
   }
 
   boolean keyChanges(Row before, Object[] after) {
@@ -38,10 +40,18 @@ final class ParentCheck {
     return key == null || (openParent() && parentColumns.lockIfPresent(parent, transaction, key));
   }
 
-  /** Whether InnoDB, which inserts index by index, checks this key before that unique index. */
-  boolean precedes(String uniqueIndex) {
-    List<String> order = reference.child().indexes().stream().map(IndexDef::name).toList();
-    return order.indexOf(childColumns.index().name()) < order.indexOf(uniqueIndex);
+  /** Whether a parent finds its children through this index. */
+  boolean uses(IndexDef index) {
+    return index.name().equals(childIndex);
+  }
+
+  /** Such a row needs no lookup, which could precede its own entry in the parent index. */
+  boolean isOwnParent(Object[] row) {
+    ForeignKey key = reference.key();
+    return key.references(reference.child())
+        && Arrays.deepEquals(
+            childColumns.of(column -> row[column]),
+            new KeyColumns(reference.child(), key.parentColumns()).of(column -> row[column]));
   }
 
   ConstraintViolation violation() {

@@ -14,6 +14,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException.DuplicateKey;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.ForeignKey.Action;
+import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.catalog.ForeignKeyText;
 import io.polarj.sql.error.SqlError;
@@ -95,24 +96,32 @@ final class RowStore {
     return !parents.isEmpty() || !children().isEmpty();
   }
 
+  boolean isReferenced() {
+    return !children().isEmpty();
+  }
+
   /** Whether a cascade has led back to this table. */
   boolean changedByCascade() {
     return changedByCascade;
   }
 
   void insert(Object[] row, LockMode onDuplicate) {
-    ParentCheck failed = missingParent(null, row);
-    try {
-      if (failed == null && onDuplicate == LockMode.SHARED) {
-        batch.insert(row);
-      } else {
-        table.insert(transaction, row, onDuplicate);
-      }
-    } catch (DuplicateKey e) {
-      throw (failed != null && failed.precedes(e.index())) ? failed.violation() : e;
+    if (onDuplicate == LockMode.SHARED) {
+      batch.insert(row, index -> lockParents(index, row));
+    } else {
+      table.insert(transaction, row, onDuplicate, index -> lockParents(index, row));
     }
-    if (failed != null) {
-      requireParents(null, row);
+  }
+
+  /**
+   * As in InnoDB, a foreign key is checked just before its index gets the new entry. A row that is
+   * a duplicate in an earlier index therefore locks no parent.
+   */
+  private void lockParents(IndexDef index, Object[] row) {
+    for (ParentCheck check : parents) {
+      if (check.uses(index) && !check.isOwnParent(row) && !check.lockParent(row)) {
+        throw check.violation();
+      }
     }
   }
 
