@@ -23,8 +23,15 @@ SqlSelect SqlSelect() :
     |
         <SQL_CALC_FOUND_ROWS> { hints.add(MySqlOperators.calcFoundRows(getPos())); }
     |
+        <SELECT_OPTION>
+        {
+            if (token.image.equalsIgnoreCase(MySqlOperators.BUFFER_RESULT)) {
+                hints.add(MySqlOperators.bufferResult(getPos()));
+            }
+        }
+    |
         // These ask for what is done anyway, or not at all.
-        ( <ALL> | <HIGH_PRIORITY> | <STRAIGHT_JOIN> | <SELECT_OPTION> )
+        ( <ALL> | <HIGH_PRIORITY> | <STRAIGHT_JOIN> )
     )*
     AddSelectItem(selectList)
     ( LOOKAHEAD(1) <COMMA> AddSelectItem(selectList) )*

@@ -56,6 +56,8 @@ public final class MySqlOperators {
   /** The name, perhaps with its scope and a point before it. */
   public static final SqlOperator SYSTEM_VARIABLE = special("@@");
 
+  public static final String BUFFER_RESULT = "SQL_BUFFER_RESULT";
+
   private static final String CALC_FOUND_ROWS = "SQL_CALC_FOUND_ROWS";
 
   private MySqlOperators() {}
@@ -74,11 +76,21 @@ public final class MySqlOperators {
 
   /** The hint of a SELECT that FOUND_ROWS() is to count without LIMIT. */
   public static SqlHint calcFoundRows(SqlParserPos pos) {
+    return hint(CALC_FOUND_ROWS, pos);
+  }
+
+  /** The hint of a SELECT whose rows are all computed before the first is used. */
+  public static SqlHint bufferResult(SqlParserPos pos) {
+    return hint(BUFFER_RESULT, pos);
+  }
+
+  private static SqlHint hint(String name, SqlParserPos pos) {
     return new SqlHint(
-        pos,
-        new SqlIdentifier(CALC_FOUND_ROWS, pos),
-        SqlNodeList.EMPTY,
-        SqlHint.HintOptionFormat.EMPTY);
+        pos, new SqlIdentifier(name, pos), SqlNodeList.EMPTY, SqlHint.HintOptionFormat.EMPTY);
+  }
+
+  public static boolean isBufferResult(SqlNode hint) {
+    return hint instanceof SqlHint h && h.getName().equals(BUFFER_RESULT);
   }
 
   public static boolean isCalcFoundRows(SqlNode hint) {

@@ -9,13 +9,16 @@ import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.ast.MySqlUpdate;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.rel.BufferedResult;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.ParameterType;
 import io.polarj.sql.validate.TableLookup;
+import io.polarj.sql.variable.Variables;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
@@ -108,9 +111,9 @@ public final class Binder {
     }
 
     return new BoundQuery(
-        result.rel(),
+        buffersResult(query, bind) ? BufferedResult.of(result.rel()) : result.rel(),
         List.copyOf(columns),
-        calcFoundRows(query),
+        hasHint(query, MySqlOperators::isCalcFoundRows),
         statement.targets(),
         bind.rex.narrowedConstants(),
         bind.parameterCount(),
@@ -118,14 +121,18 @@ public final class Binder {
         bind.cacheable());
   }
 
-  /** SQL_CALC_FOUND_ROWS in the first SELECT applies to the whole statement. */
-  private static boolean calcFoundRows(SqlNode query) {
+  static boolean buffersResult(SqlNode query, BindSession bind) {
+    return hasHint(query, MySqlOperators::isBufferResult)
+        || bind.session.variable(Variables.SQL_BUFFER_RESULT);
+  }
+
+  /** An option of the first SELECT applies to the whole statement. */
+  private static boolean hasHint(SqlNode query, Predicate<SqlNode> test) {
     SqlNode first = query;
     while (first != null && !(first instanceof SqlSelect)) {
       first = first.isA(SqlKind.SET_QUERY) ? ((SqlCall) first).operand(0) : inner(first);
     }
-    return first instanceof SqlSelect select
-        && select.getHints().stream().anyMatch(MySqlOperators::isCalcFoundRows);
+    return first instanceof SqlSelect select && select.getHints().stream().anyMatch(test);
   }
 
   /** The query that an ordering or WITH is around, or null. */

@@ -19,6 +19,7 @@ public record BoundInsert(
     List<Integer> targetColumns,
     List<List<RexNode>> rows,
     RelNode source,
+    boolean buffersResult,
     List<RexNode> defaults,
     List<BoundAssignment> onDuplicate,
     int parameterCount,

@@ -93,6 +93,7 @@ final class DmlBinder {
         targets,
         rows,
         source,
+        Binder.buffersResult(statement.getSource(), bind),
         defaults(def),
         onDuplicate,
         bind.parameterCount(),

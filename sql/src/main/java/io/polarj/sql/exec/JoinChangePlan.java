@@ -13,7 +13,6 @@ import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.spill.HashKey;
 import io.polarj.sql.spill.KeyTable;
 import io.polarj.sql.spill.SpillList;
-import io.polarj.sql.spill.StatementMemory;
 import java.util.Arrays;
 import java.util.List;
 
@@ -21,24 +20,28 @@ import java.util.List;
  * UPDATE of, or DELETE from, tables of a join. The joined rows are all read first, under exclusive
  * locks, and the new values computed from them; then each row of a table that is among them is
  * changed once, found again by its primary key or row id. A table that is joined with itself is
- * changed once for each alias, and keeps what the alias before has set.
+ * changed once for each alias, and keeps what the alias before has set. {@link Timing} has the
+ * exceptions for statements that call stored functions.
  */
 record JoinChangePlan(
     Basis basis, PlanNode source, List<Target> targets, boolean ignore, boolean unkeyed)
     implements StatementPlan {
-  /**
-   * A table to change: {@code key} are the places of its row key in the joined row, {@code change}
-   * is null when its rows are deleted. {@code viewChecks} apply to the updated joined row. With
-   * {@code rowByRow}, the new values of a row are computed just before it is written.
-   */
-  record Target(
-      WriteTarget rows, int[] key, RowChange change, RowChecks viewChecks, boolean rowByRow) {}
+  /** When the rows of a target are computed and written. */
+  enum Timing {
+    /** Computed while the join is read, and written afterwards. */
+    AFTER_JOIN,
+    /** After the join, each row is computed just before it is written. */
+    ROW_BY_ROW,
+    /** Written before the next joined row is read, unless a cascade could change the join. */
+    DURING_JOIN
+  }
 
   /**
-   * The row keys of a target, and for each a value per assignment, or null if IGNORE skips it. A
-   * row-by-row target keeps the joined row instead.
+   * A table to change: {@code key} are the places of its row key in the joined row, {@code change}
+   * is null when its rows are deleted. {@code viewChecks} apply to the updated joined row.
    */
-  private record Found(KeyTable keys, SpillList<Object[]> values) {}
+  record Target(
+      WriteTarget rows, int[] key, RowChange change, RowChecks viewChecks, Timing timing) {}
 
   @Override
   public boolean writes() {
@@ -63,23 +66,20 @@ record JoinChangePlan(
   @Override
   public void run(Execution execution, ResultSink sink) {
     int warnings = execution.session().warningCount();
-    List<Found> found = found(execution);
-    boolean deletes = targets.get(0).change() == null;
-    long matched = found.stream().mapToLong(rows -> rows.keys().size()).sum();
-    long changed = 0;
-    for (int i = 0; i < targets.size(); i++) {
-      TableWriter writer = targets.get(i).rows().open(execution);
-      try (KeyTable keys = found.get(i).keys();
-          SpillList<Object[]> values = found.get(i).values()) {
-        for (int row = 0; row < keys.size(); row++) {
-          execution.tick();
-          Object[] key = ((HashKey) keys.key(row)).content();
-          Target target = targets.get(i);
-          Object[] kept = values.get(row);
-          Object[] assigned = target.rowByRow() ? values(target, kept, execution, row + 1) : kept;
-          changed += changed(writer, target.change(), key, assigned, execution) ? 1 : 0;
+    List<Changes> all = targets.stream().map(target -> new Changes(target, execution)).toList();
+    int found = 0;
+    try (RowSource rows = source.open(execution)) {
+      for (Object[] row = rows.next(); row != null; row = rows.next()) {
+        for (Changes changes : all) {
+          found += changes.add(row, found + 1) ? 1 : 0;
         }
       }
+    }
+    boolean deletes = targets.get(0).change() == null;
+    long matched = found;
+    long changed = 0;
+    for (Changes changes : all) {
+      changed += changes.finish();
     }
     if (deletes) {
       sink.ok(changed, 0, "");
@@ -95,29 +95,65 @@ record JoinChangePlan(
     sink.ok(execution.session().countsFoundRows() ? matched : changed, 0, info);
   }
 
-  /** For each target its rows, as first joined; an outer join may have none. */
-  private List<Found> found(Execution execution) {
-    StatementMemory memory = execution.memory();
-    List<Found> found =
-        targets.stream()
-            .map(_ -> new Found(new KeyTable(memory), SpillList.ofRows(memory)))
-            .toList();
-    int matched = 0;
-    try (RowSource rows = source.open(execution)) {
-      for (Object[] row = rows.next(); row != null; row = rows.next()) {
-        for (int i = 0; i < targets.size(); i++) {
-          Target target = targets.get(i);
-          if (row[target.key()[0]] != null && found.get(i).keys().add(key(target, row))) {
-            matched++;
-            found
-                .get(i)
-                .values()
-                .add(target.rowByRow() ? row : values(target, row, execution, matched));
-          }
+  /** The rows of one target, as first joined. */
+  private final class Changes {
+    private final Target target;
+    private final Execution execution;
+    private final TableWriter writer;
+    private final boolean immediate;
+    private final KeyTable keys;
+
+    /** For each key the joined row, or with AFTER_JOIN its new values; null if IGNORE skips it. */
+    private final SpillList<Object[]> pending;
+
+    private long changed;
+
+    Changes(Target target, Execution execution) {
+      this.target = target;
+      this.execution = execution;
+      writer = target.rows().open(execution);
+      immediate =
+          target.timing() == Timing.DURING_JOIN
+              && basis.tables().stream().noneMatch(writer::mayCascadeTo);
+      keys = new KeyTable(execution.memory());
+      pending = SpillList.ofRows(execution.memory());
+    }
+
+    /** Returns false if the target's row has been seen before, or an outer join has none. */
+    boolean add(Object[] joined, int number) {
+      HashKey key = joined[target.key()[0]] == null ? null : key(target, joined);
+      if (key == null || !keys.add(key)) {
+        return false;
+      }
+      if (immediate) {
+        write(key, values(target, joined, execution, number));
+      } else {
+        pending.add(keepsValues() ? values(target, joined, execution, number) : joined);
+      }
+      return true;
+    }
+
+    private boolean keepsValues() {
+      return target.timing() == Timing.AFTER_JOIN;
+    }
+
+    /** Writes the pending rows, and returns the number of all changed rows. */
+    long finish() {
+      try (keys;
+          pending) {
+        for (int i = 0; i < pending.size(); i++) {
+          execution.tick();
+          Object[] kept = pending.get(i);
+          write(
+              (HashKey) keys.key(i), keepsValues() ? kept : values(target, kept, execution, i + 1));
         }
       }
+      return changed;
     }
-    return found;
+
+    private void write(HashKey key, Object[] values) {
+      changed += changed(writer, target.change(), key.content(), values, execution) ? 1 : 0;
+    }
   }
 
   private Object[] values(Target target, Object[] joined, Execution execution, int number) {

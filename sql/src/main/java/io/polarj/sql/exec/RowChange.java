@@ -109,7 +109,7 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
     return !TableTriggers.of(table).all().isEmpty();
   }
 
-  private boolean hasBeforeTrigger() {
+  boolean hasBeforeTrigger() {
     return !TableTriggers.of(table).at(Trigger.Point.BEFORE_UPDATE).isEmpty();
   }
 

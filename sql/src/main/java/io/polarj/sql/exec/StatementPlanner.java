@@ -36,6 +36,7 @@ import io.polarj.sql.plan.PlanContext;
 import io.polarj.sql.plan.QueryPlanner;
 import io.polarj.sql.plan.ScanLocking;
 import io.polarj.sql.program.VariableTarget;
+import io.polarj.sql.rel.BufferedResult;
 import io.polarj.sql.rel.StoredCalls;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.MySqlTypes;
@@ -217,13 +218,16 @@ final class StatementPlanner {
     List<Expr[]> rows = null;
     PlanNode source = null;
     List<ColumnType> types = null;
+    boolean buffered = insert.source() != null && isBuffered(insert);
     if (insert.source() == null) {
       rows = new ArrayList<>(insert.rows().size());
       for (List<RexNode> row : insert.rows()) {
         rows.add(expressions(row, context));
       }
     } else {
-      source = QueryPlanner.query(context, insert.source(), false);
+      source =
+          QueryPlanner.query(
+              context, buffered ? BufferedResult.of(insert.source()) : insert.source(), false);
       types =
           insert.source().getRowType().getFieldList().stream()
               .map(field -> MySqlTypes.columnType(field.getType()))
@@ -238,18 +242,21 @@ final class StatementPlanner {
         rows,
         source,
         types,
-        source != null && isBuffered(insert),
+        buffered,
         values.stream().anyMatch(value -> value != null && RexUtil.containsInputRef(value)));
   }
 
-  /** MySQL computes all rows first if they come from the target table or from a set operation. */
+  /**
+   * MySQL computes all rows first on request, or if they come from the target table or from a set
+   * operation.
+   */
   private static boolean isBuffered(BoundInsert insert) {
     RelNode query = insert.source();
     while (query instanceof Sort
         || (query instanceof Project list && !StoredCalls.inAny(list.getProjects()))) {
       query = query.getInput(0);
     }
-    return (query instanceof SetOp && StoredCalls.in(query))
+    return ((insert.buffersResult() || query instanceof SetOp) && StoredCalls.in(query))
         || TableScans.of(insert.table(), insert.source(), List.of()) > 0;
   }
 
@@ -363,8 +370,9 @@ final class StatementPlanner {
     requireStored(update.table());
     TableDef def = update.table().def();
     WriteTarget target = target(def, viewChecks(update.table(), context), update.ignore(), context);
+    SetList list = SetList.of(update);
     RowChange change =
-        change(def, 0, update.assignments(), expressions(update.defaults(), context), context);
+        change(def, 0, list.assignments(), expressions(update.defaults(), context), context);
     context.keysFirst(context.peek().session().safeUpdates());
     PlanNode source = QueryPlanner.changes(context, update.source());
     List<RexNode> values = update.assignments().stream().map(BoundAssignment::value).toList();
@@ -379,7 +387,8 @@ final class StatementPlanner {
         source,
         change,
         readsItself ? Integer.MAX_VALUE : moves(source, change, def) ? movedAhead : 0,
-        TableScans.of(update.table(), null, values) > 0,
+        list.hoisted().stream().map(node -> expression(node, context)).toList(),
+        list.readsTable(),
         unkeyed(source, target.ordinal()));
   }
 
@@ -411,14 +420,6 @@ final class StatementPlanner {
         unkeyed(source, target.ordinal()));
   }
 
-  /** MySQL updates the first table of a join as it reads it, which stored functions can see. */
-  private static boolean assignsRowByRow(BoundJoinChange change, BoundJoinChange.Target target) {
-    List<RexNode> values = target.assignments().stream().map(BoundAssignment::value).toList();
-    return target.offset() == 0
-        && StoredCalls.inAny(values)
-        && TableScans.of(target.table(), change.source(), values) == 1;
-  }
-
   private StatementPlan joinChange(BoundJoinChange change, PlanContext context, Origin origin) {
     List<JoinChangePlan.Target> targets = new ArrayList<>();
     for (BoundJoinChange.Target target : change.targets()) {
@@ -441,10 +442,11 @@ final class StatementPlanner {
               key,
               row,
               viewChecks(target.table(), context),
-              row != null && assignsRowByRow(change, target)));
+              JoinChangePlan.Timing.AFTER_JOIN));
     }
     context.keysFirst(context.peek().session().safeUpdates());
     PlanNode source = QueryPlanner.query(context, change.source(), false);
+    JoinChangeTiming.apply(change, source, targets);
     int[] changed = targets.stream().mapToInt(target -> target.rows().ordinal()).toArray();
     return new JoinChangePlan(
         basis(change, context, origin), source, targets, change.ignore(), unkeyed(source, changed));

@@ -4,6 +4,7 @@ import io.polarj.engine.api.Row;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.exec.write.TableWriter;
 import io.polarj.sql.exec.write.WriteTarget;
+import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
@@ -16,9 +17,9 @@ import java.util.List;
 /**
  * UPDATE of one table. {@code source} gives the rows under exclusive locks, with the stored row in
  * the last place. The first {@code readAhead} rows are read before any is stored. The new values of
- * a row are computed just before it is stored, so that functions see the earlier changes. If a
- * subquery in SET reads the table itself, {@code computesAhead} computes them while the rows are
- * read.
+ * a row are computed just before it is stored, so that functions see the earlier changes. The
+ * {@code hoisted} subqueries run while the rows are read. If another subquery in SET reads the
+ * table itself, {@code computesAhead} computes all new values then.
  */
 record UpdatePlan(
     Basis basis,
@@ -26,6 +27,7 @@ record UpdatePlan(
     PlanNode source,
     RowChange change,
     int readAhead,
+    List<Expr> hoisted,
     boolean computesAhead,
     boolean unkeyed)
     implements StatementPlan {
@@ -60,7 +62,8 @@ record UpdatePlan(
       Object[] row = rows.next();
       for (; row != null && matched < readAhead; row = rows.next()) {
         matched++;
-        pending.add(computesAhead ? computed(row, matched, execution) : row);
+        pending.add(
+            computesAhead ? computed(row, matched, execution) : withHoisted(row, execution));
       }
       for (int i = 0; i < pending.size(); i++) {
         execution.tick();
@@ -82,6 +85,19 @@ record UpdatePlan(
             + changed
             + "  Warnings: "
             + (execution.session().warningCount() - warnings));
+  }
+
+  private Object[] withHoisted(Object[] row, Execution execution) {
+    if (hoisted.isEmpty()) {
+      return row;
+    }
+    int next = row.length - 1;
+    Object[] extended = Arrays.copyOf(row, row.length + hoisted.size());
+    for (Expr subQuery : hoisted) {
+      extended[next++] = subQuery.eval(row, execution);
+    }
+    extended[next] = row[row.length - 1];
+    return extended;
   }
 
   /** Returns the stored row and its new values, or no element if there is nothing to write. */

@@ -53,7 +53,6 @@ final class CompatibilityVariables {
           harmless("optimizer_switch", BOTH, TEXT, ""),
           harmless("optimizer_search_depth", BOTH, integer(0, 62), 62L),
           harmless("big_tables", BOTH, BOOLEAN, false),
-          harmless("sql_buffer_result", BOTH, BOOLEAN, false),
           harmless("join_buffer_size", BOTH, atLeast(128), 256L << 10),
           harmless("sort_buffer_size", BOTH, atLeast(32 << 10), 256L << 10),
           harmless("tmp_table_size", BOTH, atLeast(1024), 16L << 20),

@@ -94,6 +94,8 @@ public final class Variables {
   // Writes
   public static final SystemVariable<Boolean> SQL_SAFE_UPDATES =
       declare(implemented("sql_safe_updates", BOTH, BOOLEAN, false).inPlanKey());
+  public static final SystemVariable<Boolean> SQL_BUFFER_RESULT =
+      declare(implemented("sql_buffer_result", BOTH, BOOLEAN, false).inPlanKey());
   public static final SystemVariable<Long> AUTO_INCREMENT_INCREMENT =
       declare(implemented("auto_increment_increment", BOTH, integer(1, 65_535), 1L));
   public static final SystemVariable<Long> AUTO_INCREMENT_OFFSET =

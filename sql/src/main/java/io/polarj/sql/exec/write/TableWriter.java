@@ -8,6 +8,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException.DuplicateKey;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.program.Trigger;
@@ -99,6 +100,11 @@ public final class TableWriter {
       triggers.fire(Trigger.Point.AFTER_INSERT, null, row);
     }
     return inserted;
+  }
+
+  /** Whether a foreign key could carry a change of this table to the other one. */
+  public boolean mayCascadeTo(TableDef other) {
+    return store.isReferenced() && !other.foreignKeys().isEmpty();
   }
 
   public boolean hasGeneratedColumns() {
