@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.polarj</groupId>
   <artifactId>polarj-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>PolarJ</name>
 
@@ -32,6 +32,8 @@
     <disni.version>2.0</disni.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <calcite.version>1.42.0</calcite.version>
+    <!-- Calcite asks for a version with CVE-2025-48924. -->
+    <commons-lang3.version>3.22.0</commons-lang3.version>
     <picocli.version>4.7.7</picocli.version>
     <jline.version>4.6.0</jline.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -59,6 +61,9 @@
     <tpch.version>1.4</tpch.version>
     <postgresql-client.version>42.7.13</postgresql-client.version>
     <mysql-client.version>9.7.0</mysql-client.version>
+    <!-- The newest major versions of both drivers, which the client tests run on as well. -->
+    <mariadb-client.newest.version>4.0.0</mariadb-client.newest.version>
+    <mysql-client.newest.version>26.10.0</mysql-client.newest.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
@@ -72,7 +77,8 @@
     <!-- Most test JVMs end before the optimizing compiler pays off, and most tests leave a core idle. -->
     <polarj.test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</polarj.test.jit>
     <forkCount>2</forkCount>
-    <excludedGroups>system</excludedGroups>
+    <polarj.test.timeout>20m</polarj.test.timeout>
+    <excludedGroups>system,upgrade</excludedGroups>
     <polarj.campaign>false</polarj.campaign>
   </properties>
 
@@ -117,6 +123,7 @@
           <exclusion><groupId>org.locationtech.jts.io</groupId><artifactId>jts-io-common</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>${commons-lang3.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
@@ -180,6 +187,7 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>2.7.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>javacc-maven-plugin</artifactId><version>2.6</version></plugin>
         <plugin>
@@ -193,6 +201,9 @@
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/server/src/test/resources/logback-test.xml</logback.configurationFile>
               <polarj.campaign>${polarj.campaign}</polarj.campaign>
+              <!-- A test that hangs prints all threads and is interrupted. -->
+              <junit.jupiter.execution.timeout.default>${polarj.test.timeout}</junit.jupiter.execution.timeout.default>
+              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -245,12 +256,12 @@
     <profile>
       <!-- Runs the seeded and large tests at full size; the default build runs a slice of each. -->
       <id>campaign</id>
-      <properties><polarj.campaign>true</polarj.campaign><polarj.test.jit/></properties>
+      <properties><polarj.campaign>true</polarj.campaign><polarj.test.jit/><polarj.test.timeout>1d</polarj.test.timeout></properties>
     </profile>
     <profile>
       <!-- Adds the tests that need root or another server. .ci/run installs their prerequisites. -->
       <id>system</id>
-      <properties><excludedGroups/></properties>
+      <properties><excludedGroups>upgrade</excludedGroups></properties>
     </profile>
     <profile>
       <!-- Static analysis: on unless -Dfast is given. -->

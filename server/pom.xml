@@ -1,12 +1,13 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.polarj</groupId><artifactId>polarj-parent</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <parent><groupId>io.polarj</groupId><artifactId>polarj-parent</artifactId><version>0.3.0</version></parent>
   <artifactId>polarj-server</artifactId>
   <name>PolarJ server</name>
   <properties>
     <!-- A cluster under test uses both cores of a small machine. -->
     <forkCount>1</forkCount>
+    <assembly.skipAssembly>false</assembly.skipAssembly>
   </properties>
   <dependencies>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-platform</artifactId></dependency>
@@ -37,6 +38,42 @@
   </dependencies>
   <build>
     <plugins>
+      <plugin>
+        <!-- Jars of an earlier build would stay on the class path beside their new versions. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>remove-old-jars</id>
+            <phase>prepare-package</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets><fileset><directory>${project.build.directory}/lib</directory></fileset></filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>third-party</id>
+            <phase>prepare-package</phase>
+            <goals><goal>add-third-party</goal></goals>
+            <configuration>
+              <skipAddThirdParty>${assembly.skipAssembly}</skipAddThirdParty>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <includedScopes>compile,runtime</includedScopes>
+              <excludedGroups>io\.polarj</excludedGroups>
+              <sortArtifactByName>true</sortArtifactByName>
+              <failOnMissing>true</failOnMissing>
+              <force>true</force>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- The class path of ./polarj: this module and everything it needs, as jars in one folder. -->
         <groupId>org.apache.maven.plugins</groupId>

@@ -1,13 +1,12 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.polarj</groupId><artifactId>polarj-parent</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <parent><groupId>io.polarj</groupId><artifactId>polarj-parent</artifactId><version>0.3.0</version></parent>
   <artifactId>polarj-sql</artifactId>
   <name>PolarJ sql</name>
   <dependencies>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-platform</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-engine</artifactId></dependency>
-    <dependency><groupId>io.polarj</groupId><artifactId>polarj-replication</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId></dependency>
@@ -117,6 +116,34 @@
               <lookAhead>1</lookAhead>
               <isStatic>false</isStatic>
               <outputDirectory>${project.build.directory}/generated-sources/javacc</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>newest-drivers</id>
+            <phase>integration-test</phase>
+            <goals><goal>test</goal></goals>
+            <configuration>
+              <includes>
+                <include>JdbcTest</include>
+                <include>LoginTest</include>
+                <include>MetadataTest</include>
+                <include>ValuesTest</include>
+              </includes>
+              <reportNameSuffix>newest-drivers</reportNameSuffix>
+              <classpathDependencyExcludes>
+                <exclude>org.mariadb.jdbc:mariadb-java-client</exclude>
+                <exclude>com.mysql:mysql-connector-j</exclude>
+              </classpathDependencyExcludes>
+              <additionalClasspathDependencies>
+                <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>${mariadb-client.newest.version}</version></dependency>
+                <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><version>${mysql-client.newest.version}</version></dependency>
+              </additionalClasspathDependencies>
             </configuration>
           </execution>
         </executions>

@@ -33,6 +33,10 @@ final class PackageIT {
     String archive = System.getProperty("polarj.package");
     Program.run("tar", "-xzf", archive, "--strip-components=1", "-C", installation.toString());
     assertThat(installation.resolve("systemd/polarj.service")).content().contains("bin/polarj up");
+    assertThat(installation.resolve("THIRD-PARTY.txt"))
+        .content()
+        .containsPattern("Apache.*calcite-core")
+        .doesNotContain("io.polarj", "junit");
     commands = Files.createDirectory(root.resolve("commands"));
     Files.createSymbolicLink(commands.resolve("polarj"), installation.resolve("bin/polarj"));
     for (String tool : List.of("bash", "uname", "dirname", "readlink", "sed")) {

@@ -125,7 +125,8 @@ public final class EmbeddedPolarJ implements AutoCloseable {
       throw new IllegalArgumentException(
           "a database name in a URL may have only letters, digits, _, $ and -: " + database);
     }
-    return "jdbc:mariadb://%s:%d/%s?user=root".formatted(host, nodePort, database);
+    // Connector/J 4 would require a trusted certificate. Both drivers know this spelling.
+    return "jdbc:mariadb://%s:%d/%s?user=root&sslMode=DISABLED".formatted(host, nodePort, database);
   }
 
   /** Begins at a random block, so that JVMs that start together rarely choose the same one. */

@@ -128,7 +128,7 @@ public final class ServerFixture implements AutoCloseable {
   }
 
   String mariadbUrl(String options) {
-    return "jdbc:mariadb://127.0.0.1:" + port + "/test?user=root&" + options;
+    return "jdbc:mariadb://127.0.0.1:" + port + "/test?user=root&sslMode=disable&" + options;
   }
 
   String mysqlUrl(String options) {
