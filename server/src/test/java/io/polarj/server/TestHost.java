@@ -19,6 +19,10 @@ final class TestHost {
   final Path data;
   private final Path output;
   private Process up;
+
+  /** The unpacked package of another release, or null for the code under test. */
+  private Path release;
+
   private boolean processes = true;
 
   TestHost(int id, Path root) throws IOException, InterruptedException {
@@ -48,10 +52,19 @@ final class TestHost {
     processes = false;
   }
 
+  void useRelease(Path unpackedPackage) {
+    release = unpackedPackage;
+  }
+
+  void useCurrentRelease() {
+    release = null;
+  }
+
   /** The command is the same on every host, except for the directory. */
-  void start() throws IOException, InterruptedException {
+  void start(String... options) throws IOException, InterruptedException {
     ip("link set " + name + " master " + TestSite.BRIDGE);
     ProcessBuilder builder = polarj("up", processes ? "--processes" : "--no-processes");
+    builder.command().addAll(List.of(options));
     builder.environment().put("POLARJ_LOG_LEVEL", "INFO");
     up = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
   }
@@ -59,9 +72,16 @@ final class TestHost {
   /** A command that runs on this host. */
   ProcessBuilder polarj(String... line) {
     List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", name));
-    command.addAll(JavaCommand.tool(List.of(line)));
+    if (release == null) {
+      command.addAll(JavaCommand.tool(List.of(line)));
+    } else {
+      command.add(release.resolve("bin/polarj").toString());
+      command.addAll(List.of(line));
+    }
     command.addAll(List.of("--data", data.toString()));
-    return new ProcessBuilder(command);
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().put("POLARJ_JAVA_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
+    return builder;
   }
 
   void awaitReady() throws IOException {

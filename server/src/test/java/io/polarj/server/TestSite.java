@@ -33,7 +33,7 @@ final class TestSite {
   /**
    * Over a dozen JVMs share the processors. Failure detection of the database keeps its defaults.
    */
-  private static final String SHARED_MACHINE =
+  static final String SHARED_MACHINE =
       """
       replica.buffer.pool.size = 16M
       loop.idle = block

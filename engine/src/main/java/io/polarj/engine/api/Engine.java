@@ -234,7 +234,7 @@ public interface Engine extends TableStore, AutoCloseable {
   /** Throws {@code NotSupported} if the feature needs a higher level than the database has. */
   default void requireFormat(FormatLevel needed, String feature) {
     if (!formatLevel().atLeast(needed)) {
-      throw new EngineException.NotSupported(feature, needed);
+      throw new EngineException.UpgradeRequired(feature, needed);
     }
   }
 

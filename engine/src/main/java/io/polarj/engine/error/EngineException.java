@@ -206,15 +206,20 @@ public sealed class EngineException extends RuntimeException {
     }
   }
 
-  /** The requested feature is not implemented, or needs a higher format level. */
+  /** The requested feature is not implemented. */
   public static final class NotSupported extends EngineException {
     private static final long serialVersionUID = 1L;
 
     public NotSupported(String what) {
       super(what + " is not supported yet");
     }
+  }
 
-    public NotSupported(String what, FormatLevel needed) {
+  /** The requested feature needs a higher format level. */
+  public static final class UpgradeRequired extends EngineException {
+    private static final long serialVersionUID = 1L;
+
+    public UpgradeRequired(String what, FormatLevel needed) {
       super(
           what
               + " needs format level "

@@ -97,6 +97,8 @@ public final class EngineErrors {
                   + silent.getMessage()
                   + ". Reconnect and retry.",
               e);
+      case EngineException.UpgradeRequired required ->
+          new SqlException(SqlError.NOT_SUPPORTED_YET, required.getMessage(), e);
       case EngineException.NotSupported unsupported ->
           error(e, SqlError.NOT_SUPPORTED_YET, unsupported.getMessage());
       default -> error(e, SqlError.INTERNAL, e.getMessage());

@@ -1,0 +1,206 @@
+package io.polarj.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.polarj.platform.disk.PrivateFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Upgrades three hosts from release 0.2 under verified load. {@code .ci/rolling-upgrade} builds
+ * that release and runs this test.
+ */
+@Tag("upgrade")
+final class RollingUpgradeTest implements Sandbox.Scenario {
+  private static final String PREVIOUS = "previous";
+  private static final int PROXY_PORT = TestSite.PORT + 99;
+
+  private final List<String> schemas = new ArrayList<>();
+  private TestSite site;
+  private TransferLoad load;
+  private PostgresServer postgres;
+  private Path previous;
+  private Path topology;
+
+  @Test
+  void hostsAreUpgradedOneByOneAndCanGoBackUntilTheEnd(@TempDir Path root) throws Exception {
+    String unpacked = System.getProperty("polarj.previous", "");
+    assertThat(unpacked).as("-Dpolarj.previous, the package of release 0.2").isNotEmpty();
+    Files.createSymbolicLink(root.resolve(PREVIOUS), Path.of(unpacked).toAbsolutePath());
+    Sandbox.run(RollingUpgradeTest.class, root);
+  }
+
+  @Override
+  public void run(Path root) throws Exception {
+    site = new TestSite(root);
+    previous = root.resolve(PREVIOUS);
+    topology = root.resolve("topology.conf");
+    try {
+      startPreviousRelease();
+      load = new TransferLoad(site);
+      useSql("created");
+      TestHost first = site.hosts.getFirst();
+      restart(first, "upgraded", first::useCurrentRelease);
+      mixedClusterKeepsTheOldLevel(first);
+      restart(first, "rolled back", () -> first.useRelease(previous));
+      site.makePrimary(first);
+      useSql("reverted");
+      for (TestHost host : site.hosts) {
+        restart(host, "upgraded", host::useCurrentRelease);
+        site.makePrimary(host);
+        useSql("upgraded_" + host.name);
+      }
+      finalizeAndLeavePostgres();
+      load.stop();
+    } catch (Exception | AssertionError e) {
+      site.printLogs();
+      throw e;
+    }
+  }
+
+  private void startPreviousRelease() throws Exception {
+    postgres = new PostgresServer(site.root.resolve("postgres"), TestSite.OUTSIDE);
+    StringBuilder text =
+        new StringBuilder("cluster.id = 3d\n" + Tool.SMALL + TestSite.SHARED_MACHINE)
+            .append("ctrl.database = ")
+            .append(postgres.createDatabase("polarctrl"));
+    for (int i = 0; i < 3; i++) {
+      TestHost host = site.addHost();
+      host.useRelease(previous);
+      installCertificate(host);
+      text.append("\n[host %s]\nid = %d\naddress = %s".formatted(host.name, host.id, host.address))
+          .append("\nroles = polarctrl, storage, database, proxy\n");
+    }
+    PrivateFiles.write(topology, text.toString());
+    for (TestHost host : site.hosts) {
+      host.start("--topology", topology.toString());
+    }
+    for (TestHost host : site.hosts) {
+      host.awaitReady();
+    }
+    site.awaitHealthy(site.hosts.getFirst());
+    site.log("release 0.2 runs on all hosts");
+  }
+
+  private void installCertificate(TestHost host) throws IOException, InterruptedException {
+    Path authority = site.root.resolve("ca");
+    Program.run(
+        previous.resolve("bin/polarj").toString(),
+        "certs",
+        "--dir",
+        authority.toString(),
+        host.name + "=" + host.address);
+    PrivateFiles.createDirectories(host.data);
+    Program.run("cp", "-a", authority + "/" + host.name, host.data + "/security");
+  }
+
+  /** The host has the primary when it stops, which is the worst case. */
+  private void restart(TestHost host, String step, Runnable change) throws Exception {
+    site.makePrimary(host);
+    load.awaitEveryWriter();
+    long startNanos = System.nanoTime();
+    host.stop();
+    change.run();
+    host.start("--topology", topology.toString());
+    host.awaitReady();
+    site.awaitHealthy(host);
+    verify(host.name + " " + step, startNanos);
+  }
+
+  private void mixedClusterKeepsTheOldLevel(TestHost upgraded) throws Exception {
+    TestSite.await(
+        "every role reports",
+        () -> upgraded.tool("upgrade", "status").out().matches("(?s)(.*\\bproxy +release){3}.*"));
+    assertThat(upgraded.tool("upgrade", "status").done().out())
+        .containsPattern("10.0.0.1:\\d+ +polarctrl +release 0.3")
+        .containsPattern("10.0.0.2:\\d+ +polarctrl +release 0.2")
+        .containsPattern("chunkserver-101 .* release 0.3")
+        .containsPattern("chunkserver-301 .* release 0.2")
+        .containsPattern("node-1 .* release 0.3")
+        .containsPattern("node-2 .* release 0.2")
+        .contains("the format level is 0.2");
+    assertThat(upgraded.tool("upgrade", "finalize").err())
+        .contains("chunkserver-201", "node-3")
+        .doesNotContain("node-1");
+    useSql("old_primary");
+    site.makePrimary(upgraded);
+    useSql("new_primary");
+    assertThatThrownBy(this::grantSystemUser).hasStackTraceContaining("polarj upgrade finalize");
+    assertThat(Program.run(site.hosts.getLast().polarj("status"))).contains("node-1", "node-3");
+  }
+
+  private void finalizeAndLeavePostgres() throws Exception {
+    TestHost via = site.hosts.getFirst();
+    assertThat(via.tool("ctl", "store", "migrate").err()).contains("polarj upgrade finalize");
+    long startNanos = System.nanoTime();
+    TestSite.await("the upgrade is finalized", () -> via.tool("upgrade", "finalize").code() == 0);
+    grantSystemUser();
+    TestSite.await("the store has moved", () -> via.tool("ctl", "store", "migrate").code() == 0);
+    postgres.stop();
+    verify("finalized and migrated", startNanos);
+
+    PrivateFiles.write(topology, Files.readString(topology).replaceAll("ctrl.database.*", ""));
+    restart(site.activePolarCtrl(via), "restarted without PostgreSQL", () -> {});
+    useSql("finalized");
+  }
+
+  private void grantSystemUser() throws SQLException {
+    try (SqlSession sql = site.sql(site.hosts.getFirst())) {
+      sql.run("GRANT SYSTEM_USER ON *.* TO created");
+    }
+  }
+
+  /** Stores objects of each kind, and reads all earlier ones through every replica and proxy. */
+  private void useSql(String name) throws SQLException {
+    try (SqlSession sql = site.sql(site.hosts.getFirst())) {
+      sql.run(
+          "CREATE DATABASE " + name,
+          "USE " + name,
+          "CREATE TABLE t (id INT PRIMARY KEY, doc JSON NOT NULL, body LONGTEXT, n INT)",
+          "CREATE TABLE child (id INT, FOREIGN KEY (id) REFERENCES t (id) ON DELETE CASCADE)",
+          "CREATE TRIGGER mark BEFORE INSERT ON t FOR EACH ROW SET NEW.n = 7",
+          "INSERT INTO t VALUES (1, '[1]', REPEAT('x', 900000), 0), (2, '[]', REPEAT('y', 900000), 0)",
+          "UPDATE t SET body = REPEAT('z', 500000) WHERE id = 1",
+          "DELETE FROM t WHERE id = 2",
+          "ALTER TABLE t ADD extra INT DEFAULT 3, ADD KEY (n), ALTER n SET DEFAULT 1",
+          "CREATE FUNCTION f(x INT) RETURNS INT DETERMINISTIC RETURN x + 1",
+          "CREATE VIEW v AS SELECT f(n) + extra + LENGTH(body) AS total FROM t",
+          "CREATE USER " + name,
+          "GRANT ALL ON " + name + ".* TO " + name,
+          "ANALYZE TABLE t");
+    }
+    schemas.add(name);
+    for (TestHost host : site.hosts) {
+      for (int port : List.of(TestSite.PORT + 1, PROXY_PORT)) {
+        readAll(site.url(host, port));
+      }
+    }
+  }
+
+  private void readAll(String rootUrl) throws SQLException {
+    for (String schema : schemas) {
+      String url = rootUrl.replaceFirst("user=.*", "user=" + schema);
+      try (SqlSession sql = SqlSession.open(url)) {
+        sql.run("SET @base = 500000, time_zone = '+02:00', polarj_read_consistency = 'strict'");
+        assertThat(sql.run("SELECT total - @base FROM " + schema + ".v")).as(url).isEqualTo("11");
+      }
+    }
+  }
+
+  private void verify(String step, long startNanos) throws SQLException {
+    load.awaitEveryWriter();
+    try (SqlSession sql = site.sql(site.hosts.get(1))) {
+      site.log(
+          "%s: the longest pause of writes was %d ms; all %d acknowledged commits are present"
+              .formatted(step, load.longestGapAfter(startNanos).toMillis(), load.verify(sql)));
+    }
+  }
+}
