@@ -229,7 +229,9 @@ public interface Engine extends TableStore, AutoCloseable {
   default void interruptDefinition(Thread thread) {}
 
   /** Limits what may be stored, so that older nodes and standbys can still read it. */
-  FormatLevel formatLevel();
+  default FormatLevel formatLevel() {
+    return FormatLevel.V0_2;
+  }
 
   /** Throws {@code NotSupported} if the feature needs a higher level than the database has. */
   default void requireFormat(FormatLevel needed, String feature) {

@@ -19,23 +19,20 @@ public interface XaBranches {
    */
   void prepare(Xid xid, Transaction transaction);
 
-  /**
-   * Commits a prepared branch durably. Returns false if there is none with this id. If the client
-   * is killed while storage is out of space, this throws, and the outcome is unknown.
-   *
-   * @param client the calling session, or null
-   */
-  boolean commit(Xid xid, Client client);
+  /** Commits a prepared branch durably. Returns false if there is none with this id. */
+  boolean commit(Xid xid);
 
-  default boolean commit(Xid xid) {
-    return commit(xid, null);
+  /** Throws, with an unknown outcome, if the client is killed while storage is out of space. */
+  default boolean commit(Xid xid, Client client) {
+    return commit(xid);
   }
 
-  /** Rolls back a prepared branch durably. Otherwise like {@link #commit(Xid, Client)}. */
-  boolean rollback(Xid xid, Client client);
+  /** Rolls back a prepared branch durably. Returns false if there is none with this id. */
+  boolean rollback(Xid xid);
 
-  default boolean rollback(Xid xid) {
-    return rollback(xid, null);
+  /** Throws, with an unknown outcome, if the client is killed while storage is out of space. */
+  default boolean rollback(Xid xid, Client client) {
+    return rollback(xid);
   }
 
   List<Xid> prepared();

@@ -114,8 +114,18 @@ public final class PreparedTransactions implements XaBranches {
   }
 
   @Override
+  public boolean commit(Xid xid) {
+    return commit(xid, null);
+  }
+
+  @Override
   public boolean commit(Xid xid, Client client) {
     return complete(xid, client, branch -> branch.transaction.commit());
+  }
+
+  @Override
+  public boolean rollback(Xid xid) {
+    return rollback(xid, null);
   }
 
   @Override

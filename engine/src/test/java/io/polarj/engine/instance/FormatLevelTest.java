@@ -27,7 +27,7 @@ final class FormatLevelTest {
     PrimaryEngine.create(fileSystem, CONFIG, FormatLevel.V0_2).close();
     PrimaryEngine engine = PrimaryEngine.open(fileSystem, CONFIG);
     assertThatThrownBy(() -> engine.requireFormat(FormatLevel.V0_3, "this feature"))
-        .isInstanceOf(EngineException.NotSupported.class)
+        .isInstanceOf(EngineException.UpgradeRequired.class)
         .hasMessageContainingAll("this feature", "0.3", "polarj upgrade finalize");
 
     engine.raiseFormatLevel(FormatLevel.V0_3);
