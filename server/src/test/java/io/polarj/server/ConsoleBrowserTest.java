@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
+import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
@@ -84,7 +86,7 @@ class ConsoleBrowserTest {
     Files.writeString(
         data.resolve(Settings.FILE),
         Tool.SMALL
-            + "replica.buffer.pool.size = 16M\nfailover.timeout = 0\nlock.wait.timeout = 600\nctrl.http.token = "
+            + "replica.buffer.pool.size = 16M\nfailover.timeout = 0\nlock.wait.timeout = 600\nslow.query.time = 1\nctrl.http.token = "
             + TOKEN
             + "\nbackup.target = "
             + backups);
@@ -105,6 +107,21 @@ class ConsoleBrowserTest {
       awaitScript("document.querySelectorAll('#backups tbody tr').length === 1");
       confirm("switchover");
       awaitText("#nodes .node.primary", "replica-1");
+
+      // The server keeps the history, so a page that opens later shows it too.
+      click("a[href='#overview']");
+      browser.navigate().refresh();
+      for (String event :
+          List.of("Switchover from primary to replica-1", "Backup to", "KILL of", MARKUP)) {
+        awaitText("#events", event);
+      }
+      awaitScript(
+          "[...document.querySelectorAll('canvas')].every(canvas => Chart.getChart(canvas).data.datasets.length > 0)");
+      click("#event-kind option[value=DDL]");
+      assertThat(browser.findElement(By.id("events")).getText())
+          .contains("CREATE TABLE")
+          .doesNotContain("Switchover");
+      assertShowsNoMarkupOrValue();
     }
     awaitText("#health", "Unreachable");
   }
@@ -113,7 +130,9 @@ class ConsoleBrowserTest {
     try (SqlSession holder = SqlSession.open(url);
         SqlSession waiter = SqlSession.open(url)) {
       String table = "`" + MARKUP + "`";
+      String holderId = holder.run("SELECT CONNECTION_ID()");
       holder.run(
+          "CREATE USER ann IDENTIFIED BY 'private'",
           "CREATE TABLE " + table + " (k VARCHAR(20) PRIMARY KEY)",
           "BEGIN",
           "INSERT " + table + " VALUES ('private')");
@@ -121,14 +140,26 @@ class ConsoleBrowserTest {
           waiter.start("DELETE FROM " + table + " WHERE k = 'private'");
       awaitText("#statements", MARKUP);
       awaitText("#locks", MARKUP);
-      assertThat(browser.findElements(By.cssSelector("main img"))).isEmpty();
-      assertThat(browser.getPageSource()).doesNotContain("private");
-      holder.run("COMMIT");
+      click("a[href='#sessions']");
+      awaitText("#session-list", "idle in transaction");
+      awaitText("#session-list", MARKUP);
+      assertShowsNoMarkupOrValue();
+      awaitScript(
+          "[...document.querySelectorAll('#locks td')].some(cell => /^[0-9.]+ (s|min)$/.test(cell.textContent))");
+      click("button[name=kill][value$=' " + holderId + "']");
+      click("#confirm");
       delete.join();
+
+      click("a[href='#queries']");
+      awaitText("#slow", "DELETE FROM");
+      browser.executeScript(
+          "document.querySelectorAll('#slow summary').forEach(row => row.click())");
+      assertThat(browser.findElement(By.id("slow")).getText()).contains("lookup on " + MARKUP);
+      assertShowsNoMarkupOrValue();
       await()
           .atMost(LIMIT)
           .until(() -> {
-            holder.run("SELECT 1");
+            waiter.run("SELECT 1");
             return holds(
                 "['throughput', 'latency'].every(id => Chart.getChart(id).data.datasets.some(line => line.data.some(point => point.y > 0)))");
           });
@@ -141,9 +172,19 @@ class ConsoleBrowserTest {
     awaitText("#run-" + action, "succeeded");
   }
 
+  private void assertShowsNoMarkupOrValue() {
+    assertThat(browser.findElements(By.cssSelector("main img"))).isEmpty();
+    assertThat(browser.getPageSource()).doesNotContain("private");
+  }
+
+  /** A refresh of the page may replace the element at any time. */
   private void click(String selector) {
-    awaitScript("!document.querySelector('" + selector + "').disabled");
-    browser.findElement(By.cssSelector(selector)).click();
+    awaitScript(
+        "document.querySelector(\"" + selector + "\")?.matches(':not(:disabled)') === true");
+    await(selector)
+        .atMost(LIMIT)
+        .ignoreException(StaleElementReferenceException.class)
+        .untilAsserted(() -> browser.findElement(By.cssSelector(selector)).click());
   }
 
   private boolean holds(String condition) {

@@ -1,11 +1,15 @@
 package io.polarj.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.embedded.EmbeddedPolarJ;
+import io.polarj.server.security.CertificateAuthority;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,9 +17,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -33,12 +40,18 @@ class ConsoleTest {
 
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
-    data = directory;
+    data = Files.createDirectory(directory.resolve("data"));
+    Path certificate =
+        new CertificateAuthority(directory.resolve("ca"))
+            .issue("sql", List.of(), Duration.ofDays(90))
+            .resolve("host.pem");
     Files.writeString(
         data.resolve(Settings.FILE),
         Tool.SMALL
             + "replica.buffer.pool.size = 16M\nfailover.timeout = 0\nslow.query.log = on\nslow.query.time = 0\nctrl.http.token = "
-            + TOKEN);
+            + TOKEN
+            + "\ntls.certificate = %1$s\ntls.key = %1$s\nbackup.archive = %2$s"
+                .formatted(certificate, Files.createDirectory(directory.resolve("archive"))));
     cluster = EmbeddedPolarJ.start(data, 1);
   }
 
@@ -51,12 +64,17 @@ class ConsoleTest {
   private HttpResponse<String> send(String method, String path, String token, String body)
       throws Exception {
     return http.send(
-        HttpRequest.newBuilder(
-                URI.create("http://127.0.0.1:" + ClusterIdentity.read(data).adminPort() + path))
-            .headers("Authorization", "Bearer " + token, "Content-Type", "application/json")
+        request(path, token)
+            .header("Content-Type", "application/json")
             .method(method, HttpRequest.BodyPublishers.ofString(body))
             .build(),
         HttpResponse.BodyHandlers.ofString());
+  }
+
+  private HttpRequest.Builder request(String path, String token) {
+    return HttpRequest.newBuilder(
+            URI.create("http://127.0.0.1:" + ClusterIdentity.read(data).adminPort() + path))
+        .header("Authorization", "Bearer " + token);
   }
 
   private void awaitText(String path, String... expected) {
@@ -77,6 +95,8 @@ class ConsoleTest {
             "/metrics",
             "/v1/database",
             "/v1/backups",
+            "/v1/history",
+            "/v1/sessions",
             "/v1/cluster")) {
       assertThat(send("GET", path, "wrong", "").statusCode()).as(path).isEqualTo(401);
       assertThat(send("GET", path, TOKEN, "").statusCode()).as(path).isEqualTo(200);
@@ -99,9 +119,113 @@ class ConsoleTest {
           .as(body)
           .isEqualTo(400);
     }
-    assertThat(send("POST", "/v1/actions/backup", TOKEN, "").body()).contains("backup.target");
+    assertThat(send("POST", "/v1/actions/backup", TOKEN, "{\"to\": 1}").body())
+        .contains("backup.target");
     assertThat(send("GET", "/v1/actions/add-reader", TOKEN, "").statusCode()).isEqualTo(404);
     assertThat(send("GET", "/v1/actions", TOKEN, "").body()).isEqualTo("[]");
+  }
+
+  @Test
+  void historyHasDdlSlowQueriesAndBackupsWithoutValuesAndSurvivesARestart() throws Exception {
+    try (SqlSession session = SqlSession.open(cluster.jdbcUrl("past"))) {
+      session.run(
+          "SET long_query_time = 1000",
+          "CREATE TABLE h (id INT PRIMARY KEY, v VARCHAR(20) DEFAULT 'private')",
+          "CREATE USER ann IDENTIFIED BY 'private'",
+          "CREATE TEMPORARY TABLE scratch (id INT)",
+          "PREPARE later FROM 'ALTER USER ann IDENTIFIED BY \"private\"'",
+          "EXECUTE later",
+          "INSERT h (id) VALUES (1)",
+          "SET long_query_time = 0.5",
+          "SELECT SLEEP(1) FROM h WHERE v = 'private'");
+    }
+    Tool.run("backup", "create", "--data", data.toString()).done();
+    String[] expected = {
+      "CREATE TABLE h",
+      "ALTER USER ann IDENTIFIED BY <secret>",
+      "FROM h WHERE v = ?",
+      "Table scan on h",
+      "succeeded",
+      "serves as the primary",
+      "\"memory\"",
+      "\"volume\""
+    };
+    awaitText("/v1/history", expected);
+    assertThat(json("/v1/history").get("ddl").toString()).doesNotContain("scratch");
+
+    cluster.close();
+    cluster = EmbeddedPolarJ.start(data, 1);
+    assertThat(send("GET", "/v1/history", TOKEN, "").body()).contains(expected);
+  }
+
+  private JsonNode json(String path) throws Exception {
+    return new ObjectMapper().readTree(send("GET", path, TOKEN, "").body());
+  }
+
+  @Test
+  void killNeedsTheTokenTheOwnOriginAndTheNodesCurrentRun() throws Exception {
+    try (SqlSession session = SqlSession.open(cluster.jdbcUrl("victim"))) {
+      String id = session.run("SELECT CONNECTION_ID()");
+      CompletableFuture<String> sleep = session.start("SELECT SLEEP(600), 'private'");
+      awaitText("/v1/sessions", "SELECT SLEEP", "\"missing\":[]");
+      long run = json("/v1/sessions").at("/nodes/0/incarnation").asLong();
+      String form = "{\"node\": \"primary\", \"incarnation\": %d, \"connection\": %s}";
+      String kill = form.formatted(run, id);
+
+      assertThat(kill("wrong", kill)).isEqualTo(401);
+      assertThat(
+              killFromPage(
+                  kill, "Origin", "http://shop.example", "Content-Type", "application/json"))
+          .isEqualTo(403);
+      assertThat(killFromPage(kill, "Content-Type", "text/plain")).isEqualTo(415);
+      assertThat(kill(TOKEN, form.formatted(run - 1, id))).isEqualTo(404);
+      assertThat(kill(TOKEN, form.formatted(run, "999999"))).isEqualTo(404);
+      assertThat(kill(TOKEN, form.formatted(run, id + ".5"))).isEqualTo(400);
+      assertThat(sleep).isNotDone();
+
+      assertThat(kill(TOKEN, form.formatted(run, id + ", \"queryOnly\": true"))).isEqualTo(200);
+      await().atMost(Duration.ofMinutes(1)).until(sleep::isDone);
+      assertThat(session.run("SELECT 7")).isEqualTo("7");
+      assertThat(kill(TOKEN, kill)).isEqualTo(200);
+      assertThatThrownBy(() -> session.run("SELECT 7")).hasCauseInstanceOf(SQLException.class);
+      awaitText("/v1/history", "KILL of connection " + id + " on primary");
+    }
+  }
+
+  private int kill(String token, String body) throws Exception {
+    return send("POST", "/v1/sessions/kill", token, body).statusCode();
+  }
+
+  /** A browser adds the stored credentials, whichever page makes the request. */
+  private int killFromPage(String body, String... headers) throws Exception {
+    HttpRequest request =
+        request("/v1/sessions/kill", TOKEN)
+            .headers(headers)
+            .POST(HttpRequest.BodyPublishers.ofString(body))
+            .build();
+    return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+  }
+
+  @Test
+  void everyMetricOfTheAlertRulesExists() throws Exception {
+    List<String> selectors =
+        Pattern.compile("polarj_\\w+(\\{\\w+=)?")
+            .matcher(Files.readString(Path.of("src/assembly/prometheus/alerts.yml")))
+            .results()
+            .map(MatchResult::group)
+            .toList();
+    assertThat(selectors).hasSizeGreaterThan(20);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> {
+          String metrics = send("GET", "/metrics", TOKEN, "").body();
+          assertThat(selectors)
+              .filteredOn(selector ->
+                  !Pattern.compile("(?m)^" + selector.replace("{", "\\{.*\\b") + "[{ \"]")
+                      .matcher(metrics)
+                      .find())
+              .isEmpty();
+        });
   }
 
   @Test

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.polarj.server.admin.CtlClient;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.ctl.CtlClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

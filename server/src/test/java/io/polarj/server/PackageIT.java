@@ -32,6 +32,7 @@ final class PackageIT {
     Path installation = Files.createDirectory(root.resolve("polarj package"));
     String archive = System.getProperty("polarj.package");
     Program.run("tar", "-xzf", archive, "--strip-components=1", "-C", installation.toString());
+    assertThat(installation.resolve("prometheus/alerts.yml")).content().contains("alert:");
     assertThat(installation.resolve("systemd/polarj.service")).content().contains("bin/polarj up");
     assertThat(installation.resolve("THIRD-PARTY.txt"))
         .content()

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.platform.net.Address;
+import io.polarj.server.admin.CtlClient;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.TestPorts;
+import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.standby.StandbySetup;
 import java.io.IOException;
@@ -66,6 +69,13 @@ class StandbyClusterTest {
       return Tool.run(line, "--data", data.toString());
     }
 
+    JsonNode console(String route) {
+      String address = "127.0.0.1:" + ClusterIdentity.read(data).adminPort();
+      try (CtlClient admin = CtlClient.of(address, Settings.read(data))) {
+        return admin.get("/v1/" + route);
+      }
+    }
+
     void awaitStatus(String text) {
       await().atMost(LIMIT).until(() -> tool("status").out(), out -> out.contains(text));
     }
@@ -102,6 +112,13 @@ class StandbyClusterTest {
       execute(east.port, "CREATE USER clerk", "GRANT SELECT ON app.t TO clerk");
       assertFollows(west, east, 2);
       assertClerkIsRestricted(west.port);
+      await()
+          .atMost(LIMIT)
+          .untilAsserted(
+              () -> assertThat(east.console("sessions").at("/nodes/0/total").asInt(-1)).isZero());
+      assertThat(east.console("database").at("/statistics/primary/statements").toString())
+          .contains("CREATE TABLE")
+          .doesNotContain("STANDBY");
       await().atMost(LIMIT).until(() -> east.tool("upgrade", "finalize").code() == 0);
       assertThat(west.tool("upgrade", "finalize").err()).contains("finalize there");
 

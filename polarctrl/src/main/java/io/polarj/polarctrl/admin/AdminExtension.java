@@ -1,6 +1,7 @@
 package io.polarj.polarctrl.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.polarj.polarctrl.server.PolarCtrlServer;
 import java.io.IOException;
 import java.util.Map;
 
@@ -11,7 +12,7 @@ import java.util.Map;
 public interface AdminExtension {
   AdminExtension NONE = new AdminExtension() {};
 
-  /** A GET or POST handler. The body of a GET is an empty object. */
+  /** A GET or POST handler. The body of a GET is an object of its query parameters. */
   interface Route {
     Answer answer(JsonNode body) throws IOException;
   }
@@ -25,6 +26,9 @@ public interface AdminExtension {
   default String metrics() throws IOException {
     return "";
   }
+
+  /** Called before the first request, also on an instance that stands by. */
+  default void start(PolarCtrlServer ctrl) {}
 
   /** Called when the server stops. */
   default void close() {}

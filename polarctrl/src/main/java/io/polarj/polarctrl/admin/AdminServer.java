@@ -107,6 +107,7 @@ public final class AdminServer implements AutoCloseable {
             extension);
     http.setExecutor(server.threads);
     http.createContext("/", server::serve);
+    extension.start(ctrl);
     http.start();
     return server;
   }
@@ -208,7 +209,7 @@ public final class AdminServer implements AutoCloseable {
     return switch (exchange.getRequestMethod()) {
       case "GET" ->
           route != null
-              ? route.answer(JSON.createObjectNode())
+              ? route.answer(JSON.valueToTree(query(exchange.getRequestURI().getRawQuery())))
               : get(path, query(exchange.getRequestURI().getRawQuery()));
       case "POST" -> {
         String type = exchange.getRequestHeaders().getFirst("Content-Type");

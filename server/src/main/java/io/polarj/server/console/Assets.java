@@ -22,7 +22,8 @@ final class Assets {
     routes.put("GET /console/style.css", _ -> file("style.css", "text/css"));
     routes.put("GET /console/icon.svg", _ -> file("icon.svg", "image/svg+xml"));
     routes.put("GET /console/chart.umd.js", _ -> file(chartLibrary(), SCRIPT));
-    for (String module : List.of("main.js", "panels.js", "charts.js", "view.js")) {
+    for (String module :
+        List.of("main.js", "panels.js", "charts.js", "history.js", "activity.js", "view.js")) {
       routes.put("GET /console/" + module, _ -> file(module, SCRIPT));
     }
     return routes;

@@ -35,9 +35,14 @@ final class DatabaseMetrics {
 
   private DatabaseMetrics() {}
 
-  static String render(List<DatabaseProbe.Node> nodes) throws IOException {
+  static String render(List<DatabaseProbe.Node> nodes, boolean backupFailed) throws IOException {
     DatabaseMetrics metrics = new DatabaseMetrics();
     nodes.forEach(metrics::add);
+    metrics.gauge(
+        "backup_failed",
+        "1 if the latest backup of the last day failed",
+        Labels.EMPTY,
+        backupFailed ? 1 : 0);
     MetricSnapshots.Builder all = MetricSnapshots.builder().metricSnapshot(metrics.latency.build());
     metrics.gauges.values().forEach(gauge -> all.metricSnapshot(gauge.build()));
     metrics.counters.values().forEach(counter -> all.metricSnapshot(counter.build()));
@@ -103,7 +108,7 @@ final class DatabaseMetrics {
       return; // Prometheus reserves the suffix, and Connections has the same value.
     }
     String name = variable.toLowerCase(Locale.ROOT).replaceAll("^polarj_|_total$", "");
-    String help = variable + " of SHOW GLOBAL STATUS";
+    String help = "The node's " + variable;
     if (variable.startsWith(COMMAND)) {
       counter(
           "commands",

@@ -1,5 +1,6 @@
 package io.polarj.server.console;
 
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
@@ -12,12 +13,14 @@ import io.polarj.polarctrl.client.TopologyClient;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.monitor.MonitorCodec;
+import io.polarj.server.monitor.MonitorCodec.Reply;
 import io.polarj.server.monitor.NodeSnapshot;
-import io.polarj.server.monitor.SnapshotCodec;
-import io.polarj.server.monitor.SnapshotCodec.Reply;
+import io.polarj.server.monitor.SessionList;
 import io.polarj.server.node.NodeRow;
 import io.polarj.server.role.Await;
 import io.polarj.server.role.Networks;
+import io.polarj.sql.monitor.RecentStatements;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -30,14 +33,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
-/** Reads the topology from PolarCtrl and a snapshot from each database node. Thread-safe. */
+/**
+ * Reads the topology from PolarCtrl and sends the console's requests to the database nodes.
+ * Thread-safe.
+ */
 final class DatabaseProbe implements AutoCloseable {
   private static final Duration CTRL_LIMIT = Duration.ofSeconds(10);
   private static final long NODE_LIMIT_SECONDS = 2;
 
   /** A remote standby and a node that did not answer in time have no snapshot. */
-  record Node(NodeRow row, Optional<NodeSnapshot> snapshot) {}
+  record Node(NodeRow row, Optional<Member> member, Optional<NodeSnapshot> snapshot) {
+    /** Identifies the node's run; 0 for a remote standby. */
+    long incarnation() {
+      return member.map(Member::incarnation).orElse(0L);
+    }
+
+    /** Whether the node has just answered, and its release knows more requests than snapshots. */
+    boolean listsSessions() {
+      return snapshot.isPresent() && row.maxFormatLevel().atLeast(FormatLevel.V0_3);
+    }
+  }
 
   private final ThreadLoop loop = ThreadLoop.start("console", IdleMode.BLOCK);
   private final Network network;
@@ -51,6 +69,7 @@ final class DatabaseProbe implements AutoCloseable {
   private final Map<Address, Link> links = new HashMap<>();
 
   private volatile TopologyView view;
+  private Consumer<TopologyView> observer = _ -> {};
 
   DatabaseProbe(ClusterIdentity cluster, Networks networks) {
     long clientId = new SecureRandom().nextLong() >>> 1;
@@ -63,10 +82,18 @@ final class DatabaseProbe implements AutoCloseable {
             cluster.polarCtrl(),
             ClusterIdentity.VOLUME,
             clientId,
-            next -> {
-              view = cluster.withClientAddresses(next);
-              firstView.complete(null);
-            });
+            next -> viewChanged(cluster.withClientAddresses(next)));
+  }
+
+  private synchronized void viewChanged(TopologyView next) {
+    view = next;
+    firstView.complete(null);
+    observer.accept(next);
+  }
+
+  /** The observer gets every later view on the probe's loop, and must not block. */
+  synchronized void observe(Consumer<TopologyView> next) {
+    observer = next;
   }
 
   /** All nodes, the primary first. */
@@ -76,25 +103,51 @@ final class DatabaseProbe implements AutoCloseable {
     Map<String, CompletableFuture<Reply>> replies = new HashMap<>();
     for (Member member : now.topology().members()) {
       if (now.states().containsKey(member.name())) {
-        replies.put(member.name(), ask(member.replicationAddress()));
+        replies.put(member.name(), ask(member, MonitorCodec.ReadSnapshot::new));
       }
     }
     List<Node> nodes = new ArrayList<>();
     for (NodeRow row : NodeRow.of(now, ctrl.status().services())) {
       CompletableFuture<Reply> reply = replies.get(row.name());
-      nodes.add(new Node(row, reply == null ? Optional.empty() : reply.join().snapshot()));
+      nodes.add(
+          new Node(
+              row,
+              now.topology().member(row.name()),
+              reply == null ? Optional.empty() : reply.join().answer(NodeSnapshot.class)));
     }
     return nodes;
   }
 
-  private CompletableFuture<Reply> ask(Address node) {
+  Optional<RecentStatements.Batch> recent(Node node, long afterSequence) throws IOException {
+    return ask(
+        node, id -> new MonitorCodec.ReadRecent(id, afterSequence), RecentStatements.Batch.class);
+  }
+
+  Optional<SessionList> sessions(Node node) throws IOException {
+    return ask(node, MonitorCodec.ReadSessions::new, SessionList.class);
+  }
+
+  /** Returns whether the connection existed; empty if the node did not answer. */
+  Optional<Boolean> kill(Node node, long connection, boolean queryOnly) throws IOException {
+    return ask(node, id -> new MonitorCodec.Kill(id, connection, queryOnly), Boolean.class);
+  }
+
+  private <T> Optional<T> ask(Node node, LongFunction<MonitorCodec.Request> request, Class<T> type)
+      throws IOException {
+    return node.listsSessions()
+        ? ask(node.member().orElseThrow(), request).join().answer(type)
+        : Optional.empty();
+  }
+
+  private CompletableFuture<Reply> ask(Member member, LongFunction<MonitorCodec.Request> request) {
+    Address node = member.replicationAddress();
     long id = lastId.incrementAndGet();
     CompletableFuture<Reply> reply = new CompletableFuture<>();
     pending.put(id, reply);
     loop.execute(() ->
         links
             .computeIfAbsent(node, _ -> network.connect(node, (_, message) -> received(message)))
-            .send(new SnapshotCodec.Request(id)));
+            .send(request.apply(id)));
     return reply
         .completeOnTimeout(new Reply(id, ""), NODE_LIMIT_SECONDS, TimeUnit.SECONDS)
         .whenComplete((_, _) -> pending.keySet().remove(id));

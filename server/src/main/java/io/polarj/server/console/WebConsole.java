@@ -8,6 +8,7 @@ import io.polarj.polarctrl.admin.AdminExtension;
 import io.polarj.polarctrl.admin.Answer;
 import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.RefusedException;
+import io.polarj.polarctrl.server.PolarCtrlServer;
 import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;
@@ -24,18 +25,19 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/**
- * The console's routes on the admin server. It contacts the nodes only to answer a request.
- * Thread-safe.
- */
+/** The console's routes on the admin server, and the recorder of its history. Thread-safe. */
 public final class WebConsole implements AdminExtension {
+  private static final int MAX_REPORTED_CHARS = 1000;
+
   private final Path data;
   private final ClusterIdentity cluster;
   private final Settings settings;
   private final Networks networks;
   private final Actions actions;
-  private DatabaseProbe probe;
-  private boolean closed;
+  private volatile DatabaseProbe probe;
+  private volatile History history;
+  private volatile SessionRoutes sessions;
+  private volatile Recorder recorder;
 
   /** {@code commandLine} turns the arguments of {@code polarj} into a command that runs them. */
   public WebConsole(
@@ -73,9 +75,23 @@ public final class WebConsole implements AdminExtension {
   }
 
   @Override
+  public void start(PolarCtrlServer ctrl) {
+    probe = new DatabaseProbe(cluster, networks);
+    history = new History(data.resolve("console"), System::currentTimeMillis);
+    sessions = new SessionRoutes(probe, history);
+    recorder = new Recorder(data, cluster.host(), ctrl, probe, history);
+    recorder.start();
+  }
+
+  @Override
   public Map<String, Route> routes() {
     Map<String, Route> routes = new HashMap<>(Assets.routes());
     routes.put("GET /v1/database", _ -> database());
+    routes.put(
+        "GET /v1/history", query -> Answer.json(200, history.after(query.path("after").asText())));
+    routes.put("POST /v1/history/backups", this::logBackup);
+    routes.put("GET /v1/sessions", _ -> sessions.list());
+    routes.put("POST /v1/sessions/kill", body -> sessions.kill(body));
     routes.put("GET /v1/backups", _ -> Answer.json(200, BackupListing.read(settings)));
     routes.put("GET /v1/actions", _ -> Answer.json(200, actions.runs()));
     routes.put("POST /v1/actions/switchover", this::switchOver);
@@ -86,11 +102,37 @@ public final class WebConsole implements AdminExtension {
 
   @Override
   public String metrics() throws IOException {
-    return DatabaseMetrics.render(probe().nodes());
+    boolean backupFailed =
+        history
+            .newest(History.Part.BACKUPS)
+            .filter(event -> event.path("severity").asText().equals(Event.Severity.ERROR.name()))
+            .isPresent();
+    return DatabaseMetrics.render(probe.nodes(), backupFailed);
+  }
+
+  private Answer logBackup(JsonNode body) throws IOException {
+    if (!body.path("target").isTextual() || !body.path("succeeded").isBoolean()) {
+      throw new RefusedException(CtrlStatus.INVALID, "send target, succeeded and detail");
+    }
+    boolean succeeded = body.get("succeeded").asBoolean();
+    Event event =
+        Event.unique(
+            System.currentTimeMillis(),
+            Event.Kind.BACKUP,
+            succeeded ? Event.Severity.INFO : Event.Severity.ERROR,
+            "Backup to " + shortened(body.get("target")) + (succeeded ? " succeeded" : " failed"),
+            shortened(body.path("detail")));
+    history.add(History.Part.BACKUPS, event);
+    return Answer.json(200, event);
+  }
+
+  private static String shortened(JsonNode value) {
+    String text = value.asText();
+    return text.substring(0, Math.min(text.length(), MAX_REPORTED_CHARS));
   }
 
   private Answer database() throws IOException {
-    List<DatabaseProbe.Node> nodes = probe().nodes();
+    List<DatabaseProbe.Node> nodes = probe.nodes();
     ObjectNode root =
         JsonNodeFactory.instance
             .objectNode()
@@ -113,7 +155,7 @@ public final class WebConsole implements AdminExtension {
     }
     String to = body.path("to").asText();
     List<String> replicas =
-        probe().nodes().stream()
+        probe.nodes().stream()
             .map(DatabaseProbe.Node::row)
             .filter(row -> row.role().equals("replica"))
             .map(NodeRow::name)
@@ -142,21 +184,11 @@ public final class WebConsole implements AdminExtension {
             action, Stream.concat(Stream.of(command), Stream.of("--data=" + data)).toList()));
   }
 
-  private synchronized DatabaseProbe probe() throws IOException {
-    if (closed) {
-      throw new IOException("PolarCtrl is stopping");
-    }
-    if (probe == null) {
-      probe = new DatabaseProbe(cluster, networks);
-    }
-    return probe;
-  }
-
   @Override
-  public synchronized void close() {
-    closed = true;
+  public void close() {
     actions.close();
-    if (probe != null) {
+    if (recorder != null) {
+      recorder.close();
       probe.close();
     }
   }

@@ -1,6 +1,7 @@
 package io.polarj.server.ctl;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.polarj.server.admin.CtlClient;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -1,6 +1,7 @@
 package io.polarj.server.ctl;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.polarj.server.admin.CtlClient;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

@@ -3,6 +3,7 @@ package io.polarj.server.ctl;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.polarctrl.state.Operator;
 import io.polarj.polarctrl.view.RecoveryView;
+import io.polarj.server.admin.CtlClient;
 import io.polarj.server.cluster.OfflineCtrl;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;

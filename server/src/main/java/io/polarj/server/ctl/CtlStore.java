@@ -2,6 +2,7 @@ package io.polarj.server.ctl;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.polarctrl.view.StoreView;
+import io.polarj.server.admin.CtlClient;
 import io.polarj.server.config.StartException;
 import java.time.Duration;
 import java.util.Map;

@@ -3,6 +3,7 @@ package io.polarj.server.ctl;
 import io.polarj.polarctrl.view.ClusterView;
 import io.polarj.polarctrl.view.NodeView;
 import io.polarj.polarctrl.view.StoreView;
+import io.polarj.server.admin.CtlClient;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ final class StorageAdmin implements AutoCloseable {
   private final CtlClient ctrl;
 
   StorageAdmin(Path data) {
-    ctrl = CtlTarget.local(data);
+    ctrl = CtlClient.local(data);
   }
 
   ClusterView summary() {

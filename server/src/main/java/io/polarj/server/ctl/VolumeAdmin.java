@@ -5,6 +5,7 @@ import io.polarj.polarctrl.view.ChunkState;
 import io.polarj.polarctrl.view.ChunkView;
 import io.polarj.polarctrl.view.ReplicaView;
 import io.polarj.polarctrl.view.SnapshotView;
+import io.polarj.server.admin.CtlClient;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.StartException;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ public final class VolumeAdmin implements AutoCloseable {
   private final CtlClient ctrl;
 
   public VolumeAdmin(Path data) {
-    ctrl = CtlTarget.local(data);
+    ctrl = CtlClient.local(data);
   }
 
   public List<SnapshotView> snapshots() {

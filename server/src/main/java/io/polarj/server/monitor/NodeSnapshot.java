@@ -2,7 +2,6 @@ package io.polarj.server.monitor;
 
 import io.polarj.engine.api.LockReport;
 import io.polarj.sql.admin.StatusVariables;
-import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.monitor.DigestTable;
 import io.polarj.sql.monitor.LatencyHistogram;
 import io.polarj.sql.monitor.NodeStatistics;
@@ -14,15 +13,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A database node's statistics at one moment. It contains no literals and no row data.
+ * A database node's statistics at one moment. It contains no literals and no row data. Earlier
+ * releases refuse unknown fields, so a new figure goes into {@code status}.
  *
  * @param clockMillis the node's monotonic clock, for rates between two snapshots
- * @param status the numeric values of SHOW GLOBAL STATUS
+ * @param status the numeric values of SHOW GLOBAL STATUS, and the {@link Resources}
  */
 public record NodeSnapshot(
     long clockMillis,
@@ -41,11 +42,13 @@ public record NodeSnapshot(
       long millis,
       List<Long> blockers) {}
 
-  public static NodeSnapshot of(ServerContext server) {
+  static NodeSnapshot of(ServerContext server, Map<String, Long> resources) {
+    Map<String, Long> status = new TreeMap<>(resources);
+    status.putAll(StatusVariables.global(server.services(), server.engine()));
     NodeStatistics statistics = server.services().sessions().statistics();
     return new NodeSnapshot(
         TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
-        StatusVariables.global(server.services(), server.engine()),
+        status,
         statistics.latency(),
         statistics.digests().top(MAX_ROWS),
         server.services().engine().lockMonitor().waits().waiters().stream()
@@ -59,7 +62,7 @@ public record NodeSnapshot(
     LockReport.Lock lock = waiter.lock();
     return new LockWait(
         waiter.owner().connectionId(),
-        digest(Objects.toString(waiter.owner().statement(), "")),
+        StatementDigest.inUnknownMode(Objects.toString(waiter.owner().statement(), "")).text(),
         Stream.of(lock.schema(), lock.table(), lock.index())
             .filter(name -> name != null && !name.isEmpty())
             .collect(Collectors.joining(".")),
@@ -69,11 +72,5 @@ public record NodeSnapshot(
             .map(blocker -> blocker.owner().connectionId())
             .distinct()
             .toList());
-  }
-
-  /** The waiter's sql_mode is unknown, so a backslash leaves it open where a string ends. */
-  private static String digest(String sql) {
-    String unambiguous = sql.contains("\\") ? sql.replaceFirst("(?s)['\"].*", " ?") : sql;
-    return StatementDigest.of(null, unambiguous, LexerOptions.DEFAULT).text();
   }
 }

@@ -1,2 +1,2 @@
-/** The statistics that a database node reports on request, and their messages. */
+/** The statistics and sessions that a database node reports to the console. */
 package io.polarj.server.monitor;

@@ -2,6 +2,7 @@ package io.polarj.server.node;
 
 import io.netty.channel.Channel;
 import io.netty.channel.epoll.Epoll;
+import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
 import io.polarj.polarctrl.client.PolarCtrlClient;
@@ -14,7 +15,7 @@ import io.polarj.replication.failover.PrimaryLease;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
-import io.polarj.server.monitor.SnapshotService;
+import io.polarj.server.monitor.MonitorService;
 import io.polarj.server.proxy.ProxyRole;
 import io.polarj.server.role.Await;
 import io.polarj.server.role.Reporter;
@@ -96,7 +97,9 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     replica = new LocalReplica(node, front);
     port = new ReplicationPort(network);
     if (!cluster.isBranch()) {
-      port.listen(node.replicationAddress(), new SnapshotService(node.loop(), this::currentServer));
+      port.listen(
+          node.replicationAddress(),
+          new MonitorService(node.loop(), this::currentServer, this::writtenVolume));
     }
 
     Member self =
@@ -188,6 +191,10 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   private Optional<MySqlServer> currentServer() {
     return Optional.ofNullable(server(Endpoint.PRIMARY))
         .or(() -> Optional.ofNullable(replica.server()));
+  }
+
+  private Optional<FileSystem> writtenVolume() {
+    return Optional.ofNullable(term).map(now -> now.access().fileSystem());
   }
 
   private List<ServiceInfo> report() {

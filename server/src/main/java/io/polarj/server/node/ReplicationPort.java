@@ -6,8 +6,8 @@ import io.polarj.platform.net.MessageHandler;
 import io.polarj.platform.net.Network;
 import io.polarj.replication.failover.PrimaryLease;
 import io.polarj.server.config.StartException;
-import io.polarj.server.monitor.SnapshotCodec;
-import io.polarj.server.monitor.SnapshotService;
+import io.polarj.server.monitor.MonitorCodec;
+import io.polarj.server.monitor.MonitorService;
 import java.io.UncheckedIOException;
 
 /**
@@ -24,13 +24,13 @@ final class ReplicationPort {
   }
 
   /** Requests for statistics are answered in every role. */
-  void listen(Address address, SnapshotService snapshots) {
+  void listen(Address address, MonitorService monitor) {
     try {
       network.listen(
           address,
           (from, message) -> {
-            if (message instanceof SnapshotCodec.Request request) {
-              snapshots.onRequest(from, request);
+            if (message instanceof MonitorCodec.Request request) {
+              monitor.onRequest(from, request);
             } else {
               handler.onMessage(from, message);
             }

@@ -28,7 +28,7 @@ import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.Transport;
-import io.polarj.server.monitor.SnapshotCodec;
+import io.polarj.server.monitor.MonitorCodec;
 import io.polarj.server.security.ClusterSecurity;
 import io.polarj.storage.chunkserver.PeerCodec;
 import io.polarj.storage.protocol.StorageCodec;
@@ -147,7 +147,7 @@ public final class Networks {
         new CtrlCodec(),
         new TopologyCodec(),
         new StoreCodec(),
-        new SnapshotCodec(),
+        new MonitorCodec(),
         new ReplicationCodec());
   }
 }

@@ -3,9 +3,9 @@
 package io.polarj.server.trial;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.polarj.server.admin.CtlClient;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.StartException;
-import io.polarj.server.ctl.CtlClient;
 import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.Logger;

@@ -1,7 +1,9 @@
 // Polls the admin API, and starts the actions that the operator confirms.
-import {plot} from './charts.js';
+import {showEvents, showSessions, showSlowQueries} from './activity.js';
+import {current, plot} from './charts.js';
+import {history, merge} from './history.js';
 import * as panels from './panels.js';
-import {byId, show} from './view.js';
+import {byId, element, show} from './view.js';
 
 const POLL_MILLIS = 2000;
 const BACKUP_POLL_MILLIS = 60_000;
@@ -17,8 +19,8 @@ const replicas = () => database.nodes.filter(node => node.role === 'replica');
 const ACTIONS = {
   'switchover': {
     obstacle: () => replicas().length === 0 ? 'A switchover needs a serving replica.' : '',
-    effect: () => 'The primary disconnects its clients and becomes a replica. Transactions that '
-      + 'do not finish within drain.timeout are rolled back.',
+    effect: () => 'The primary becomes a replica and disconnects its direct clients. Transactions '
+      + 'that do not finish within drain.timeout are rolled back.',
   },
   'add-reader': {
     obstacle: () => '',
@@ -61,6 +63,26 @@ async function refreshBackups(run) {
   }
 }
 
+async function refreshSessions() {
+  if (location.hash === '#sessions') {
+    try {
+      showSessions(await request('sessions'), askToKill);
+    } catch (error) {
+      show('session-list', `Cannot list the sessions: ${error.message}`);
+    }
+  }
+}
+
+function showTab() {
+  const tabs = [...document.querySelectorAll('.tab')];
+  const shown = tabs.find(tab => `#${tab.dataset.tab}` === location.hash) ?? tabs[0];
+  tabs.forEach(tab => { tab.hidden = tab !== shown; });
+  for (const link of byId('tabs').children) {
+    link.ariaCurrent = link.hash === `#${shown.dataset.tab}` ? 'page' : null;
+  }
+  refreshSessions();
+}
+
 function showActions(runs) {
   const running = runs.filter(run => run.state === 'RUNNING').map(run => run.action);
   running.forEach(name => watchedRuns.add(name));
@@ -73,18 +95,24 @@ function showActions(runs) {
 
 async function poll() {
   try {
-    const routes = ['database', 'cluster', 'nodes', 'chunks', 'plans?all=true', 'actions'];
-    const [current, cluster, servers, chunks, plans, runs] =
+    const routes = ['database', 'cluster', 'nodes', 'chunks', 'plans?all=true', 'actions',
+      `history?after=${history.cursor}`];
+    const [nodes, cluster, servers, chunks, plans, runs, recorded] =
       await Promise.all(routes.map(route => request(route)));
-    database = current;
+    database = nodes;
+    merge(recorded);
     panels.showHealth(database, cluster, servers);
-    panels.showNodes(database, plot(database));
+    panels.showNodes(database, current().throughput ?? {});
+    plot();
+    showEvents();
+    showSlowQueries();
     panels.showStatements(database);
     panels.showLockWaits(database);
     panels.showPlacement(servers, chunks);
     panels.showRepairs(plans);
     showActions(runs);
     refreshBackups(runs.find(run => run.action === 'backup'));
+    await refreshSessions();
     document.body.classList.remove('stale');
   } catch (error) {
     panels.showStatus('Unreachable', 'error', [
@@ -96,34 +124,55 @@ async function poll() {
   setTimeout(poll, POLL_MILLIS);
 }
 
-function askToConfirm(name) {
-  const isSwitchover = name === 'switchover';
-  show('dialog-title', `${byId(name).textContent}?`);
-  show('dialog-text', ACTIONS[name].effect());
+/** The dialog stays open and shows the error if the action fails. */
+function askToConfirm(label, effect, action) {
+  show('dialog-title', `${label}?`);
+  show('dialog-text', ...effect);
   show('dialog-error');
-  show('successor', ...replicas().map(node => new Option(node.name)));
-  byId('successor').selectedIndex = 0;
-  show('confirm', byId(name).textContent);
-  byId('successor-field').hidden = !isSwitchover;
-  byId('confirm').onclick = () => start(name, isSwitchover ? {to: byId('successor').value} : {});
+  show('confirm', label);
+  byId('successor-field').hidden = true;
+  byId('confirm').onclick = async () => {
+    byId('confirm').disabled = true;
+    try {
+      await action();
+      byId('dialog').close();
+    } catch (error) {
+      show('dialog-error', error.message);
+    } finally {
+      byId('confirm').disabled = false;
+    }
+  };
   byId('dialog').showModal();
 }
 
-async function start(name, body) {
-  byId('confirm').disabled = true;
-  try {
-    await request(`actions/${name}`, body);
+function askToStart(name) {
+  const isSwitchover = name === 'switchover';
+  askToConfirm(byId(name).textContent, [ACTIONS[name].effect()], async () => {
+    await request(`actions/${name}`, isSwitchover ? {to: byId('successor').value} : {});
     watchedRuns.add(name);
     byId(name).disabled = true;
-    byId('dialog').close();
-  } catch (error) {
-    show('dialog-error', error.message);
-  } finally {
-    byId('confirm').disabled = false;
-  }
+  });
+  show('successor', ...replicas().map(node => new Option(node.name)));
+  byId('successor').selectedIndex = 0;
+  byId('successor-field').hidden = !isSwitchover;
 }
 
-Object.keys(ACTIONS).forEach(name => { byId(name).onclick = () => askToConfirm(name); });
+function askToKill({node, incarnation, connection, user, digest}, queryOnly) {
+  const subject = `connection ${connection} of ${user} on ${node}`;
+  const effect = queryOnly
+    ? `The statement that ${subject} is running then ends with an error.`
+    : `This closes ${subject} and rolls back its transaction.`;
+  askToConfirm(queryOnly ? 'Kill query' : 'Kill', [effect, element('code', digest)], async () => {
+    await request('sessions/kill', {node, incarnation, connection, queryOnly});
+    refreshSessions();
+  });
+}
+
+Object.keys(ACTIONS).forEach(name => { byId(name).onclick = () => askToStart(name); });
+byId('period').onchange = plot;
+byId('event-kind').onchange = showEvents;
+window.onhashchange = showTab;
 byId('cancel').onclick = () => byId('dialog').close();
 byId('statement-node').onchange = () => panels.showStatements(database);
+showTab();
 poll();

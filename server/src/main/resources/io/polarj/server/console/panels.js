@@ -63,7 +63,7 @@ export function showNodes({nodes, statistics}, rates) {
       element('small', `${node.address} · ${node.state}`,
         node.role === 'standby' ? ` · ${bytes(node.lag_bytes)} behind` : ''),
       element('dl',
-        figure('Statements/s', rates.get(node.name), count),
+        figure('Statements/s', rates[node.name], count),
         figure('Connections', status.Threads_connected, count),
         figure('Slow queries', status.Slow_queries, count),
         figure('Uptime', status.Uptime, duration)));

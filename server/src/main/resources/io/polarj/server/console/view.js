@@ -40,6 +40,9 @@ export const badge = (text, tone) => element(`span.badge.${tone}`, text.toLowerC
 export const bar = (value, max) => Object.assign(element('progress'), {max: max || 1, value});
 
 export const count = value => Math.round(value).toLocaleString('en');
+export const percent = share => `${Number((share * 100).toFixed(1))}%`;
+export const moment = millis => new Date(millis).toLocaleString([],
+  {weekday: 'short', hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23'});
 export const dateTime = millis =>
   new Date(millis).toLocaleString([], {dateStyle: 'medium', timeStyle: 'medium'});
 

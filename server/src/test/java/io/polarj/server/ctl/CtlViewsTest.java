@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.polarj.server.admin.CtlClient;
 import org.junit.jupiter.api.Test;
 
 /** What people read of the admin API's answers. */

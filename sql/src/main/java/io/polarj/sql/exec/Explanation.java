@@ -58,7 +58,6 @@ final class Explanation {
   }
 
   static void send(StatementPlan plan, Statement.Explain explain, ResultSink sink) {
-    PlanNode node = source(plan);
     switch (explain.format()) {
       case "TRADITIONAL" -> {
         sink.columns(COLUMNS);
@@ -66,7 +65,7 @@ final class Explanation {
       }
       case "TREE" -> {
         sink.columns(DOCUMENT);
-        sink.row(new Object[] {node == null ? "" : tree(node) + subQueryTrees(plan)});
+        sink.row(new Object[] {tree(plan)});
       }
       case "JSON" -> {
         sink.columns(DOCUMENT);
@@ -94,6 +93,11 @@ final class Explanation {
       tree.append("-> Select #%d (subquery; %s)\n".formatted(selectId, mode));
       tree(root, 1);
     }
+  }
+
+  static String tree(StatementPlan plan) {
+    PlanNode node = source(plan);
+    return node == null ? "" : tree(node) + subQueryTrees(plan);
   }
 
   static String tree(PlanNode root) {

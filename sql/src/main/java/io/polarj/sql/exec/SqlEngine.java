@@ -367,6 +367,7 @@ public final class SqlEngine {
   }
 
   private void run(StatementPlan plan, Execution execution, ResultSink sink) {
+    execution.session().runs(plan);
     plan.basis().hints().warn(execution.session());
     if (plan.reads() && !plan.writes()) {
       execution.session().limitTime(plan.basis().hints().maxExecutionMillis());

@@ -2,6 +2,7 @@ package io.polarj.sql.exec;
 
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.monitor.Explainable;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.plan.StatisticsUsed;
 import io.polarj.sql.plan.SubQueryPlan;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 
 /** A statement ready to run. Immutable and shared by sessions through the plan cache. */
-interface StatementPlan {
+interface StatementPlan extends Explainable {
   /** What every plan knows. {@code tables} are opened in this order for an execution. */
   record Basis(
       CatalogUsed catalog,
@@ -63,6 +64,11 @@ interface StatementPlan {
 
   /** Columns of its result; empty for a statement that answers with OK. */
   List<ResultColumn> columns();
+
+  @Override
+  default String explain() {
+    return Explanation.tree(this);
+  }
 
   void run(Execution execution, ResultSink sink);
 }

@@ -49,6 +49,7 @@ final class NamedStatements implements SessionState.Part {
 
   private void execute(PreparedPlan prepared, List<String> variables, ResultSink sink) {
     Object[] values = variables.stream().map(session::userVariable).toArray();
+    session.executes(prepared.sql());
     if (prepared.statement() instanceof ProgramCommand.Call call
         && call.parameterCount() == values.length) {
       session.inSchema(

@@ -14,6 +14,7 @@ public final class NodeStatistics {
   private final Counters disconnected = new Counters();
   private final DigestTable digests = new DigestTable();
   private final SlowQueryLog slowLog = new SlowQueryLog(SlowQueryLog.DEFAULT_MAX_BYTES);
+  private final RecentStatements recent = new RecentStatements();
   private long maxConnected;
 
   /** Called by the session's thread. */
@@ -59,6 +60,10 @@ public final class NodeStatistics {
 
   public DigestTable digests() {
     return digests;
+  }
+
+  public RecentStatements recent() {
+    return recent;
   }
 
   public SlowQueryLog slowLog() {

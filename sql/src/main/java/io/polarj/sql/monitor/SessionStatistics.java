@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /**
  * A session's counters, and the cost of the statement that its client sent last. Used by the
- * connection's thread, except for {@link #counters} and {@link #running}.
+ * connection's thread, except for {@link #counters}, {@link #running} and {@link #internal}.
  */
 public final class SessionStatistics {
   /** What one statement took, including the statements that it ran. */
@@ -16,7 +16,9 @@ public final class SessionStatistics {
   private final Counters counters = new Counters();
   private final AtomicBoolean running = new AtomicBoolean();
   private Counters atReset = new Counters();
+  private volatile boolean internal;
   private String text;
+  private Explainable plan;
   private long startNanos;
   private long lockNanos;
   private long sentBefore;
@@ -51,6 +53,25 @@ public final class SessionStatistics {
     }
   }
 
+  public void runs(Explainable statementPlan) {
+    plan = statementPlan;
+  }
+
+  /** The plan of the latest statement; empty if it had none. */
+  public String explain() {
+    return plan == null ? "" : plan.explain();
+  }
+
+  /** Drops the plan, which an idle session would otherwise keep on the heap. */
+  public void forgetPlan() {
+    plan = null;
+  }
+
+  /** Whether the latest statement was a successful request of another cluster. */
+  public boolean internal() {
+    return internal;
+  }
+
   /** The running statement, parameterized if possible. */
   public String text() {
     return text;
@@ -65,17 +86,24 @@ public final class SessionStatistics {
             counters.get(StatusCounter.POLARJ_ROWS_EXAMINED) - examinedBefore);
     text = null;
     running.setOpaque(false);
-    counters.addLatency(cost.nanos());
     increment(digest.command());
     if (failed) {
       increment(StatusCounter.POLARJ_STATEMENT_ERRORS);
     }
-    table.record(digest, cost.nanos(), cost.rowsExamined(), failed);
+    boolean hidden = !failed && digest.internal();
+    if (hidden != internal) {
+      internal = hidden;
+    }
+    if (!hidden) {
+      counters.addLatency(cost.nanos());
+      table.record(digest, cost.nanos(), cost.rowsExamined(), failed);
+    }
     return cost;
   }
 
   /** Ends a statement that another node will run and record instead. */
   public void abandon() {
+    forgetPlan();
     text = null;
     running.setOpaque(false);
   }

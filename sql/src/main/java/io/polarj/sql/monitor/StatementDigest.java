@@ -37,6 +37,17 @@ public record StatementDigest(String schema, String text, StatusCounter command)
     }
   }
 
+  /** Without the sql_mode, a backslash leaves it open where a string ends. */
+  public static StatementDigest inUnknownMode(String sql) {
+    String unambiguous = sql.contains("\\") ? sql.replaceFirst("(?s)['\"].*", " ?") : sql;
+    return of(null, unambiguous, LexerOptions.DEFAULT);
+  }
+
+  /** Whether this is a request that one cluster sends to another. */
+  public boolean internal() {
+    return text.startsWith("STANDBY ");
+  }
+
   /** The statement's leading keywords, such as DROP TABLE; empty if it has no counter. */
   public String kind() {
     return command == StatusCounter.COM_OTHER

@@ -4,6 +4,7 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.executor.StatementExecutor;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.monitor.NodeStatistics;
+import io.polarj.sql.monitor.RecentStatements;
 import io.polarj.sql.monitor.SessionStatistics;
 import io.polarj.sql.monitor.SlowQueryLog;
 import io.polarj.sql.monitor.StatementDigest;
@@ -81,15 +82,29 @@ final class MeasuredStatements {
 
   private void end(String sql, StatementDigest digest, boolean failed) {
     SessionStatistics.Cost cost = session.statistics().end(node.digests(), digest, failed);
-    if (cost.nanos() < slowNanos
-        || cost.rowsExamined() < session.variable(SlowLogVariables.MIN_EXAMINED_ROWS)) {
-      return;
+    if (cost.nanos() >= slowNanos
+        && cost.rowsExamined() >= session.variable(SlowLogVariables.MIN_EXAMINED_ROWS)
+        && !session.statistics().internal()) {
+      recordSlow(sql, digest, cost, failed);
     }
+    session.statistics().forgetPlan();
+  }
+
+  private void recordSlow(
+      String sql, StatementDigest digest, SessionStatistics.Cost cost, boolean failed) {
     session.count(StatusCounter.SLOW_QUERIES);
+    ProcessInfo client = session.process();
+    long millis = session.services().clock().wallMillis();
+    node.recent()
+        .addSlowQuery(
+            new RecentStatements.Execution(
+                millis, client.id(), client.user(), digest.schema(), digest.text(), cost.nanos()),
+            cost,
+            failed,
+            session.statistics().explain());
     VariableValues globals = session.services().globals().values();
     if (globals.get(SlowLogVariables.ENABLED)) {
-      ProcessInfo client = session.process();
-      Instant now = Instant.ofEpochMilli(session.services().clock().wallMillis());
+      Instant now = Instant.ofEpochMilli(millis);
       node.slowLog()
           .append(
               Path.of(globals.get(SlowLogVariables.FILE)),

@@ -11,7 +11,7 @@ import java.util.Objects;
 
 /**
  * The statement that a session is running: its text, start time, deadline and KILL flags. Other
- * threads may call {@link #kill}, {@link #runner} and {@link #process}.
+ * threads may call {@link #kill}, {@link #runner}, {@link #text} and {@link #process}.
  */
 final class CurrentStatement {
   private final Clock clock;
@@ -69,6 +69,15 @@ final class CurrentStatement {
 
   void waitState(String state) {
     waitState = state;
+  }
+
+  void text(String sql) {
+    text = sql;
+  }
+
+  /** Null between statements. */
+  String text() {
+    return text;
   }
 
   Instant time() {

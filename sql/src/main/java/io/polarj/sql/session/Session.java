@@ -17,6 +17,8 @@ import io.polarj.sql.account.Privileges;
 import io.polarj.sql.account.Resource;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.LexerOptions;
+import io.polarj.sql.monitor.Explainable;
+import io.polarj.sql.monitor.RecentStatements;
 import io.polarj.sql.monitor.SessionStatistics;
 import io.polarj.sql.monitor.StatementDigest;
 import io.polarj.sql.monitor.StatusCounter;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -179,6 +182,13 @@ public final class Session implements SessionContext, Client {
   @Override
   public void parameterized(String sql, String planText) {
     statistics.parameterized(sql, planText);
+  }
+
+  @Override
+  public void runs(Explainable plan) {
+    if (programs() == null || !programs().running()) {
+      statistics.runs(plan);
+    }
   }
 
   @Override
@@ -333,8 +343,18 @@ public final class Session implements SessionContext, Client {
 
   @Override
   public long runDdl(List<ObjectName> names, boolean exclusive, LongSupplier ddl) {
+    long start = System.nanoTime();
     long affected = locks.runDdl(names, exclusive, ddl);
     consistency.committed();
+    RecentStatements.Execution execution =
+        new RecentStatements.Execution(
+            services.clock().wallMillis(),
+            connectionId,
+            process().user(),
+            currentSchema,
+            statementDigest().map(StatementDigest::text).orElse(""),
+            System.nanoTime() - start);
+    services.sessions().statistics().recent().addDdl(execution);
     return affected;
   }
 
@@ -642,6 +662,16 @@ public final class Session implements SessionContext, Client {
   /** This session's row in the process list. Thread-safe. */
   public ProcessInfo process() {
     return statement.process(connectionId, user, currentSchema);
+  }
+
+  /** Shows the prepared statement in place of the running EXECUTE, as MySQL does. */
+  public void executes(String sql) {
+    statement.text(sql);
+  }
+
+  /** The digest of the running statement. Thread-safe. */
+  Optional<StatementDigest> statementDigest() {
+    return Optional.ofNullable(statement.text()).map(StatementDigest::inUnknownMode);
   }
 
   /** Drops the temporary tables, rolls back the open transaction and releases all locks. */

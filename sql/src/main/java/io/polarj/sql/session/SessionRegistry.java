@@ -66,6 +66,19 @@ public final class SessionRegistry {
     return sessions.values().stream().map(entry -> entry.session().process()).toList();
   }
 
+  public List<ClientInfo> clients() {
+    return sessions.values().stream()
+        .flatMap(entry -> ClientInfo.of(entry.session()).stream())
+        .toList();
+  }
+
+  /** KILL [QUERY] by an operator of the cluster. Returns false if there is no such client. */
+  public boolean killAsOperator(long id, boolean connection) {
+    Entry entry = id < 0 ? null : sessions.get(id);
+    kill(entry, connection);
+    return entry != null;
+  }
+
   /** The transactions of all sessions and the engine's writers without one, by reported id. */
   Map<Long, TransactionStatus> activeTransactions(LockMonitor engine) {
     Map<Long, TransactionStatus> active = new TreeMap<>();

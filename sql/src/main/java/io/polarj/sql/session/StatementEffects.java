@@ -2,6 +2,7 @@ package io.polarj.sql.session;
 
 import io.polarj.engine.schema.Collation;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.monitor.Explainable;
 import io.polarj.sql.monitor.StatusCounter;
 
 /**
@@ -24,6 +25,9 @@ public interface StatementEffects {
 
   /** Reports the text under which the plan of {@code sql} is cached. */
   void parameterized(String sql, String planText);
+
+  /** Reports the plan that starts to run. */
+  void runs(Explainable plan);
 
   /** The value of @name, null when unset. */
   Object userVariable(String name);

@@ -12,6 +12,7 @@ import io.polarj.sql.account.Account;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.monitor.Explainable;
 import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.variable.SystemVariable;
 import io.polarj.sql.variable.VariableReference;
@@ -31,6 +32,9 @@ public abstract class DetachedSession implements SessionContext {
 
   @Override
   public void parameterized(String sql, String planText) {}
+
+  @Override
+  public void runs(Explainable plan) {}
 
   @Override
   public Privileges privileges() {

@@ -3,18 +3,23 @@ package io.polarj.server.backup.command;
 import io.polarj.backup.BackupWriter;
 import io.polarj.backup.Inventory;
 import io.polarj.backup.Manifest;
+import io.polarj.backup.Repository;
 import io.polarj.backup.Retention;
 import io.polarj.backup.SchemaChange;
 import io.polarj.backup.Verification;
 import io.polarj.platform.disk.ByteSize;
+import io.polarj.server.admin.HistoryClient;
 import io.polarj.server.command.SizeArgument;
 import io.polarj.server.config.StartException;
 import io.polarj.server.ctl.TextTable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,6 +30,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = "Create, list, verify and prune backups in a directory or in S3.")
 public final class BackupCommand {
+  private static final Logger LOG = LoggerFactory.getLogger(BackupCommand.class);
   private static final long MIN_RATE = 64 << 10;
 
   @Command(
@@ -52,20 +58,40 @@ public final class BackupCommand {
     if (rate != 0 && rate < MIN_RATE) {
       throw new StartException("--rate must be 0 or at least 64K");
     }
-    target.run(repository -> {
-      Manifest backup =
-          SnapshotBackup.create(
-              target.data(),
-              repository,
-              new BackupWriter.Options(rate, !quick, init),
-              System.out::println);
-      System.out.printf(
-          "backup %s is complete at LSN %d: %s of data, %s added to the target%n",
-          backup.id(),
-          backup.endLsn(),
-          ByteSize.format(backup.dataBytes()),
-          ByteSize.format(backup.storedBytes()));
-    });
+    BackupWriter.Options options = new BackupWriter.Options(rate, !quick, init);
+    target.run(repository -> backUp(target.data(), repository, options));
+  }
+
+  private static void backUp(Path data, Repository repository, BackupWriter.Options options)
+      throws IOException {
+    Manifest backup;
+    try {
+      backup = SnapshotBackup.create(data, repository, options, System.out::println);
+    } catch (IOException | RuntimeException e) {
+      logInConsole(data, repository, false, String.valueOf(e.getMessage()));
+      throw e;
+    }
+    String summary =
+        "backup %s is complete at LSN %d: %s of data, %s added to the target"
+            .formatted(
+                backup.id(),
+                backup.endLsn(),
+                ByteSize.format(backup.dataBytes()),
+                ByteSize.format(backup.storedBytes()));
+    System.out.println(summary);
+    logInConsole(data, repository, true, summary);
+  }
+
+  /**
+   * The backup's outcome does not depend on the console, which may be off or of an older release.
+   */
+  private static void logInConsole(
+      Path data, Repository repository, boolean succeeded, String detail) {
+    try (HistoryClient console = new HistoryClient(data)) {
+      console.reportBackup(repository.location(), succeeded, detail);
+    } catch (StartException e) {
+      LOG.debug("the backup is missing from the console's event log", e);
+    }
   }
 
   @Command(

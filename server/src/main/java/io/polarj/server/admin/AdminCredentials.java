@@ -1,4 +1,4 @@
-package io.polarj.server.ctl;
+package io.polarj.server.admin;
 
 import io.polarj.platform.net.tls.ClusterTrust;
 import io.polarj.platform.net.tls.MutualTls;
@@ -12,14 +12,14 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /** What a tool needs to use an admin port. The token may be empty; without TLS it uses HTTP. */
-record AdminCredentials(String token, Optional<SSLContext> tls) {
+public record AdminCredentials(String token, Optional<SSLContext> tls) {
   static AdminCredentials of(Settings settings) {
     return new AdminCredentials(
         settings.get(Keys.CTRL_HTTP_TOKEN), ClusterSecurity.tls(settings).map(MutualTls::context));
   }
 
   /** POLARJ_TOKEN, and the authority's certificate in {@code authority} or else in POLARJ_CA. */
-  static AdminCredentials ofEnvironment(Optional<Path> authority) {
+  public static AdminCredentials ofEnvironment(Optional<Path> authority) {
     String token = variable("POLARJ_TOKEN").orElse("");
     if (!token.matches("[!-~]*")) {
       throw new StartException("POLARJ_TOKEN must consist of ASCII characters without spaces");

@@ -1,9 +1,13 @@
-package io.polarj.server.ctl;
+package io.polarj.server.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.security.AdminPort;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -11,7 +15,9 @@ import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -19,14 +25,14 @@ import javax.net.ssl.SSLException;
 
 /** PolarCtrl's admin API as the tools use it; every failure is one sentence for the user. */
 public final class CtlClient implements AutoCloseable {
-  static final ObjectMapper JSON = new ObjectMapper();
+  public static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration PATIENCE = Duration.ofSeconds(15);
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
   private static final int REDIRECT = 307;
   private static final int NOT_FOUND = 404;
   private static final int NOT_ACTIVE = 503;
   private static final long RETRY_MILLIS = 200;
-  static final String UNREACHABLE_ADVICE =
+  public static final String UNREACHABLE_ADVICE =
       "reads and writes continue without it. Is the cluster up, and its setting ctrl.http.host"
           + " not off? Give another address with --ctrl HOST:PORT, and add --ca if the cluster"
           + " has certificates";
@@ -50,8 +56,42 @@ public final class CtlClient implements AutoCloseable {
     return new CtlClient(base, AdminCredentials.of(settings), UNREACHABLE_ADVICE);
   }
 
+  /** A client of the cluster in a data directory. */
+  public static CtlClient local(Path data) {
+    ClusterIdentity cluster = ClusterIdentity.read(data);
+    if (cluster == null) {
+      throw new StartException(
+          "there is no cluster in " + data + "; name it with --data DIR or --ctrl HOST:PORT");
+    }
+    Settings settings = Settings.read(data);
+    if (!settings.adminApi()) {
+      throw new StartException("the setting ctrl.http.host is off: PolarCtrl has no admin API");
+    }
+    if (cluster.multiHost()) {
+      // This host's own instance is the most likely to answer, and redirects if it is a standby.
+      return new CtlClient(
+          cluster.polarCtrlInstances().stream()
+              .sorted(Comparator.comparing(instance -> !instance.equals(cluster.localPolarCtrl())))
+              .map(instance ->
+                  URI.create(AdminPort.url(instance.host(), cluster.adminPort(), settings))
+                      .getAuthority())
+              .toList(),
+          AdminCredentials.of(settings),
+          "start a host with the role polarctrl");
+    }
+    String host = settings.get(Keys.CTRL_HTTP_HOST);
+    String reachable = host.equals("0.0.0.0") ? "127.0.0.1" : host;
+    String admin = reachable + ":" + cluster.adminPort();
+    return DataDirectory.inUse(data)
+        ? CtlClient.of(admin, settings)
+        : new CtlClient(
+            admin,
+            AdminCredentials.of(settings),
+            "nothing runs in %1$s: `polarj up --data %1$s` starts it".formatted(data));
+  }
+
   /** {@code advice} ends the error message if the server does not answer. */
-  CtlClient(String base, AdminCredentials credentials, String advice) {
+  public CtlClient(String base, AdminCredentials credentials, String advice) {
     this(List.of(base), credentials, advice);
   }
 
@@ -73,18 +113,18 @@ public final class CtlClient implements AutoCloseable {
   }
 
   /** Empty if the server has no such route. */
-  Optional<JsonNode> find(String path) {
+  public Optional<JsonNode> find(String path) {
     HttpResponse<String> response = exchange(path, HttpRequest.newBuilder().GET());
     return response.statusCode() == NOT_FOUND
         ? Optional.empty()
         : Optional.of(json(requireSuccess(response)));
   }
 
-  String text(String path) {
+  public String text(String path) {
     return send(path, HttpRequest.newBuilder().GET()).body();
   }
 
-  JsonNode post(String path, Object body) {
+  public JsonNode post(String path, Object body) {
     try {
       String text = JSON.writeValueAsString(body);
       return json(

@@ -1,0 +1,160 @@
+# Prometheus alert rules for one PolarJ cluster: the states that need a person.
+# See docs/MONITORING.md.
+groups:
+  - name: polarj
+    rules:
+      - alert: PolarJControlPlaneDown
+        expr: absent(polarj_ctrl_chunks)
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "No PolarCtrl instance answers"
+          description: "Reads and writes continue, but failover and repairs wait. Run polarj status."
+
+      - alert: PolarJNotWritable
+        expr: >-
+          max(polarj_db_writable) == 0
+          unless count(polarj_db_role{role="standby"} and on (node) polarj_db_up)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "No node takes writes"
+          description: "Run polarj status for the cause."
+
+      - alert: PolarJNodeDown
+        expr: polarj_db_up == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.node }} does not answer"
+          description: "Check its host and its log. The cluster may have no node left to fail over to."
+
+      - alert: PolarJReplicaLagging
+        expr: polarj_db_replica_lag_millis > 10000
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Replica {{ $labels.node }} is more than 10 s behind"
+          description: "Check its CPU and its connection to the primary."
+
+      - alert: PolarJRedoNotApplied
+        expr: polarj_db_lag_bytes > 2 ^ 30 unless on (node) polarj_db_up == 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} has over 1 GiB of unapplied redo"
+          description: "A standby that stays behind needs a new copy. Check the link between the sites."
+
+      - alert: PolarJVolumeAlmostFull
+        expr: polarj_db_volume_used_bytes / polarj_db_volume_bytes > 0.9
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The database volume is {{ $value | humanizePercentage }} full"
+          description: "Raise volume.size.max, or run polarj ctl volume grow."
+
+      - alert: PolarJPurgeBlocked
+        expr: polarj_db_purge_held_seconds > 3600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A snapshot has blocked purge for over an hour"
+          description: "Undo grows meanwhile. polarj status names the holder."
+
+      - alert: PolarJArchiveFailing
+        expr: polarj_db_archive_failing == 1
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "Redo archiving fails or has a gap"
+          description: "Recent commits cannot be restored. polarj status shows the error."
+
+      - alert: PolarJBackupFailed
+        expr: polarj_db_backup_failed == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The latest backup has failed"
+          description: "The console's event log shows the error."
+
+      - alert: PolarJCertificateExpiring
+        expr: polarj_db_certificate_days < 14
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "A certificate of {{ $labels.node }} expires in {{ $value }} days"
+          description: "Renew it with polarj certs, or replace tls.certificate."
+
+      - alert: PolarJChunksUnavailable
+        expr: polarj_ctrl_chunks{state="unavailable"} > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} chunks lack a majority"
+          description: "Bring their ChunkServers back. polarj ctl chunks lists them."
+
+      - alert: PolarJRedundancyReduced
+        expr: sum(polarj_ctrl_chunks{state=~"degraded|under_replicated"}) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} chunks have had too few copies for 30 minutes"
+          description: "Check polarj ctl nodes and polarj ctl plans."
+
+      - alert: PolarJRepairsBlocked
+        expr: polarj_ctrl_moves_waiting{begins="no"} > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} replicas cannot be rebuilt or moved"
+          description: "Add a ChunkServer or free space. polarj ctl plans shows the cause."
+
+      - alert: PolarJChunkServerDown
+        expr: polarj_node_up == 0 and polarj_node_replicas > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "ChunkServer {{ $labels.node }} on {{ $labels.domain }} is down"
+          description: "Check its host and its disk."
+
+      - alert: PolarJDiskFailing
+        expr: >-
+          polarj_disk_state{state=~"failed|failing|full"} == 1
+          and on (node) polarj_node_lost == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk of ChunkServer {{ $labels.node }} is {{ $labels.state }}"
+          description: "polarj ctl nodes shows the cause. Replace the disk or free space."
+
+      - alert: PolarJDiskAlmostFull
+        expr: polarj_node_disk_free_bytes / polarj_node_disk_bytes < 0.1 and polarj_node_up == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of ChunkServer {{ $labels.node }} is over 90% full"
+          description: "Add a disk, or delete snapshots and branches."
+
+      - alert: PolarJDataDamaged
+        expr: polarj_disk_damage_open > 0 or polarj_disk_divergent_blocks > 0
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "ChunkServer {{ $labels.node }} has damage that was not repaired"
+          description: "Run polarj ctl chunks, and see docs/OPERATING.md."
+
+      - alert: PolarJControlStoreFailing
+        expr: polarj_ctrl_store_failing == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "PolarCtrl cannot write to its store"
+          description: "Failover and repairs wait. Check the free space, or ctrl.database."
+
+      - alert: PolarJUnknownChunks
+        expr: polarj_ctrl_chunks_unknown > 0
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "ChunkServers hold chunks that PolarCtrl does not know"
+          description: "Its store was lost. Run polarj ctl recover."

@@ -1,0 +1,92 @@
+package io.polarj.server.console;
+
+import io.polarj.polarctrl.view.ClusterView;
+import io.polarj.polarctrl.view.NodeState;
+import io.polarj.polarctrl.view.NodeView;
+import io.polarj.server.console.Event.Kind;
+import io.polarj.server.console.Event.Severity;
+import io.polarj.server.node.NodeRow;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Logs when a problem begins and ends. A problem must show in two consecutive samples, since roles
+ * look down for a moment when they or PolarCtrl start.
+ */
+final class Problems {
+  /** The text identifies the problem, so figures belong in the detail. */
+  record Problem(Kind kind, Severity severity, String text, String detail) {}
+
+  private record Open(Problem problem, long sinceMillis, boolean logged) {}
+
+  private Map<String, Open> open = Map.of();
+
+  static List<Problem> find(List<NodeRow> nodes, List<NodeView> servers, ClusterView cluster) {
+    List<Problem> found = new ArrayList<>();
+    for (NodeRow node : nodes) {
+      String name = "Node " + node.name();
+      if (node.role().equals("down")) {
+        found.add(new Problem(Kind.NODE, Severity.WARNING, name + " is down", ""));
+        continue;
+      }
+      String writeError = node.details().get("write_error");
+      if (writeError != null) {
+        found.add(new Problem(Kind.NODE, Severity.ERROR, name + " cannot write", writeError));
+      }
+      String archiveError = node.details().get("archive_error");
+      if (archiveError != null) {
+        found.add(new Problem(Kind.BACKUP, Severity.ERROR, "Redo archiving fails", archiveError));
+      }
+    }
+    for (NodeView server : servers) {
+      if (server.replicas() == 0 && server.state() != NodeState.LOST) {
+        continue; // It may have been drained and stopped.
+      }
+      String name = "ChunkServer " + server.node();
+      if (server.state() != NodeState.UP) {
+        String text = name + " is " + (server.state() == NodeState.LOST ? "lost" : "down");
+        found.add(new Problem(Kind.STORAGE, Severity.WARNING, text, server.diskMessage()));
+      } else if (!server.disk().equals("HEALTHY")) {
+        String text = "The disk of " + name + " is " + Event.words(server.disk());
+        found.add(new Problem(Kind.STORAGE, Severity.WARNING, text, server.diskMessage()));
+      }
+    }
+    if (cluster.unavailable() > 0) {
+      String detail = cluster.unavailable() + " of " + cluster.chunks() + " chunks";
+      found.add(new Problem(Kind.STORAGE, Severity.ERROR, "Chunks lack a majority", detail));
+    }
+    return found;
+  }
+
+  List<Event> observe(List<Problem> current, long millis) {
+    List<Event> events = new ArrayList<>();
+    Map<String, Open> ended = new LinkedHashMap<>(open);
+    Map<String, Open> next = new HashMap<>();
+    for (Problem problem : current) {
+      Open before = ended.remove(problem.text());
+      long since = before == null ? millis : before.sinceMillis();
+      if (before != null && !before.logged()) {
+        events.add(
+            Event.unique(
+                since, problem.kind(), problem.severity(), problem.text(), problem.detail()));
+      }
+      next.putIfAbsent(problem.text(), new Open(problem, since, before != null));
+    }
+    for (Open over : ended.values()) {
+      if (over.logged()) {
+        events.add(
+            Event.unique(
+                millis,
+                over.problem().kind(),
+                Severity.INFO,
+                "Ended: " + over.problem().text(),
+                "It lasted " + Event.seconds(millis - over.sinceMillis())));
+      }
+    }
+    open = next;
+    return events;
+  }
+}
