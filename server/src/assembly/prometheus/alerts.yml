@@ -151,6 +151,14 @@ groups:
           summary: "PolarCtrl cannot write to its store"
           description: "Failover and repairs wait. Check the free space, or ctrl.database."
 
+      - alert: PolarJControlStoreMemberDown
+        expr: polarj_ctrl_store_member_up == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "PolarCtrl on {{ $labels.host }} does not replicate the store"
+          description: "One more loss may stop failover and repairs. Run polarj ctl store."
+
       - alert: PolarJUnknownChunks
         expr: polarj_ctrl_chunks_unknown > 0
         for: 10m

@@ -21,8 +21,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -207,25 +205,12 @@ class ConsoleTest {
   }
 
   @Test
-  void everyMetricOfTheAlertRulesExists() throws Exception {
-    List<String> selectors =
-        Pattern.compile("polarj_\\w+(\\{\\w+=)?")
-            .matcher(Files.readString(Path.of("src/assembly/prometheus/alerts.yml")))
-            .results()
-            .map(MatchResult::group)
-            .toList();
-    assertThat(selectors).hasSizeGreaterThan(20);
+  void everyMetricOfTheAlertRulesExists() {
     await()
         .atMost(Duration.ofMinutes(1))
-        .untilAsserted(() -> {
-          String metrics = send("GET", "/metrics", TOKEN, "").body();
-          assertThat(selectors)
-              .filteredOn(selector ->
-                  !Pattern.compile("(?m)^" + selector.replace("{", "\\{.*\\b") + "[{ \"]")
-                      .matcher(metrics)
-                      .find())
-              .isEmpty();
-        });
+        .untilAsserted(() ->
+            assertThat(AlertRules.missingIn(send("GET", "/metrics", TOKEN, "").body()))
+                .containsExactly(AlertRules.STORE_MEMBER));
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.polarj.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.server.admin.CtlClient;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.TestPorts;
@@ -67,6 +68,7 @@ final class ThreeHostsTest {
     aSnapshotIsChecked();
     thePrimarysHostStopsAndReturnsWithoutItsDiskDirectory();
     load.stop();
+    everyHostHasTheConsolesHistory();
     nodesAreRemovedAndAdded();
     movedDiskFilesWaitForAMajority();
   }
@@ -108,6 +110,29 @@ final class ThreeHostsTest {
     Files.move(away, directory);
     start(List.of(3));
     TestSite.await("the cluster is healthy", () -> tool(3, "host", "wait").code() == 0);
+  }
+
+  /** Also the host that was down while its successor took over. */
+  private void everyHostHasTheConsolesHistory() throws Exception {
+    try (SqlSession sql = SqlSession.open(url(1, port))) {
+      sql.run("CREATE DATABASE logged");
+    }
+    for (int host : ALL) {
+      TestSite.await(
+          "h" + host + " has the history",
+          () ->
+              recorded(host, "events").contains("from node-3 to")
+                  && recorded(host, "ddl").contains("CREATE DATABASE logged"));
+    }
+    try (CtlClient admin = CtlClient.local(data(1))) {
+      assertThat(AlertRules.missingIn(admin.text("/metrics")))
+          .doesNotContain(AlertRules.STORE_MEMBER);
+    }
+  }
+
+  private String recorded(int host, String part) throws Exception {
+    Path file = data(host).resolve("console/" + part + ".jsonl");
+    return Files.exists(file) ? Files.readString(file) : "";
   }
 
   private void nodesAreRemovedAndAdded() throws Exception {

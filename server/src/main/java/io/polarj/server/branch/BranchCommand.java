@@ -2,6 +2,7 @@ package io.polarj.server.branch;
 
 import io.polarj.platform.disk.Directories;
 import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.server.admin.VolumeAdmin;
 import io.polarj.server.cluster.Branch;
 import io.polarj.server.command.DataOption;
 import io.polarj.server.command.RemoteCtrl;
@@ -9,7 +10,6 @@ import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.StartException;
 import io.polarj.server.ctl.TextTable;
-import io.polarj.server.ctl.VolumeAdmin;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.polarj.server.command;
 
 import io.polarj.polarctrl.view.SnapshotView;
+import io.polarj.server.admin.VolumeAdmin;
 import io.polarj.server.config.StartException;
-import io.polarj.server.ctl.VolumeAdmin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.polarj.server.history;
 
+import io.polarj.server.admin.VolumeAdmin;
 import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.config.StartException;
-import io.polarj.server.ctl.VolumeAdmin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -1,11 +1,11 @@
-package io.polarj.server.ctl;
+package io.polarj.server.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.polarj.polarctrl.view.ChunkState;
 import io.polarj.polarctrl.view.ChunkView;
 import io.polarj.polarctrl.view.ReplicaView;
 import io.polarj.polarctrl.view.SnapshotView;
-import io.polarj.server.admin.CtlClient;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.StartException;
 import java.nio.file.Path;
@@ -91,7 +91,7 @@ public final class VolumeAdmin implements AutoCloseable {
     await(
         "creating volume " + name,
         () -> {
-          JsonNode volume = CtlVolume.OfVolume.find(ctrl, name).path(0);
+          JsonNode volume = volume(name);
           return volume.path("sizeBytes").equals(volume.path("targetBytes"));
         });
   }
@@ -101,8 +101,16 @@ public final class VolumeAdmin implements AutoCloseable {
         .anyMatch(each -> each.number() == snapshot && !each.clones().isEmpty());
   }
 
+  private JsonNode volume(String name) {
+    return ctrl.get(VOLUMES)
+        .valueStream()
+        .filter(volume -> volume.path("name").asText().equals(name))
+        .findAny()
+        .orElse(MissingNode.getInstance());
+  }
+
   public boolean hasVolume(String name) {
-    return !CtlVolume.OfVolume.find(ctrl, name).isEmpty();
+    return !volume(name).isMissingNode();
   }
 
   /** Deletes the volume if it exists, even if a writer's lease has not expired yet. */
