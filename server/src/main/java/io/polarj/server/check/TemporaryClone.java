@@ -1,4 +1,4 @@
-package io.polarj.server.command;
+package io.polarj.server.check;
 
 import io.polarj.polarctrl.view.SnapshotView;
 import io.polarj.server.admin.VolumeAdmin;

@@ -1,4 +1,4 @@
-package io.polarj.server.command;
+package io.polarj.server.check;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.instance.PrimaryEngine;
@@ -15,6 +15,7 @@ import io.polarj.polarctrl.view.VolumeView;
 import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.cluster.OfflineCtrl;
 import io.polarj.server.cluster.OfflineEngine;
+import io.polarj.server.command.DataOption;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
