@@ -2,7 +2,6 @@ package io.polarj;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.polarj.server.config.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,24 +32,13 @@ class TidyTest {
 
   private record Source(String path, String text) {}
 
-  private static Path root;
   private static List<Path> modules;
   private static List<Source> sources;
 
   @BeforeAll
   static void readEverything() throws IOException {
-    root = Path.of("").toAbsolutePath();
-    while (!Files.exists(root.resolve("polarj")) || !Files.exists(root.resolve("pom.xml"))) {
-      root = root.getParent();
-      assertThat(root).as("the folder of the script polarj and of the root pom").isNotNull();
-    }
-    modules = new ArrayList<>();
-    Matcher named =
-        Pattern.compile("<module>(\\w+)</module>")
-            .matcher(Files.readString(root.resolve("pom.xml")));
-    while (named.find()) {
-      modules.add(root.resolve(named.group(1)));
-    }
+    Path root = Repository.root();
+    modules = Repository.modules();
     assertThat(modules).hasSizeGreaterThan(5);
     sources = new ArrayList<>();
     for (Path module : modules) {
@@ -132,37 +120,6 @@ class TidyTest {
     }
     packages.removeAll(described);
     assertThat(packages).as("packages without package-info.java").isEmpty();
-  }
-
-  @Test
-  void linksOfTheDocumentsLeadSomewhere() throws IOException {
-    List<Path> documents = new ArrayList<>();
-    documents.add(root.resolve("README.md"));
-    modules.stream()
-        .map(module -> module.resolve("README.md"))
-        .filter(Files::exists)
-        .forEach(documents::add);
-    try (Stream<Path> files = Files.list(root.resolve("docs"))) {
-      files.filter(file -> file.toString().endsWith(".md")).forEach(documents::add);
-    }
-    List<String> dead = new ArrayList<>();
-    for (Path document : documents) {
-      Matcher link =
-          Pattern.compile("\\]\\(([^)#:]+)(#[^)]*)?\\)").matcher(Files.readString(document));
-      while (link.find()) {
-        if (!Files.exists(document.resolveSibling(link.group(1)))) {
-          dead.add(root.relativize(document) + " → " + link.group(1));
-        }
-      }
-    }
-    assertThat(dead).as("links to files that do not exist").isEmpty();
-  }
-
-  @Test
-  void theSettingsPageIsWhatTheProgramSays() throws IOException {
-    assertThat(Files.readString(root.resolve("docs/SETTINGS.md")))
-        .as("docs/SETTINGS.md ends with the output of `polarj settings`")
-        .contains(Settings.describe());
   }
 
   @Test

@@ -129,7 +129,7 @@ public final class PolarJ implements Runnable {
         : null;
   }
 
-  private static CommandLine everything() {
+  static CommandLine everything() {
     CommandLine line = new CommandLine(new PolarJ());
     CommandLine bench = line.getSubcommands().get("bench");
     bench.addSubcommand(new FaultsCommand());

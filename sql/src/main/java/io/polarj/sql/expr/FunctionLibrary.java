@@ -33,6 +33,14 @@ final class FunctionLibrary {
     return ALL.get(name);
   }
 
+  /** Omits the functions that are registered only to be refused as unsupported. */
+  static List<String> implementedNames() {
+    return ALL.values().stream()
+        .filter(def -> def.implementation() != null)
+        .map(FunctionDef::name)
+        .toList();
+  }
+
   /** A function of its arguments alone that is NULL when one of them is. */
   static void strict(
       String name, int min, int max, FunctionDef.TypeRule type, FunctionDef.Body body) {

@@ -72,6 +72,11 @@ public final class MySqlFunction extends SqlFunction {
     return def == null ? null : of(def);
   }
 
+  /** The names of the library's supported functions, including operators and internal ones. */
+  public static List<String> implementedNames() {
+    return FunctionLibrary.implementedNames();
+  }
+
   public FunctionDef def() {
     return def;
   }

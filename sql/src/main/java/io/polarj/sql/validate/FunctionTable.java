@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
@@ -63,6 +64,10 @@ final class FunctionTable implements SqlOperatorTable {
 
   boolean has(String name) {
     return find(name) != null;
+  }
+
+  Stream<String> names() {
+    return Stream.concat(bound.keySet().stream(), MySqlFunction.implementedNames().stream());
   }
 
   private SqlFunction find(String name) {
