@@ -16,7 +16,7 @@ public record TypeChange(ColumnType from, ColumnDef column, SessionContext sessi
   /** {@code value} is not null. */
   public Object apply(Object value, int rowNumber) {
     ColumnType to = column.type();
-    if (from.equals(to)) {
+    if (from.equals(to) || (to.kind() == TypeKind.ENUM && isEnumErrorValue(value))) {
       return value;
     }
     if (session.strictMode() && isCut(value)) {
@@ -36,6 +36,10 @@ public record TypeChange(ColumnType from, ColumnDef column, SessionContext sessi
       return StoreConversion.toColumn(value, from, column, session, rowNumber, false);
     }
     return StoreConversion.toColumn(operand, column, session, rowNumber, false);
+  }
+
+  private boolean isEnumErrorValue(Object value) {
+    return from.kind() == TypeKind.ENUM && value.equals("") && !from.members().contains("");
   }
 
   private boolean isReadAsNumber(Object value) {

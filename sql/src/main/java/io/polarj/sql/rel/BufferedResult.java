@@ -28,7 +28,7 @@ public final class BufferedResult {
   public static RelNode of(RelNode query) {
     if (query instanceof Project trimming && trimming.getInput() instanceof Sort sort) {
       RelNode input = of(sort);
-      return input == sort ? query : query.copy(query.getTraitSet(), List.of(input));
+      return input.equals(sort) ? query : query.copy(query.getTraitSet(), List.of(input));
     }
     if (!(query instanceof Sort sort && sort.fetch != null && StoredCalls.in(sort))) {
       return query;
