@@ -1,2 +1,2 @@
-/** The {@code pfs} module of PolarJ; see the module's README for its place in the data path. */
+/** The client side of PolarFS: the file system and PolarSwitch. See the module's README. */
 package io.polarj.pfs;

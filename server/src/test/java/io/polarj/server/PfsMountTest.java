@@ -163,7 +163,7 @@ final class PfsMountTest {
             .returns(1, Tool::code)
             .extracting(Tool::err, InstanceOfAssertFactories.STRING)
             .contains("volume files: the volume is mounted read-write by 'pfs tool, process ")
-            .contains("`polarj pfs promote --take-over` takes it off that one");
+            .contains("use `polarj pfs promote --take-over` to take the volume over");
         assertThatThrownBy(() -> Files.writeString(f, "x")).hasMessageContaining("Read-only");
         assertThat(Files.isWritable(f)).isFalse();
         Files.writeString(directory.resolve("g"), "the writer goes on");
@@ -195,6 +195,6 @@ final class PfsMountTest {
   @Test
   void promotionIsRefusedWhereNoVolumeIsMounted() {
     assertThat(Tool.run("pfs", "promote", data.toString()).err())
-        .contains("promote: " + data + " is no directory on which `polarj pfs mount` shows");
+        .contains("promote: " + data + " is not a mount point of `polarj pfs mount`");
   }
 }

@@ -127,7 +127,7 @@ public final class PfsBench {
             device,
             loop,
             EpochFence.UNENFORCED,
-            LockRequest.polite(new HostIdentity(1, "bench"), LockSettings.DEFAULT),
+            LockRequest.nonPreemptive(new HostIdentity(1, "bench"), LockSettings.DEFAULT),
             RANDOM),
         SystemClock.INSTANCE);
   }

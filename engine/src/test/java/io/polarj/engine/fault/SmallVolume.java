@@ -62,7 +62,8 @@ public final class SmallVolume implements AutoCloseable {
   public SmallVolume(long bytes) throws IOException {
     Memory device = new Memory(Arena.ofAuto().allocate(bytes, VolumeDevice.ALIGNMENT));
     Mkfs.run(device, new MkfsOptions(BLOCK, 256 << 10, 1024, false), 7, 1000);
-    LockRequest request = LockRequest.polite(new HostIdentity(1, "test"), LockSettings.DEFAULT);
+    LockRequest request =
+        LockRequest.nonPreemptive(new HostIdentity(1, "test"), LockSettings.DEFAULT);
     mounted =
         PfsVolume.mountReadWrite(
             device,

@@ -11,8 +11,7 @@ import java.lang.foreign.ValueLayout;
 import java.util.concurrent.ArrayBlockingQueue;
 
 /**
- * Transfers with a volume, split into pieces that the device takes, and waited for where the caller
- * wants that. Any thread.
+ * Splits transfers into pieces that the device accepts, and offers blocking variants. Thread-safe.
  */
 public final class DeviceIo {
   /** The largest single request. */
@@ -77,7 +76,7 @@ public final class DeviceIo {
       read(offset, part);
       return part.toArray(ValueLayout.JAVA_BYTE);
     } finally {
-      giveBack(memory);
+      release(memory);
     }
   }
 
@@ -105,7 +104,7 @@ public final class DeviceIo {
     try {
       writeMetadata(offset, filled(memory, bytes));
     } finally {
-      giveBack(memory);
+      release(memory);
     }
   }
 
@@ -115,8 +114,8 @@ public final class DeviceIo {
   }
 
   /**
-   * Memory that the device's threads may touch, at least that large. Give it back when no transfer
-   * uses it.
+   * Borrows a buffer of at least that size that the device's threads may access. Release it once no
+   * transfer uses it.
    */
   public MemorySegment borrow(long bytes) {
     MemorySegment pooled = bytes <= PIECE_BYTES ? pool.poll() : null;
@@ -125,13 +124,13 @@ public final class DeviceIo {
         : Arena.ofAuto().allocate(Math.max(bytes, PIECE_BYTES), VolumeDevice.ALIGNMENT);
   }
 
-  public void giveBack(MemorySegment memory) {
+  public void release(MemorySegment memory) {
     if (memory.byteSize() == PIECE_BYTES) {
       pool.offer(memory);
     }
   }
 
-  /** Whether the device's threads may touch the memory: not when it is confined to its owner's. */
+  /** Whether the device's threads may access the memory, which must be native and not confined. */
   public static boolean sharable(MemorySegment memory) {
     return memory.isNative() && memory.isAccessibleBy(OTHER_THREAD);
   }

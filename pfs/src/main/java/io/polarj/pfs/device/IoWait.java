@@ -7,50 +7,51 @@ import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/**
- * A thread that waits for one transfer. An interrupt does not end the wait; it is kept for later.
- */
+/** Lets a thread wait for one transfer. The wait is uninterruptible and preserves the flag. */
 public final class IoWait implements IoCallback {
   private static final Object OK = new Object();
   private static final int SPINS = 50;
   private final Thread thread = Thread.currentThread();
-  private Bed bed;
+  private Parker parker;
   private volatile Object outcome;
 
-  /** Where a device has the thread sleep, when it knows a shorter way to wake it than parking. */
-  public interface Bed {
-    /** Returns when it is over. On the thread that waits, which may bring the end about itself. */
+  /** A way to sleep that a device supplies if it can wake the thread faster than unparking does. */
+  public interface Parker {
+    /**
+     * Sleeps until the condition holds. Runs on the waiting thread, which may itself complete the
+     * transfer.
+     */
     void sleepUntil(BooleanSupplier over);
 
-    /** It is over; the thread may have left. Any thread. */
+    /** Signals completion. The thread may have stopped waiting already. Thread-safe. */
     void wake();
   }
 
   /**
-   * Whether the caller is the thread that waits, and may sleep in a call of the system: a virtual
-   * one would keep its carrier.
+   * Whether the caller is the waiting thread and may block in a system call. A virtual thread may
+   * not, because it would pin its carrier.
    */
-  public boolean mayLieDown() {
+  public boolean mayBlockInKernel() {
     return thread == Thread.currentThread() && !thread.isVirtual();
   }
 
-  /** The thread will sleep there. For the device, before it begins with the transfer. */
-  public void lieDown(Bed place) {
-    bed = place;
+  /** Sets where the thread will sleep. The device calls it before it starts the transfer. */
+  public void parkIn(Parker place) {
+    parker = place;
   }
 
-  /** Any thread, and it does not block. */
+  /** Thread-safe and non-blocking. */
   @Override
   public void completed(IOException error) {
     outcome = error == null ? OK : error;
-    if (bed == null) {
+    if (parker == null) {
       LockSupport.unpark(thread);
     } else {
-      bed.wake();
+      parker.wake();
     }
   }
 
-  /** Whether it is over and went well. Any thread. */
+  /** Whether the transfer has completed successfully. Thread-safe. */
   public boolean succeeded() {
     return outcome == OK;
   }
@@ -59,8 +60,8 @@ public final class IoWait implements IoCallback {
     for (int i = 0; i < SPINS && outcome == null; i++) {
       Thread.onSpinWait();
     }
-    if (bed != null) {
-      bed.sleepUntil(() -> outcome != null);
+    if (parker != null) {
+      parker.sleepUntil(() -> outcome != null);
     }
     boolean interrupted = false;
     while (outcome == null) {

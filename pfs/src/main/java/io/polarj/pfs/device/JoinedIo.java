@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Tells one callback when all pieces of a transfer have ended, with the first error. */
+/** Completes one callback when all pieces of a transfer have finished, with the first error. */
 public final class JoinedIo implements IoCallback {
   private final AtomicInteger left;
   private final AtomicReference<IOException> first = new AtomicReference<>();

@@ -5,34 +5,35 @@ import java.lang.foreign.MemorySegment;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A volume as one range of bytes. PolarSwitch is the real one (replicated chunks); a local file and
- * a memory device stand in for it in tests.
+ * A volume as one range of bytes. PolarSwitch implements it over replicated chunks, and tests use a
+ * local file or memory.
  *
- * <p>Offsets and lengths are multiples of {@link #ALIGNMENT}; segments are native. A segment must
- * stay unchanged until the callback. A completed write is durable (S1) and seen by every read that
- * begins after it (S2). A write of at most {@link #ATOMIC_BYTES} that does not cross a multiple of
- * its own size rounded up to a power of two is atomic across crashes (S3). Two overlapping writes
- * must not be in flight at once (S7). Callbacks run on a thread of the device and must not block;
- * any thread may call.
+ * <p>Offsets and lengths are multiples of {@link #ALIGNMENT}. Segments must be native, and stay
+ * unchanged until the callback. A completed write is durable (S1) and visible to every later read
+ * (S2). A write of at most {@link #ATOMIC_BYTES} is atomic across crashes if it does not cross a
+ * multiple of its own size rounded up to a power of two (S3). Overlapping writes must not be in
+ * flight together (S7).
+ *
+ * <p>Thread-safe. Callbacks run on a thread of the device and must not block.
  */
 public interface VolumeDevice extends AutoCloseable {
   int ALIGNMENT = 4096;
   int ATOMIC_BYTES = 16384;
 
-  /** Bytes; may grow while the volume is open. */
+  /** The size in bytes, which may grow while the volume is open. */
   long size();
 
-  /** Finds out whether the volume has grown; ends with its size. */
+  /** Fetches the volume's current size. */
   default CompletableFuture<Long> refreshSize() {
     return CompletableFuture.completedFuture(size());
   }
 
-  /** Has a listener told, on some thread where it must not block, whenever the volume has grown. */
+  /** Registers a listener for growth of the volume. It runs on any thread and must not block. */
   default void whenGrown(Runnable listener) {}
 
   /**
-   * How often the volume was made what a snapshot of it showed, as far as was heard. Reads that all
-   * began and ended while this was the same have shown one content, of before a restore or after.
+   * The number of restores from a snapshot that this device knows of. Reads that all ran while it
+   * was unchanged saw one consistent content.
    */
   default int restores() {
     return 0;
@@ -45,14 +46,16 @@ public interface VolumeDevice extends AutoCloseable {
   void write(long offset, MemorySegment source, IoCallback done);
 
   /**
-   * The range is not used any more: a device that can gives back what room of it it can, and what
-   * it gives back reads as zeros; the rest is left as it was. Ordered against writes like a write.
+   * Declares the range unused. The device may free any part of it, which then reads as zeros, and
+   * leaves the rest unchanged. Ordered like a write.
    */
   default void discard(long offset, long bytes, IoCallback done) {
     done.completed(null);
   }
 
-  /** A discard that is aligned to this many bytes reads as zeros entirely; 0 if none need. */
+  /**
+   * A discard aligned to this many bytes always reads as zeros. 0 if there is no such guarantee.
+   */
   default int discardUnit() {
     return 0;
   }

@@ -1,17 +1,19 @@
 package io.polarj.pfs.file;
 
 /**
- * Whose a file is and who may do what with it, as POSIX writes it: {@code mode} is the word of
- * {@code stat}, with the bits that tell a socket or a pipe from a file. PolarFS keeps it and leaves
- * the checking to who asked for it: the kernel, for programs on a FUSE mount. An owner or a group
- * may be {@link #UNSAID} beside a mode.
+ * A file's POSIX owner, group and mode. {@code mode} is {@code st_mode}, including the file type
+ * bits. PolarFS stores these values but does not enforce them; on a FUSE mount the kernel does. The
+ * owner or group may be {@link #UNSPECIFIED} even if the mode is set.
  */
 public record Access(int mode, int owner, int group) {
-  /** Nobody has said anything: the mount's defaults hold. */
+  /** Nothing is set, so the mount's defaults apply. */
   public static final Access UNSET = new Access(0, 0, 0);
 
-  /** The id of no user and no group: the mount's default holds. */
-  public static final int UNSAID = -1;
+  /** An owner or group that is not set, so that the mount's default applies. */
+  public static final int UNSPECIFIED = -1;
+
+  /** The earlier name of {@link #UNSPECIFIED}. */
+  public static final int UNSAID = UNSPECIFIED;
 
   private static final int KIND = 0170000;
   private static final int DIRECTORY_MODE = 0040755;
@@ -24,21 +26,23 @@ public record Access(int mode, int owner, int group) {
   private static final int SET_GROUP = 02000;
   private static final int GROUP_MAY_RUN = 0010;
 
-  /** Of a symbolic link: everybody may follow it. */
+  /** The access of a symbolic link, which everyone may follow. */
   public static Access ofLink(int owner, int group) {
     return new Access(LINK | 0777, owner, group);
   }
 
-  /** Of a new file or directory, with these permissions and nobody's yet. */
+  /** The access of a new file or directory with these permissions and no owner yet. */
   public static Access ofNew(boolean directory, int permissions) {
-    return UNSET.orDefaults(directory, UNSAID, UNSAID).withPermissions(permissions);
+    return UNSET.orDefaults(directory, UNSPECIFIED, UNSPECIFIED).withPermissions(permissions);
   }
 
-  /** What holds: the defaults where nobody has said anything. */
+  /** The effective access, with defaults for the values that are not set. */
   public Access orDefaults(boolean directory, int defaultOwner, int defaultGroup) {
     return isSet()
         ? new Access(
-            mode, owner == UNSAID ? defaultOwner : owner, group == UNSAID ? defaultGroup : group)
+            mode,
+            owner == UNSPECIFIED ? defaultOwner : owner,
+            group == UNSPECIFIED ? defaultGroup : group)
         : new Access(directory ? DIRECTORY_MODE : FILE_MODE, defaultOwner, defaultGroup);
   }
 
@@ -46,14 +50,16 @@ public record Access(int mode, int owner, int group) {
     return new Access(mode & KIND | permissions, owner, group);
   }
 
-  /** What a copy gets: the permissions, but neither the owner nor the rights that he lends. */
+  /**
+   * The access of a copy: the same permissions, without the owner and the setuid and setgid bits.
+   */
   public Access ofCopy() {
-    return isSet() ? new Access(mode & (KIND | PERMISSIONS), UNSAID, UNSAID) : this;
+    return isSet() ? new Access(mode & (KIND | PERMISSIONS), UNSPECIFIED, UNSPECIFIED) : this;
   }
 
   /**
-   * What something gets that is made in a directory: that one's group where it has the setgid bit,
-   * and a directory the bit as well.
+   * The access of a new entry in the parent directory. If the parent has the setgid bit, the entry
+   * inherits its group, and a subdirectory also the bit.
    */
   public Access in(Access parent, boolean directory) {
     return isSet() && (parent.mode & SET_GROUP) != 0
@@ -62,24 +68,24 @@ public record Access(int mode, int owner, int group) {
   }
 
   /**
-   * What is left when somebody writes who may not lend others rights: a program that runs with its
-   * owner's or its group's rights would be what that one has made of it.
+   * The access after a write by an unprivileged user, which clears the setuid bit, and the setgid
+   * bit of a group-executable file. Otherwise the writer's code would run with those privileges.
    */
   public Access afterWrite() {
-    int lent = (mode & GROUP_MAY_RUN) != 0 ? SET_USER | SET_GROUP : SET_USER;
-    return (mode & lent) == 0 ? this : new Access(mode & ~lent, owner, group);
+    int privileged = (mode & GROUP_MAY_RUN) != 0 ? SET_USER | SET_GROUP : SET_USER;
+    return (mode & privileged) == 0 ? this : new Access(mode & ~privileged, owner, group);
   }
 
   public boolean isSet() {
     return mode != 0;
   }
 
-  /** A symbolic link: the file's content is where it leads. */
+  /** Whether this is a symbolic link, whose content is its target. */
   public boolean isLink() {
     return (mode & KIND) == LINK;
   }
 
-  /** A socket or a pipe: for programs of the host to meet at, without content. */
+  /** Whether this is a socket or a named pipe, which has no content. */
   public boolean isSpecial() {
     return (mode & KIND) == SOCKET || (mode & KIND) == PIPE;
   }

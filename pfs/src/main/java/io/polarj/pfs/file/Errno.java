@@ -1,6 +1,6 @@
 package io.polarj.pfs.file;
 
-/** The POSIX errors that a file operation can end with. */
+/** The POSIX errors of file operations. */
 public enum Errno {
   EACCES,
   EAGAIN,
@@ -24,6 +24,6 @@ public enum Errno {
   ENOTSUP,
   EPERM,
   EROFS,
-  /** The mount was fenced: a newer writer owns the volume. Or the file is gone. */
+  /** The mount was fenced by a newer writer, or the file no longer exists. */
   ESTALE
 }

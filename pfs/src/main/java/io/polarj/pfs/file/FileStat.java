@@ -1,8 +1,9 @@
 package io.polarj.pfs.file;
 
 /**
- * What {@code stat} tells; times in milliseconds since 1970. {@code allocatedBytes} is what the
- * file takes up, {@code links} how many names it has; a directory has one.
+ * The result of {@code stat}. Times are milliseconds since the Unix epoch. {@code allocatedBytes}
+ * is the space that the file occupies, and {@code links} its number of hard links, which is 1 for a
+ * directory.
  */
 public record FileStat(
     String name,
@@ -13,7 +14,7 @@ public record FileStat(
     long modifiedMillis,
     int links,
     Access access) {
-  /** Of a file with one name that nobody has set permissions of. */
+  /** Describes a file with one link and no permissions set. */
   public FileStat(
       String name,
       long inode,

@@ -6,53 +6,53 @@ import java.util.Set;
 
 /**
  * A mounted file system: a PolarFS volume, or a local directory for comparison. Paths are absolute,
- * with {@code /} between names of at most 255 UTF-8 bytes. Any thread may call; calls block.
- * Failures are {@link PfsException}s that carry the POSIX error.
+ * with {@code /} between names of at most 255 UTF-8 bytes. Thread-safe; calls block. Failures are
+ * {@link PfsException}s that carry the POSIX error.
  */
 public interface FileSystem extends AutoCloseable {
   /**
-   * Opens a file. {@code CREATE} alone opens an existing one. The name of a new file is durable on
-   * return.
+   * Opens a file. {@code CREATE} without {@code EXCLUSIVE} also opens an existing one. A new file's
+   * directory entry is durable on return.
    */
   PolarFile open(String path, Set<OpenMode> modes) throws IOException;
 
-  /** The same; a file that is made by it gets these permissions, where they are kept. */
+  /** Opens a file, and gives a new one these permissions if the file system stores them. */
   default PolarFile open(String path, Set<OpenMode> modes, Access created) throws IOException {
     return open(path, modes);
   }
 
   void mkdir(String path) throws IOException;
 
-  /** The same, with these permissions, where they are kept. */
+  /** Creates a directory with these permissions, if the file system stores them. */
   default void mkdir(String path, Access access) throws IOException {
     mkdir(path);
   }
 
   /**
-   * Makes a file with this content of at most 4096 bytes, all in one step: a symbolic link, whose
-   * content is where it leads. Following it is the caller's matter: {@link LinkWalk}.
+   * Atomically creates a symbolic link, whose content is a target of less than 4096 bytes. Callers
+   * resolve links themselves, with {@link LinkWalk}.
    */
   default void symlink(String path, byte[] content, Access access) throws IOException {
-    throw new PfsException(Errno.ENOTSUP, path + ": links are not kept here");
+    throw new PfsException(Errno.ENOTSUP, path + ": symbolic links are not supported");
   }
 
   /**
-   * Gives a file one more name, in one atomic and durable step. EPERM for a directory, EEXIST when
-   * the new name is taken.
+   * Creates a hard link, atomically and durably. Fails with EPERM for a directory, and with EEXIST
+   * if the new path exists.
    */
   default void link(String existing, String path) throws IOException {
-    throw new PfsException(Errno.ENOTSUP, path + ": a file has one name here");
+    throw new PfsException(Errno.ENOTSUP, path + ": hard links are not supported");
   }
 
   /** Durable on return. */
   default void setAccess(String path, Access access) throws IOException {
-    throw new PfsException(Errno.ENOTSUP, path + ": permissions are not kept here");
+    throw new PfsException(Errno.ENOTSUP, path + ": permissions are not supported");
   }
 
   void rmdir(String path) throws IOException;
 
   /**
-   * Removes the name, and the file with its last one. Open files stay readable and writable through
+   * Removes a link, and the file with its last link. Open files stay readable and writable through
    * this mount until they are closed.
    */
   void unlink(String path) throws IOException;
@@ -68,7 +68,7 @@ public interface FileSystem extends AutoCloseable {
 
   boolean exists(String path) throws IOException;
 
-  /** Sets the time of the last change of a file or directory; durable on return. */
+  /** Sets the modification time of a file or directory. Durable on return. */
   void setModified(String path, long modifiedMillis) throws IOException;
 
   SpaceStat space() throws IOException;
@@ -76,7 +76,7 @@ public interface FileSystem extends AutoCloseable {
   boolean readOnly();
 
   /**
-   * On a read-only mount: takes in what the writer has made durable so far. Does nothing on a
+   * On a read-only mount, catches up with the writer's durable changes. Does nothing on a
    * read-write mount.
    */
   void refresh() throws IOException;

@@ -12,20 +12,20 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Where a path leads when the symbolic links on the way are followed, and the names {@code .} and
- * {@code ..} taken as on Unix. A {@link FileSystem} follows none itself: the kernel does that for
- * programs on a FUSE mount, this for all others. A link to an absolute path leads there from the
- * volume's root. Looks at every name only where the path is not to be had as it stands.
+ * Resolves symbolic links, {@code .} and {@code ..} in a path as Unix does. A {@link FileSystem}
+ * follows no links itself: the kernel does so on a FUSE mount, and this class for all other
+ * callers. An absolute link target starts at the volume's root. Components are examined one by one
+ * only if the path cannot be used as it is.
  */
 public final class LinkWalk {
-  /** As many as Linux follows before it takes them for a ring. */
-  private static final int MOST_LINKS = 40;
+  /** Linux's limit, beyond which it assumes a loop. */
+  private static final int MAX_LINKS = 40;
 
   private final FileSystem files;
   private final String path;
   private final List<String> reached = new ArrayList<>();
   private final Deque<String> ahead = new ArrayDeque<>();
-  private int linksLeft = MOST_LINKS;
+  private int linksLeft = MAX_LINKS;
 
   private LinkWalk(FileSystem files, String path) {
     this.files = files;
@@ -34,8 +34,8 @@ public final class LinkWalk {
   }
 
   /**
-   * The path without links and dots; {@code last}: whether a link that the last name is is followed
-   * too. The last name need not exist, nor that which a last link leads to: it can be made there.
+   * Returns the path without links and dots. {@code last} says whether to follow a link in the last
+   * component. The last component, or its target, need not exist, so that it can be created.
    */
   public static String follow(FileSystem files, String path, boolean last) throws IOException {
     LinkWalk walk = new LinkWalk(files, path);
@@ -48,16 +48,16 @@ public final class LinkWalk {
       return !files.stat(path).access().isLink() || !last;
     } catch (PfsException e) {
       if (e.errno() == Errno.ENOENT) {
-        return true; // all before the missing name are directories
+        return true; // all components before the missing one are directories
       }
       if (e.errno() == Errno.ENOTDIR) {
-        return false; // a link, or a file
+        return false; // a component is a link or a file
       }
       throw e;
     }
   }
 
-  /** Puts the names of a path before those that are still to come. */
+  /** Inserts a path's components before those that remain to be resolved. */
   private void lead(String to) {
     List<String> names = Arrays.asList(to.split("/"));
     Collections.reverse(names);
@@ -83,7 +83,7 @@ public final class LinkWalk {
     return at();
   }
 
-  /** What was reached has to be a directory if there is more to come. */
+  /** Resolves the current component, which must be a link or a directory if more follow. */
   private void pass() throws IOException {
     FileStat stat;
     try {
@@ -110,7 +110,7 @@ public final class LinkWalk {
     }
   }
 
-  /** Where a link leads, as it was written. */
+  /** The link's target, as it is stored. */
   public static String contentOf(FileSystem files, String link) throws IOException {
     try (PolarFile file = files.open(link, Set.of(OpenMode.READ))) {
       byte[] content = new byte[(int) file.size()];

@@ -4,10 +4,10 @@ package io.polarj.pfs.file;
 public enum OpenMode {
   READ,
   WRITE,
-  /** Make the file when there is none. */
+  /** Creates the file if it does not exist. */
   CREATE,
-  /** With {@link #CREATE}: fail with EEXIST when there is one. */
+  /** With {@link #CREATE}, fails with EEXIST if the file exists. */
   EXCLUSIVE,
-  /** Cut an existing file to length zero; without {@link #WRITE} too, as Linux does. */
+  /** Truncates an existing file to zero length, even without {@link #WRITE}, as Linux does. */
   TRUNCATE
 }

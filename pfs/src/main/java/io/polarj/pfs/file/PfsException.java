@@ -2,7 +2,7 @@ package io.polarj.pfs.file;
 
 import java.io.IOException;
 
-/** A file operation that failed, with its POSIX error and a message that names the path. */
+/** A failed file operation, with its POSIX error and a message that names the path. */
 public final class PfsException extends IOException {
   private static final long serialVersionUID = 1L;
   private final Errno errno;

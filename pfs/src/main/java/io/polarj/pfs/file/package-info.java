@@ -1,2 +1,2 @@
-/** The file API: what the engine and the tools see, whatever is beneath. */
+/** The file API for the engine and the tools, independent of its implementation. */
 package io.polarj.pfs.file;

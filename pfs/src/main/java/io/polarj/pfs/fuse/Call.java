@@ -2,7 +2,7 @@ package io.polarj.pfs.fuse;
 
 import java.util.Locale;
 
-/** What programs ask of a mount, as {@link CallStats} tells it apart; by the kernel's numbers. */
+/** The operation types that {@link CallStats} distinguishes, with their FUSE opcodes. */
 enum Call {
   LOOKUP(1),
   GETATTR(3),

@@ -7,8 +7,8 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
 /**
- * Counts and times what a mount was asked, by kind of call. Those who record share no lock, and do
- * not wait for those who look.
+ * Counts and times the operations on a mount by type. Recording is lock-free and never waits for
+ * readers.
  */
 final class CallStats {
   private static final int DIGITS = 2;
@@ -21,7 +21,7 @@ final class CallStats {
     private final LongAdder errors = new LongAdder();
     private final LongAdder bytes = new LongAdder();
 
-    /** What was looked at before; under the lock of those who look. */
+    /** The intervals accumulated so far. Guarded by the enclosing instance. */
     private final Histogram seen = new Histogram(DIGITS);
   }
 
@@ -31,7 +31,7 @@ final class CallStats {
     }
   }
 
-  /** {@code bytes}: of a file's content that it has moved. */
+  /** {@code bytes} is the amount of file data transferred. */
   void ended(Call call, long nanos, boolean failed, long bytes) {
     Counter counter = counters.get(call);
     counter.nanos.recordValue(Math.max(0, nanos));
@@ -43,7 +43,7 @@ final class CallStats {
     }
   }
 
-  /** A table of the calls that there were since the beginning. */
+  /** Returns a table of all operations since mounting. */
   synchronized String table() {
     StringBuilder table = new StringBuilder();
     table.append(LINE.formatted("call", "count", "errors", "bytes", "p50 us", "p99 us", "max us"));

@@ -1,8 +1,8 @@
-// Errors as Linux numbers them.
 package io.polarj.pfs.fuse;
 
 import io.polarj.pfs.file.Errno;
 
+/** Linux errno values. */
 final class ErrorNumbers {
   static final int EPERM = 1;
   static final int EIO = 5;

@@ -16,24 +16,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A volume mounted as a directory of the host: threads that take requests from the kernel, do them
- * and answer, each from beginning to end. Unless {@link MountOptions#cached} says otherwise files
- * are opened for direct I/O: nothing of them is in the page cache, so a write is durable when it
- * returns and a reader sees it at once. A request that fails unexpectedly is answered with EIO; the
- * mount goes on.
+ * A volume mounted as a host directory. Each worker thread reads a request from the kernel,
+ * executes it and replies.
+ *
+ * <p>Unless {@link MountOptions#cached} is set, files use direct I/O and bypass the page cache, so
+ * a write is durable and visible to readers when it returns. An unexpected failure returns EIO and
+ * leaves the mount running.
  */
 public final class FuseMount implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FuseMount.class);
 
-  /** Each waits for storage most of the time. */
+  /** The workers spend most of their time waiting for storage. */
   private static final int THREADS = 8;
 
   private static final int PAGE = 4096;
-  private static final int BEFORE_WRITTEN_BYTES = 80;
+  private static final int WRITE_HEADER_BYTES = 80;
   private static final int FORGET = 2;
   private static final int INTERRUPT = 36;
   private static final int BATCH_FORGET = 42;
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
   private final FuseDevice device;
   private final Clock clock;
@@ -53,13 +54,15 @@ public final class FuseMount implements AutoCloseable {
     this.options = options;
   }
 
-  /** Mounts on an existing directory, under that name in the mount table. */
+  /** Mounts on an existing directory. {@code name} appears in the mount table. */
   public static FuseMount mount(
       PfsVolume files, Clock clock, String name, Path mountPoint, MountOptions options)
       throws IOException {
     if (options.cached() && files.readOnly()) {
       throw new PfsException(
-          Errno.EINVAL, mountPoint + ": a read-only mount keeps no pages, for others change them");
+          Errno.EINVAL,
+          mountPoint
+              + ": a read-only mount cannot use the page cache, because other hosts change the files");
     }
     FuseDevice device = FuseDevice.mount(mountPoint, name, files.readOnly());
     FuseMount mount = new FuseMount(device, files, clock, options);
@@ -70,48 +73,48 @@ public final class FuseMount implements AutoCloseable {
     return mount;
   }
 
-  /** How a mount for reading becomes the volume's writer when {@link MountControl} asks for it. */
+  /** Sets how a read-only mount becomes the writer when {@link MountControl} requests it. */
   public void promoteBy(Promoter promoter) {
-    promotion.by(promoter);
+    promotion.setPromoter(promoter);
   }
 
   private void serve() {
     try (Arena arena = Arena.ofShared()) {
-      // placed so that the bytes of a write begin at a page and need no copy
+      // Offset the buffer so that write data is page-aligned and needs no copy.
       MemorySegment memory =
           arena
               .allocate(2L * PAGE + Operations.MAX_TRANSFER_BYTES, PAGE)
-              .asSlice(PAGE - BEFORE_WRITTEN_BYTES);
-      Answer answer = new Answer(arena, Operations.MAX_TRANSFER_BYTES, options);
+              .asSlice(PAGE - WRITE_HEADER_BYTES);
+      Reply reply = new Reply(arena, Operations.MAX_TRANSFER_BYTES, options);
       while (true) {
         long bytes = device.read(memory);
         if (bytes < 0) {
           return;
         }
-        serve(new Request(memory.asSlice(0, bytes)), answer);
+        serve(new Request(memory.asSlice(0, bytes)), reply);
       }
     } catch (IOException | RuntimeException e) {
-      LOG.error("a thread of the FUSE mount ends", e);
+      LOG.error("FUSE worker thread failed", e);
     }
   }
 
-  private void serve(Request request, Answer answer) {
+  private void serve(Request request, Reply reply) {
     int opcode = request.opcode();
     if (opcode == INTERRUPT) {
-      return; // requests are short, and done to their end
+      return; // requests are short and always run to completion
     }
     if (opcode == FORGET || opcode == BATCH_FORGET) {
       forget(request, opcode == BATCH_FORGET);
       return;
     }
-    answer.clear();
-    long begun = clock.nanoTime();
+    reply.clear();
+    long start = clock.nanoTime();
     int errno;
     try {
       errno =
           RootAttributes.concerns(request)
-              ? attributes.run(request, answer)
-              : operations.run(request, answer);
+              ? attributes.run(request, reply)
+              : operations.run(request, reply);
     } catch (PfsException e) {
       LOG.debug("FUSE request {}: {}", opcode, e.getMessage());
       errno = ErrorNumbers.of(e.errno());
@@ -119,30 +122,30 @@ public final class FuseMount implements AutoCloseable {
       LOG.error("FUSE request {} failed", opcode, e);
       errno = ErrorNumbers.EIO;
     }
-    long nanos = clock.nanoTime() - begun;
-    send(opcode, answer.message(request.unique(), errno));
-    stats.ended(Call.of(request), nanos, errno != 0, answer.transferred());
+    long nanos = clock.nanoTime() - start;
+    send(opcode, reply.message(request.unique(), errno));
+    stats.ended(Call.of(request), nanos, errno != 0, reply.transferred());
   }
 
-  /** An answer that the kernel rejects ends its request with EIO there, and nothing else. */
+  /** If the kernel rejects a reply, only that request fails, with EIO. */
   private void send(int opcode, MemorySegment message) {
     try {
       device.write(message);
     } catch (IOException e) {
-      LOG.error("the kernel rejected the answer to FUSE request {}", opcode, e);
+      LOG.error("The kernel rejected the reply to FUSE request {}", opcode, e);
     }
   }
 
-  /** Has no answer, not even when it fails. */
+  /** FORGET has no reply, even on failure. */
   private void forget(Request request, boolean many) {
     try {
       operations.forget(request, many);
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
-      LOG.error("unlinked files keep their space until the next mount", e);
+      LOG.error("FORGET failed; unlinked files keep their space until the next mount", e);
     }
   }
 
-  /** Returns when the mount has ended, by {@link #close} or by umount(8). */
+  /** Waits until the volume is unmounted by {@link #close} or umount(8). */
   public void awaitEnd() throws InterruptedException {
     for (Thread thread : threads) {
       thread.join();
@@ -150,8 +153,8 @@ public final class FuseMount implements AutoCloseable {
   }
 
   /**
-   * Takes the mount away and returns without waiting for programs that have files open; {@link
-   * #awaitEnd} returns when its threads ended.
+   * Unmounts lazily, without waiting for programs that have files open. Use {@link #awaitEnd} to
+   * wait for the workers.
    */
   public void unmount() throws IOException {
     if (options.cached() && threads.stream().anyMatch(Thread::isAlive)) {
@@ -160,19 +163,18 @@ public final class FuseMount implements AutoCloseable {
     device.unmount();
   }
 
-  /** Of files that are open; others were written back when they were closed. */
+  /** Writes back the dirty pages of open files. Other files were written back on close. */
   private void writeBack() {
     try {
       device.writeBack();
     } catch (IOException e) {
-      LOG.error("what programs wrote last to files that are open may be lost", e);
+      LOG.error("Writeback failed; recent writes to open files may be lost", e);
     }
   }
 
   /**
-   * Takes the mount away, waits a bounded time for the requests under way, and closes what programs
-   * have open. A program that stands in the mount keeps the kernel's end of it alive until it
-   * leaves.
+   * Unmounts, waits a bounded time for requests in progress, and closes the open files. A process
+   * whose working directory is in the mount keeps the kernel side alive until it leaves.
    */
   @Override
   public void close() throws IOException {
@@ -181,7 +183,7 @@ public final class FuseMount implements AutoCloseable {
     boolean interrupted = false;
     for (Thread thread : threads) {
       try {
-        ended &= thread.join(PATIENCE);
+        ended &= thread.join(CLOSE_TIMEOUT);
       } catch (InterruptedException e) {
         interrupted = true;
         ended = false;
@@ -194,7 +196,7 @@ public final class FuseMount implements AutoCloseable {
       device.close();
       operations.closeAll();
     } else {
-      LOG.warn("programs still use the mount; it ends when they do");
+      LOG.warn("The mount is still in use and will be removed when the last program releases it");
     }
   }
 }

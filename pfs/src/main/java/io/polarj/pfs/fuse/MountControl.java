@@ -12,12 +12,12 @@ import java.nio.file.attribute.UserDefinedFileAttributeView;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A running {@link FuseMount} as another process sees it: asked and told through extended
- * attributes of the directory on which it is mounted.
+ * Controls a running {@link FuseMount} from another process, through extended attributes of its
+ * mount point.
  */
 public final class MountControl {
-  private static final int MOST_BYTES = 64 << 10;
-  private static final long LOOK_NANOS = 20_000_000;
+  private static final int MAX_BYTES = 64 << 10;
+  private static final long POLL_INTERVAL_NANOS = 20_000_000;
 
   private final Path mountPoint;
   private final UserDefinedFileAttributeView attributes;
@@ -27,7 +27,7 @@ public final class MountControl {
     this.attributes = Files.getFileAttributeView(mountPoint, UserDefinedFileAttributeView.class);
   }
 
-  /** Fails when no volume is mounted there. */
+  /** Fails if no volume is mounted at {@code mountPoint}. */
   public static MountControl of(Path mountPoint) throws IOException {
     MountControl control = new MountControl(mountPoint.toRealPath());
     try {
@@ -38,14 +38,14 @@ public final class MountControl {
           mountPoint
               + (stale
                   ? ": another host has taken the volume over; unmount it and mount it again"
-                  : " is no directory on which `polarj pfs mount` shows a volume"),
+                  : " is not a mount point of `polarj pfs mount`"),
           e);
     }
     return control;
   }
 
   private String read(String name) throws IOException {
-    ByteBuffer value = ByteBuffer.allocate(MOST_BYTES);
+    ByteBuffer value = ByteBuffer.allocate(MAX_BYTES);
     attributes.read(name, value);
     return StandardCharsets.UTF_8.decode(value.flip()).toString();
   }
@@ -54,23 +54,23 @@ public final class MountControl {
     return read(RootAttributes.ACCESS);
   }
 
-  /** What programs have asked of the mount since it began, as a table. */
+  /** Returns a table of the operations since mounting. */
   public String stats() throws IOException {
     return read(RootAttributes.STATS);
   }
 
   /**
-   * Makes a mount for reading the volume's writer, and returns when it is; the error names the one
-   * who has the volume. {@code takeOver} takes it off him.
+   * Makes a read-only mount the volume's writer and waits for the result. If another writer holds
+   * the volume, the error names it, unless {@code takeOver} is set.
    */
   public void promote(boolean takeOver) throws IOException {
-    // the kernel lets nobody set an attribute of what it takes for read-only
+    // The kernel rejects setxattr on a read-only mount.
     FuseDevice.remount(mountPoint, false);
     try {
       String wanted = takeOver ? RootAttributes.TAKE_OVER : Promotion.READ_WRITE;
       attributes.write(RootAttributes.ACCESS, StandardCharsets.UTF_8.encode(wanted));
-      while (access().equals(Promotion.UNDER_WAY)) {
-        LockSupport.parkNanos(LOOK_NANOS);
+      while (access().equals(Promotion.PROMOTING)) {
+        LockSupport.parkNanos(POLL_INTERVAL_NANOS);
       }
       String refusal = read(RootAttributes.REFUSAL);
       if (!refusal.isEmpty()) {
@@ -82,7 +82,7 @@ public final class MountControl {
     }
   }
 
-  /** Unless somebody else's promotion goes well meanwhile. */
+  /** Remounts read-only, unless a concurrent promotion is running or has succeeded. */
   private void restore(Exception after) {
     try {
       if (access().equals(Promotion.READ_ONLY)) {

@@ -1,14 +1,15 @@
 package io.polarj.pfs.fuse;
 
 /**
- * How a volume appears to the host's programs.
+ * Options of a FUSE mount.
  *
- * @param owner whose files are that were made without owner and permissions, {@code group} likewise
- * @param cached whether the kernel keeps what programs read and write, as it does for a local disk:
- *     a write is durable, and there for other hosts, when fsync or close has returned. Not for
- *     read-only mounts, whose files others change.
+ * @param owner the owner shown for files created without an owner and permissions
+ * @param group the group shown for such files
+ * @param cached whether the kernel uses the page cache, as for a local disk. A write is then
+ *     durable and visible to other hosts once fsync or close returns. Not allowed for read-only
+ *     mounts, whose files are changed by other hosts.
  */
 public record MountOptions(int owner, int group, boolean cached) {
-  /** All is root's, and every write is durable when it returns. */
+  /** Files belong to root by default, and every write is durable when it returns. */
   public static final MountOptions DEFAULT = new MountOptions(0, 0, false);
 }

@@ -1,8 +1,3 @@
-// What each request does to the mounted volume. Any number of threads, one request each. The kernel
-// orders changes of one directory and conflicting writes of one file before they come here. Its
-// name for a file, the node number, is the inode's id, so a node is one file whatever becomes of
-// names. One that is gone is ESTALE, at which the kernel looks the name up again; so is one that it
-// has learned of before the volume was restored to a snapshot, for its id may be another's.
 package io.polarj.pfs.fuse;
 
 import io.polarj.pfs.file.Access;
@@ -24,6 +19,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
+/**
+ * Executes FUSE requests on the mounted volume. Thread-safe. The kernel serializes changes to one
+ * directory and conflicting writes to one file.
+ *
+ * <p>The FUSE node ID is the inode ID, so a node stays the same file across renames. A deleted node
+ * returns ESTALE, which makes the kernel look up the name again. So does a node looked up before a
+ * snapshot restore, because its ID may now belong to another file.
+ */
 final class Operations {
   static final int MAX_TRANSFER_BYTES = 1 << 20;
   private static final int KERNEL_MINOR = 31;
@@ -40,8 +43,8 @@ final class Operations {
   private static final int MAX_PAGES = 1 << 22;
 
   /**
-   * We take setuid and setgid bits off files that are written, cut or given away, when told to. The
-   * kernel asks for rights of programs before every single write to the page cache otherwise.
+   * We clear the setuid and setgid bits on write, truncate and chown when the kernel asks. Without
+   * this flag the kernel queries file capabilities before every write to the page cache.
    */
   private static final int HANDLE_KILLPRIV = 1 << 28;
 
@@ -51,10 +54,10 @@ final class Operations {
   private static final int KEEP_CACHE = 1 << 1;
   private static final int PARALLEL_DIRECT_WRITES = 1 << 6;
 
-  /** Of a write: it is by somebody who may not keep a program's setuid bit. */
+  /** WRITE flag: the caller is not allowed to preserve the setuid bit. */
   private static final int KILL_SUIDGID = 1 << 2;
 
-  /** The same of a file that is opened and cut. */
+  /** The same flag for OPEN with truncation. */
   private static final int OPEN_KILL_SUIDGID = 1;
 
   private static final int O_ACCESS = 3;
@@ -81,20 +84,20 @@ final class Operations {
   private static final int RENAME_NOREPLACE = 1;
 
   static final int ROOT_NODE = 1;
-  private static final int ASKS_HANDLE = 1;
+  private static final int GETATTR_FH = 1;
 
   private final PfsVolume volume;
   private final Inodes files;
   private final Clock clock;
 
-  /** Whether the kernel keeps pages, sizes and times of files, and tells of them later. */
+  /** Whether the kernel caches pages, sizes and times and writes them back later. */
   private final boolean cached;
 
   /**
-   * What the kernel knows of an inode.
+   * The kernel's references to an inode.
    *
-   * @param times how often it was told of it and has not forgotten that
-   * @param restores of the volume, when it was told last
+   * @param times the lookup count
+   * @param restores the volume's restore count at the last lookup
    */
   private record Known(long times, int restores) {
     Known and(Known more) {
@@ -117,28 +120,28 @@ final class Operations {
     this.clock = clock;
   }
 
-  /** Does it; the number of the error, or 0 with the body in {@code out}. */
-  int run(Request in, Answer out) throws IOException {
-    // nobody else changes what this mount may write; a reader's view goes on by itself. Asked
-    // first: what is looked up while the mount is promoted may be the reader's
+  /** Executes a request. Returns an errno, or 0 with the reply body in {@code out}. */
+  int run(Request in, Reply out) throws IOException {
+    // Only the writer may let the kernel cache metadata, because a reader's view changes underneath
+    // it. Check first: a lookup during promotion may still see the reader's view.
     out.validSeconds(volume.readOnly() ? 0 : 1);
     long inode = inode(in.node());
     switch (in.opcode()) {
       case 1 -> {
-        int restores = files.restores(); // or more, when the look-up loads the volume again
+        int restores = files.restores(); // may increase if the lookup reloads the volume
         FileStat found = files.lookup(inode, in.nextName());
-        checkStillMeant(inode);
+        checkNotStale(inode);
         entry(found, restores, out);
       }
       case 3 -> attributes(inode, in, out);
       case 4 -> change(in, out);
       case 5 -> {
         try (PolarFile link = openNode(inode, Set.of(OpenMode.READ))) {
-          int bytes = link.read(0, out.room(BLOCK));
+          int bytes = link.read(0, out.buffer(BLOCK));
           if (bytes == BLOCK) {
             throw new PfsException(
                 Errno.ENAMETOOLONG,
-                "a link must have less than " + BLOCK + " bytes for the kernel");
+                "the kernel requires a link target shorter than " + BLOCK + " bytes");
           }
           out.filled(bytes);
         }
@@ -174,17 +177,17 @@ final class Operations {
       case 18 -> release(in.nextLong());
       case 20 -> handle(in.nextLong()).sync();
       case RootAttributes.SET, RootAttributes.GET -> {
-        // of files: the kernel asks before each truncation. ENOSYS would spare that, and end those
-        // of the root, too
+        // The kernel queries file xattrs before each truncation. ENOSYS would stop that, but would
+        // also disable the root directory's attributes.
         return ErrorNumbers.EOPNOTSUPP;
       }
-      case 25, 30, 34 -> out.clear(); // FLUSH, FSYNCDIR, ACCESS: nothing is held back
+      case 25, 30, 34 -> out.clear(); // FLUSH, FSYNCDIR, ACCESS: nothing is buffered
       case 26 -> init(in, out);
       case 27 -> {
         files.stat(inode);
-        checkStillMeant(inode);
+        checkNotStale(inode);
         long handle = lastHandle.incrementAndGet();
-        directories.put(handle, List.of()); // until it is read
+        directories.put(handle, List.of()); // filled by the first READDIR
         out.putLong(handle).putInt(0).putInt(0);
       }
       case 28 -> list(in, out);
@@ -203,7 +206,7 @@ final class Operations {
     return 0;
   }
 
-  /** FORGET and BATCH_FORGET have no answer. */
+  /** Handles FORGET and BATCH_FORGET, which have no reply. */
   void forget(Request in, boolean many) throws IOException {
     Map<Long, Long> times = new HashMap<>();
     if (many) {
@@ -223,12 +226,13 @@ final class Operations {
     files.forget(times);
   }
 
-  private void init(Request in, Answer out) throws PfsException {
+  private void init(Request in, Reply out) throws PfsException {
     int major = in.nextInt();
     int minor = in.nextInt();
     if (major != 7 || minor < KERNEL_MINOR) {
       throw new PfsException(
-          Errno.ENOTSUP, "the kernel speaks FUSE " + major + "." + minor + "; 7.31 is needed");
+          Errno.ENOTSUP,
+          "the kernel supports FUSE " + major + "." + minor + "; 7.31 or later is required");
     }
     int readAhead = in.nextInt();
     int offered = in.nextInt();
@@ -251,21 +255,21 @@ final class Operations {
     return node == ROOT_NODE ? Inodes.ROOT : node;
   }
 
-  /** The kernel learns of an inode, once more perhaps. */
-  private void entry(FileStat stat, Answer out) {
+  /** Replies with an entry and increments the inode's lookup count. */
+  private void entry(FileStat stat, Reply out) {
     entry(stat, files.restores(), out);
   }
 
-  private void entry(FileStat stat, int restores, Answer out) {
+  private void entry(FileStat stat, int restores, Reply out) {
     known.merge(stat.inode(), new Known(1, restores), Known::and);
     out.putEntry(stat.inode(), restores, stat);
   }
 
   /**
-   * To be called when something was found by the inode's id: that may be another's since the volume
-   * was restored to a snapshot.
+   * Fails with ESTALE if the volume was restored since the inode was looked up, because its ID may
+   * have been reused. Call after every access by inode ID.
    */
-  private void checkStillMeant(long inode) throws PfsException {
+  private void checkNotStale(long inode) throws PfsException {
     Known learned = known.get(inode);
     if (learned != null && learned.restores != files.restores()) {
       throw new PfsException(
@@ -277,7 +281,7 @@ final class Operations {
   private PolarFile openNode(long inode, Set<OpenMode> modes) throws IOException {
     PolarFile file = files.open(inode, modes);
     try {
-      checkStillMeant(inode);
+      checkNotStale(inode);
       return file;
     } catch (PfsException e) {
       try (file) {
@@ -286,21 +290,21 @@ final class Operations {
     }
   }
 
-  private void attributes(long inode, Request in, Answer out) throws IOException {
-    boolean asksHandle = (in.nextInt() & ASKS_HANDLE) != 0;
+  private void attributes(long inode, Request in, Reply out) throws IOException {
+    boolean hasHandle = (in.nextInt() & GETATTR_FH) != 0;
     in.skip(4);
-    if (asksHandle) {
+    if (hasHandle) {
       attributes(handle(in.nextLong()).stat(), out);
       return;
     }
     FileStat stat = stat(inode);
-    checkStillMeant(inode);
+    checkNotStale(inode);
     attributes(stat, out);
   }
 
   /**
-   * The kernel does not say by which handle a program asks. On a read-only mount an open one shows
-   * a removed file for a moment longer than its id does.
+   * The kernel does not pass the handle for fstat. On a read-only mount, a deleted file remains
+   * accessible through an open handle slightly longer than by ID.
    */
   private FileStat stat(long inode) throws IOException {
     try {
@@ -315,12 +319,12 @@ final class Operations {
     }
   }
 
-  private void attributes(FileStat stat, Answer out) {
+  private void attributes(FileStat stat, Reply out) {
     out.putValidity().putInt(0).putInt(0);
     out.putAttributes(stat);
   }
 
-  private void change(Request in, Answer out) throws IOException {
+  private void change(Request in, Reply out) throws IOException {
     int valid = in.nextInt();
     in.skip(4);
     long handle = in.nextLong();
@@ -356,16 +360,16 @@ final class Operations {
               (valid & SET_GROUP) != 0 ? group : before.group()));
     }
     if ((valid & SET_KILL_SUIDGID) != 0) {
-      dropRights(files.stat(inode));
+      clearSetId(files.stat(inode));
     }
     attributes(files.stat(inode), out);
   }
 
   /**
-   * The kernel tells when programs wrote what it kept since. It does so for files that were removed
-   * meanwhile, too, and takes an error for one of the whole mount.
+   * Records the modification time that the kernel reports for cached writes. The kernel also does
+   * this for deleted files and treats an error as a failure of the whole mount.
    */
-  private void written(long inode, long atMillis, Answer out) throws IOException {
+  private void written(long inode, long atMillis, Reply out) throws IOException {
     try {
       files.written(inode, atMillis);
       attributes(files.stat(inode), out);
@@ -374,7 +378,7 @@ final class Operations {
         throw e;
       }
       while (out.length() < ATTR_OUT_BYTES) {
-        out.putInt(0); // nobody looks at them
+        out.putInt(0); // the kernel ignores these attributes
       }
     }
   }
@@ -389,7 +393,7 @@ final class Operations {
     }
   }
 
-  private void makeDirectory(Request in, Answer out) throws IOException {
+  private void makeDirectory(Request in, Reply out) throws IOException {
     int mode = in.nextInt();
     in.skip(4);
     String name = in.nextName();
@@ -398,7 +402,7 @@ final class Operations {
     entry(files.lookup(directory, name), out);
   }
 
-  private int makeNode(Request in, Answer out) throws IOException {
+  private int makeNode(Request in, Reply out) throws IOException {
     int mode = in.nextInt();
     in.skip(12);
     String name = in.nextName();
@@ -428,14 +432,14 @@ final class Operations {
     return 0;
   }
 
-  private void list(Request in, Answer out) throws IOException {
+  private void list(Request in, Reply out) throws IOException {
     long handle = in.nextLong();
     long offset = in.nextLong();
     int limit = in.nextInt();
-    if (offset == 0) { // also after rewinddir(3), which is to show what is new
+    if (offset == 0) { // also after rewinddir(3), which must show new entries
       long inode = inode(in.node());
       List<FileStat> now = files.readdir(inode);
-      checkStillMeant(inode);
+      checkNotStale(inode);
       directories.replace(handle, now);
     }
     List<FileStat> entries = directories.get(handle);
@@ -453,7 +457,7 @@ final class Operations {
     }
   }
 
-  private void space(Answer out) throws IOException {
+  private void space(Reply out) throws IOException {
     SpaceStat space = volume.space();
     long free = space.freeBytes() / BLOCK;
     out.putLong(space.totalBytes() / BLOCK).putLong(free).putLong(free);
@@ -490,24 +494,24 @@ final class Operations {
     return modes;
   }
 
-  private void opened(long inode, PolarFile file, int flags, Answer out) {
+  private void opened(long inode, PolarFile file, int flags, Reply out) {
     long number = lastHandle.incrementAndGet();
     open.put(number, new Handle(inode, file));
     boolean keeps = cached && (flags & O_DIRECT) == 0;
     out.putLong(number).putInt(keeps ? KEEP_CACHE : DIRECT_IO | PARALLEL_DIRECT_WRITES).putInt(0);
   }
 
-  private void open(Request in, Answer out) throws IOException {
+  private void open(Request in, Reply out) throws IOException {
     int flags = in.nextInt();
-    boolean dropsRights = (in.nextInt() & OPEN_KILL_SUIDGID) != 0;
+    boolean clearsSetId = (in.nextInt() & OPEN_KILL_SUIDGID) != 0;
     long inode = inode(in.node());
     opened(inode, openNode(inode, modes(flags)), flags, out);
-    if (dropsRights) {
-      dropRights(files.stat(inode));
+    if (clearsSetId) {
+      clearSetId(files.stat(inode));
     }
   }
 
-  private void create(Request in, Answer out) throws IOException {
+  private void create(Request in, Reply out) throws IOException {
     int flags = in.nextInt();
     int mode = in.nextInt();
     in.skip(8);
@@ -524,31 +528,33 @@ final class Operations {
     opened(inode, file, flags, out);
   }
 
-  private void read(Request in, Answer out) throws IOException {
+  private void read(Request in, Reply out) throws IOException {
     PolarFile handle = handle(in.nextLong());
     long offset = in.nextLong();
     int bytes = in.nextInt();
-    int read = handle.read(offset, out.room(bytes));
+    int read = handle.read(offset, out.buffer(bytes));
     out.filled(read);
     out.transferred(read);
   }
 
-  private void write(Request in, Answer out) throws IOException {
+  private void write(Request in, Reply out) throws IOException {
     PolarFile handle = handle(in.nextLong());
     long offset = in.nextLong();
     int bytes = in.nextInt();
-    boolean dropsRights = (in.nextInt() & KILL_SUIDGID) != 0;
+    boolean clearsSetId = (in.nextInt() & KILL_SUIDGID) != 0;
     in.skip(16);
-    if (dropsRights) {
-      dropRights(handle.stat());
+    if (clearsSetId) {
+      clearSetId(handle.stat());
     }
     handle.write(offset, in.nextBytes(bytes));
     out.putInt(bytes).putInt(0);
     out.transferred(bytes);
   }
 
-  /** Told to by the kernel: who writes, cuts or gives a file away may not lend its rights. */
-  private void dropRights(FileStat written) throws IOException {
+  /**
+   * Clears the setuid and setgid bits after a write, truncate or chown, as the kernel requested.
+   */
+  private void clearSetId(FileStat written) throws IOException {
     Access left = written.access().afterWrite();
     if (left != written.access()) {
       files.setAccess(written.inode(), left);
@@ -578,7 +584,7 @@ final class Operations {
     }
   }
 
-  /** Closes what the kernel left open when the mount ended, and forgets what it had not. */
+  /** Closes the handles and drops the lookup counts that the kernel left behind at unmount. */
   void closeAll() throws IOException {
     for (Long number : List.copyOf(open.keySet())) {
       release(number);

@@ -2,9 +2,9 @@ package io.polarj.pfs.fuse;
 
 import java.io.IOException;
 
-/** Makes a volume that is mounted for reading the writer's in place, or tells why not. */
+/** Promotes a read-only mount to the volume's writer in place. */
 @FunctionalInterface
 public interface Promoter {
-  /** {@code takeOver}: also from a writer that lives. Blocks its caller. */
+  /** Blocks until promoted. {@code takeOver} also preempts a live writer. */
   void promote(boolean takeOver) throws IOException;
 }

@@ -8,70 +8,70 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a mount for reading the volume's writer when somebody asks, one at a time. On a thread of
- * its own: it may wait for the lease of a writer that died, and the kernel keeps others from the
- * root directory while an attribute of it is being set.
+ * Promotes a read-only mount on request, one attempt at a time. Uses a separate thread, because
+ * promotion may wait for a dead writer's lease and the kernel locks the root directory during
+ * setxattr.
  */
 final class Promotion {
   static final String READ_ONLY = "ro";
   static final String READ_WRITE = "rw";
-  static final String UNDER_WAY = "promoting";
+  static final String PROMOTING = "promoting";
 
   private static final Logger LOG = LoggerFactory.getLogger(Promotion.class);
 
   private final PfsVolume volume;
   private Promoter promoter;
-  private boolean underWay;
+  private boolean promoting;
   private String refusal = "";
 
   Promotion(PfsVolume volume) {
     this.volume = volume;
   }
 
-  synchronized void by(Promoter way) {
-    promoter = way;
+  synchronized void setPromoter(Promoter promoter) {
+    this.promoter = promoter;
   }
 
-  /** What the mount is at the moment. */
+  /** Returns the current state: {@code ro}, {@code rw} or {@code promoting}. */
   synchronized String access() {
-    return underWay ? UNDER_WAY : volume.readOnly() ? READ_ONLY : READ_WRITE;
+    return promoting ? PROMOTING : volume.readOnly() ? READ_ONLY : READ_WRITE;
   }
 
-  /** Why the last one failed; empty when none did. */
+  /** Returns why the last promotion failed, or an empty string. */
   synchronized String refusal() {
     return refusal;
   }
 
-  /** Begins one; {@link #access} tells how it goes on. */
+  /** Starts a promotion. Poll {@link #access} for the result. */
   synchronized void start(boolean takeOver) throws PfsException {
     if (promoter == null) {
       throw new PfsException(Errno.ENOTSUP, "this mount can't be promoted");
     }
-    if (underWay) {
-      throw new PfsException(Errno.EBUSY, "the mount is being promoted already");
+    if (promoting) {
+      throw new PfsException(Errno.EBUSY, "the mount is already being promoted");
     }
-    Promoter way = promoter;
-    underWay = true;
+    Promoter current = promoter;
+    promoting = true;
     refusal = "";
-    Thread.ofPlatform().daemon().name("fuse-promotion").start(() -> ended(run(way, takeOver)));
+    Thread.ofPlatform().daemon().name("fuse-promotion").start(() -> ended(run(current, takeOver)));
   }
 
   private synchronized void ended(String why) {
-    underWay = false;
+    promoting = false;
     refusal = why;
   }
 
-  private static String run(Promoter way, boolean takeOver) {
+  private static String run(Promoter promoter, boolean takeOver) {
     try {
-      way.promote(takeOver);
+      promoter.promote(takeOver);
       return "";
     } catch (PfsException e) {
-      LOG.info("the mount stays as it is: {}", e.getMessage());
+      LOG.info("Promotion refused: {}", e.getMessage());
       return e.errno() == Errno.EBUSY && !takeOver
-          ? e.reason() + "; `polarj pfs promote --take-over` takes it off that one"
+          ? e.reason() + "; use `polarj pfs promote --take-over` to take the volume over"
           : e.reason();
     } catch (IOException | RuntimeException e) {
-      LOG.error("the mount could not be promoted", e);
+      LOG.error("Could not promote the mount", e);
       return String.valueOf(e.getMessage());
     }
   }

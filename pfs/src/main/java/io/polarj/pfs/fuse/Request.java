@@ -1,5 +1,3 @@
-// A request of the kernel, read field by field in the order of the protocol. The kernel is trusted
-// no further than its header: a field beyond the message's end is a malformed request.
 package io.polarj.pfs.fuse;
 
 import io.polarj.pfs.file.Errno;
@@ -9,6 +7,10 @@ import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
+/**
+ * A FUSE request, read field by field in protocol order. Only the header is trusted: a field beyond
+ * the end of the message makes the request malformed.
+ */
 final class Request {
   static final int HEADER_BYTES = 40;
   private static final int WRITE_FLAGS_AT = HEADER_BYTES + 32;
@@ -34,13 +36,13 @@ final class Request {
     return message.get(LONG, 16);
   }
 
-  /** Of a WRITE: whether the file was opened to append to it. */
+  /** For a WRITE, returns whether the file was opened with O_APPEND. */
   boolean appends() {
     return message.byteSize() >= WRITE_FLAGS_AT + 4
         && (message.get(INT, WRITE_FLAGS_AT) & O_APPEND) != 0;
   }
 
-  /** The user that asks. */
+  /** Returns the caller's user ID. */
   int user() {
     return message.get(INT, 24);
   }
@@ -66,7 +68,7 @@ final class Request {
     at += bytes;
   }
 
-  /** Names are text on a volume: two that are none would both be read as the same. */
+  /** Rejects invalid UTF-8, because distinct invalid names could decode to the same string. */
   String nextName() throws PfsException {
     byte[] bytes = nextString();
     String name = new String(bytes, StandardCharsets.UTF_8);
@@ -76,7 +78,7 @@ final class Request {
     return name;
   }
 
-  /** Bytes up to a zero, whatever they mean. */
+  /** Reads a null-terminated byte string. */
   byte[] nextString() throws PfsException {
     for (long end = at; end < message.byteSize(); end++) {
       if (message.get(ValueLayout.JAVA_BYTE, end) == 0) {
@@ -85,7 +87,7 @@ final class Request {
         return bytes;
       }
     }
-    throw new PfsException(Errno.EINVAL, "a string without end in a FUSE request");
+    throw new PfsException(Errno.EINVAL, "unterminated string in a FUSE request");
   }
 
   MemorySegment nextBytes(int bytes) throws PfsException {
@@ -96,7 +98,7 @@ final class Request {
 
   private void need(int bytes) throws PfsException {
     if (bytes < 0 || at + bytes > message.byteSize()) {
-      throw new PfsException(Errno.EINVAL, "a FUSE request that is too short");
+      throw new PfsException(Errno.EINVAL, "truncated FUSE request");
     }
   }
 }

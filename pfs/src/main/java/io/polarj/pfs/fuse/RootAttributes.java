@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Extended attributes of the mount's root directory that stand on no volume: the mount itself
- * answers them, to getfattr and setfattr too. {@link MountControl} is their other side.
+ * Virtual extended attributes of the mount's root directory. They are not stored on the volume.
+ * {@link MountControl}, getfattr and setfattr use them.
  */
 final class RootAttributes {
   static final String ACCESS = "polarfs.access";
@@ -36,8 +36,8 @@ final class RootAttributes {
         && request.node() == Operations.ROOT_NODE;
   }
 
-  /** Does it; the number of the error, or 0 with the value in {@code out}. */
-  int run(Request in, Answer out) throws PfsException {
+  /** Executes a request. Returns an errno, or 0 with the value in {@code out}. */
+  int run(Request in, Reply out) throws PfsException {
     return in.opcode() == GET ? get(in, out) : set(in);
   }
 
@@ -46,23 +46,23 @@ final class RootAttributes {
     return name.startsWith(NAMESPACE) ? name.substring(NAMESPACE.length()) : "";
   }
 
-  /** Without room for it, the kernel asks how long the value is. */
-  private int get(Request in, Answer out) throws PfsException {
-    int room = in.nextInt();
+  /** A buffer size of 0 asks for the length of the value. */
+  private int get(Request in, Reply out) throws PfsException {
+    int capacity = in.nextInt();
     in.skip(4);
     Supplier<String> value = values.get(name(in));
     if (value == null) {
       return ErrorNumbers.EOPNOTSUPP;
     }
     byte[] bytes = value.get().getBytes(StandardCharsets.UTF_8);
-    if (room == 0) {
+    if (capacity == 0) {
       out.putInt(bytes.length).putInt(0);
       return 0;
     }
-    if (bytes.length > room) {
+    if (bytes.length > capacity) {
       return ErrorNumbers.ERANGE;
     }
-    MemorySegment.copy(bytes, 0, out.room(bytes.length), ValueLayout.JAVA_BYTE, 0, bytes.length);
+    MemorySegment.copy(bytes, 0, out.buffer(bytes.length), ValueLayout.JAVA_BYTE, 0, bytes.length);
     out.filled(bytes.length);
     return 0;
   }

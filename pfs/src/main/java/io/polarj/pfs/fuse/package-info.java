@@ -1,4 +1,2 @@
-/**
- * A mounted volume as a directory of the host, through FUSE: for programs that know nothing of it.
- */
+/** Exposes a volume as a host directory through FUSE, for unmodified programs. */
 package io.polarj.pfs.fuse;

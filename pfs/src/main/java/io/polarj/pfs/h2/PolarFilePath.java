@@ -1,6 +1,3 @@
-// H2's view of a file on PolarFS, through the java.nio.file provider: the volume must be mounted
-// there. H2's own file locks hold between the databases of this process; between processes it is
-// the volume that has one writer. Any thread.
 package io.polarj.pfs.h2;
 
 import java.io.IOException;
@@ -24,10 +21,15 @@ import org.h2.api.ErrorCode;
 import org.h2.message.DbException;
 import org.h2.store.fs.FilePath;
 
+/**
+ * H2's view of a file on PolarFS, through the java.nio.file provider, in which the volume must be
+ * mounted. H2's own file locks work between the databases of this process. Across processes, the
+ * volume's single writer provides the exclusion. Thread-safe.
+ */
 public final class PolarFilePath extends FilePath {
   private static final String SCHEME = "pfs";
 
-  /** Makes {@code jdbc:h2:pfs:} known to H2; call it once, before the first connection. */
+  /** Registers {@code jdbc:h2:pfs:} with H2. Call it once, before the first connection. */
   public static void register() {
     FilePath.register(new PolarFilePath());
   }
@@ -37,7 +39,7 @@ public final class PolarFilePath extends FilePath {
     return SCHEME;
   }
 
-  /** Takes {@code pfs://volume/path} and, shorter, {@code pfs:volume/path}. */
+  /** Accepts {@code pfs://volume/path} and the short form {@code pfs:volume/path}. */
   @Override
   public PolarFilePath getPath(String path) {
     String rest = path.startsWith(SCHEME + ":") ? path.substring(SCHEME.length() + 1) : path;
@@ -74,7 +76,7 @@ public final class PolarFilePath extends FilePath {
     }
   }
 
-  /** 0 for what is not there, as H2's files on disk say. */
+  /** Returns 0 for a missing file, as H2's own disk files do. */
   private long ofExisting(Body<Long> body) {
     return orElse(
         ErrorCode.IO_EXCEPTION_2,
@@ -103,7 +105,7 @@ public final class PolarFilePath extends FilePath {
     }
   }
 
-  /** False when the file or no directory for it is there. */
+  /** Returns false if the file exists or its directory does not. */
   @Override
   public boolean createFile() {
     return orElse(
@@ -179,7 +181,7 @@ public final class PolarFilePath extends FilePath {
     return Files.isWritable(path());
   }
 
-  /** Files have no such mark; a volume that is mounted read-only has it for all of them. */
+  /** Files have no read-only flag. Only a whole mount can be read-only. */
   @Override
   public boolean setReadOnly() {
     return false;
@@ -196,10 +198,10 @@ public final class PolarFilePath extends FilePath {
     return super.newOutputStream(append);
   }
 
-  /** Always beside the file that it is for: other disks of the host are no concern of a volume. */
+  /** Always creates the file next to this one, never in the host's temporary directory. */
   @Override
   public FilePath createTempFile(String suffix, boolean inTempDir) throws IOException {
-    makeParents(); // H2 tries other names for ever when there is no directory
+    makeParents(); // H2 retries forever if the directory is missing
     return super.createTempFile(suffix, inTempDir);
   }
 

@@ -13,7 +13,7 @@ import java.nio.file.NotDirectoryException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Maps the JDK's exceptions to POSIX errors. The JDK tells some of them only in its text. */
+/** Maps the JDK's exceptions to POSIX errors, some of which only their messages distinguish. */
 final class LocalErrors {
   private static final Map<String, Errno> BY_TEXT = new LinkedHashMap<>();
 

@@ -22,10 +22,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * A file of a {@link LocalFileSystem}. Aligned transfers use a channel with O_DIRECT where the host
- * offers it, all others a buffered one; the kernel keeps the two coherent. The JDK closes a channel
- * when a thread that uses it is interrupted; such a channel is opened again and the transfer
- * repeated, so that one interrupted session can not take the file away from the others.
+ * A file of a {@link LocalFileSystem}. Aligned transfers use an O_DIRECT channel if the host
+ * supports it, and all others a buffered one, which the kernel keeps coherent.
+ *
+ * <p>The JDK closes a channel when a thread that uses it is interrupted. The channel is then
+ * reopened and the transfer repeated, so that one interrupted session cannot close the file for the
+ * others.
  */
 final class LocalFile implements PolarFile {
   private static final int ALIGNMENT = 4096;
@@ -69,7 +71,7 @@ final class LocalFile implements PolarFile {
       options.add(ExtendedOpenOption.DIRECT);
       return FileChannel.open(local, options.toArray(OpenOption[]::new));
     } catch (IOException | UnsupportedOperationException e) {
-      return null; // this host has no direct I/O here: everything goes through the page cache
+      return null; // no direct I/O here; everything uses the page cache
     }
   }
 
@@ -92,7 +94,7 @@ final class LocalFile implements PolarFile {
     return transfer(false, FileChannel::size);
   }
 
-  /** The JDK has no fstat: the size is the file's own, the rest is as of the opening. */
+  /** The JDK has no fstat, so only the size is current. The rest is as of the open. */
   @Override
   public FileStat stat() throws IOException {
     long size = size();
@@ -124,7 +126,7 @@ final class LocalFile implements PolarFile {
         break;
       }
       if (channel == direct && buffer.position() % ALIGNMENT != 0) {
-        // A direct read of the file's unaligned tail: what is left is at the end of the file.
+        // A direct read has reached the file's unaligned end.
         return (int) Math.min(target.byteSize(), Math.max(0, channel.size() - offset));
       }
     }
@@ -133,7 +135,7 @@ final class LocalFile implements PolarFile {
 
   @Override
   public void write(long offset, MemorySegment source) throws IOException {
-    mustBeWritable();
+    requireWritable();
     if (offset < 0 || source.byteSize() > Integer.MAX_VALUE) {
       throw new PfsException(Errno.EINVAL, path + ": write of " + source.byteSize() + "@" + offset);
     }
@@ -202,7 +204,7 @@ final class LocalFile implements PolarFile {
 
   @Override
   public synchronized void allocate(long offset, long length) throws IOException {
-    mustBeWritable();
+    requireWritable();
     if (offset < 0 || length < 0 || offset + length < 0) {
       throw new PfsException(Errno.EINVAL, path + ": allocate " + length + "@" + offset);
     }
@@ -222,19 +224,19 @@ final class LocalFile implements PolarFile {
     sync();
   }
 
-  /** The host decides about space: this is a hint that it need not take. */
+  /** Only validates the arguments, since the host manages space. */
   @Override
   public void allocateKeepingSize(long offset, long length) throws IOException {
-    mustBeWritable();
+    requireWritable();
     if (offset < 0 || length < 0 || offset + length < 0) {
       throw new PfsException(Errno.EINVAL, path + ": allocate " + length + "@" + offset);
     }
   }
 
-  /** Zeros are written: the space is not given back. */
+  /** Writes zeros, and frees no space. */
   @Override
   public synchronized void punch(long offset, long length) throws IOException {
-    mustBeWritable();
+    requireWritable();
     if (offset < 0 || length < 0 || offset + length < 0) {
       throw new PfsException(Errno.EINVAL, path + ": hole of " + length + "@" + offset);
     }
@@ -249,7 +251,7 @@ final class LocalFile implements PolarFile {
     }
   }
 
-  /** In turn for the appends of this handle; of another handle's it knows nothing. */
+  /** Atomic only with respect to other appends through this handle. */
   @Override
   public synchronized long append(MemorySegment source) throws IOException {
     long at = size();
@@ -259,7 +261,7 @@ final class LocalFile implements PolarFile {
 
   @Override
   public synchronized void truncate(long size) throws IOException {
-    mustBeWritable();
+    requireWritable();
     if (size < 0) {
       throw new PfsException(Errno.EINVAL, path + ": truncate to " + size);
     }
@@ -267,7 +269,7 @@ final class LocalFile implements PolarFile {
     if (size < now) {
       transfer(false, channel -> channel.truncate(size));
     } else if (size > now) {
-      // A file can be grown by a last byte; what is between reads as zeros.
+      // Writing the last byte extends the file, and the gap reads as zeros.
       transfer(false, channel -> channel.write(ByteBuffer.allocate(1), size - 1));
     }
   }
@@ -338,7 +340,7 @@ final class LocalFile implements PolarFile {
     }
   }
 
-  private void mustBeWritable() throws PfsException {
+  private void requireWritable() throws PfsException {
     if (!writable) {
       throw new PfsException(Errno.EBADF, path + " was not opened for writing");
     }

@@ -34,8 +34,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * The file API over a local directory: for tests, and to compare PolarFS with. Names are made
- * durable by syncing the directory they stand in. Paths can not leave the directory. Any thread.
+ * The file API over a local directory, for tests and for comparison with PolarFS. Directory entries
+ * are made durable by syncing their directory. Paths cannot leave the root. Thread-safe.
  */
 public final class LocalFileSystem implements FileSystem {
   private static final int IO_THREADS = 4;
@@ -64,7 +64,7 @@ public final class LocalFileSystem implements FileSystem {
     boolean truncate = modes.contains(OpenMode.TRUNCATE);
     boolean writable = modes.contains(OpenMode.WRITE);
     if (writable || create || truncate) {
-      mustBeWritable(path);
+      requireWritable(path);
     }
     if (Files.isDirectory(local)) {
       throw new PfsException(Errno.EISDIR, path + " is a directory");
@@ -98,7 +98,7 @@ public final class LocalFileSystem implements FileSystem {
   @Override
   public void mkdir(String path) throws IOException {
     Path local = resolve(path);
-    mustBeWritable(path);
+    requireWritable(path);
     try {
       Files.createDirectory(local);
       syncDirectory(local.getParent());
@@ -110,7 +110,7 @@ public final class LocalFileSystem implements FileSystem {
   @Override
   public void rmdir(String path) throws IOException {
     Path local = resolve(path);
-    mustBeWritable(path);
+    requireWritable(path);
     if (local.equals(root)) {
       throw new PfsException(Errno.EBUSY, "the root cannot be removed");
     }
@@ -123,7 +123,7 @@ public final class LocalFileSystem implements FileSystem {
   @Override
   public void unlink(String path) throws IOException {
     Path local = resolve(path);
-    mustBeWritable(path);
+    requireWritable(path);
     if (Files.isDirectory(local)) {
       throw new PfsException(Errno.EISDIR, path + " is a directory");
     }
@@ -143,7 +143,7 @@ public final class LocalFileSystem implements FileSystem {
   public void rename(String from, String to) throws IOException {
     Path source = resolve(from);
     Path target = resolve(to);
-    mustBeWritable(from);
+    requireWritable(from);
     try {
       Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
       syncDirectory(target.getParent());
@@ -159,7 +159,7 @@ public final class LocalFileSystem implements FileSystem {
   public void link(String existing, String path) throws IOException {
     Path source = resolve(existing);
     Path target = resolve(path);
-    mustBeWritable(path);
+    requireWritable(path);
     try {
       Files.createLink(target, source);
       syncDirectory(target.getParent());
@@ -223,7 +223,7 @@ public final class LocalFileSystem implements FileSystem {
   @Override
   public void setModified(String path, long modifiedMillis) throws IOException {
     Path local = resolve(path);
-    mustBeWritable(path);
+    requireWritable(path);
     try {
       Files.setLastModifiedTime(local, FileTime.fromMillis(modifiedMillis));
     } catch (IOException e) {
@@ -231,7 +231,7 @@ public final class LocalFileSystem implements FileSystem {
     }
   }
 
-  /** Of what there is: others may remove files meanwhile. */
+  /** Tolerates files that are removed during the walk. */
   private static final class FileCount extends SimpleFileVisitor<Path> {
     private long count;
 
@@ -265,7 +265,7 @@ public final class LocalFileSystem implements FileSystem {
 
   @Override
   public void refresh() throws IOException {
-    mustBeOpen();
+    requireOpen();
   }
 
   @Override
@@ -275,7 +275,7 @@ public final class LocalFileSystem implements FileSystem {
   }
 
   private Path resolve(String path) throws IOException {
-    mustBeOpen();
+    requireOpen();
     if (!path.startsWith("/") || path.indexOf('\0') >= 0) {
       throw new PfsException(Errno.EINVAL, "not an absolute path: " + path);
     }
@@ -285,7 +285,7 @@ public final class LocalFileSystem implements FileSystem {
         continue;
       }
       if (name.equals(".") || name.equals("..")) {
-        throw new PfsException(Errno.EINVAL, path + ": . and .. are not names");
+        throw new PfsException(Errno.EINVAL, path + ": . and .. are not allowed");
       }
       if (name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
         throw new PfsException(Errno.ENAMETOOLONG, path);
@@ -295,13 +295,13 @@ public final class LocalFileSystem implements FileSystem {
     return local;
   }
 
-  private void mustBeOpen() throws PfsException {
+  private void requireOpen() throws PfsException {
     if (closed) {
       throw new PfsException(Errno.EBADF, "the file system is closed");
     }
   }
 
-  private void mustBeWritable(String path) throws PfsException {
+  private void requireWritable(String path) throws PfsException {
     if (readOnly) {
       throw new PfsException(Errno.EROFS, path + ": the mount is read-only");
     }

@@ -1,5 +1,3 @@
-// Where a cluster is found: its number, its PolarCtrl, and the socket of this host's PolarSwitch
-// daemon, or null where there is none.
 package io.polarj.pfs.mount;
 
 import io.polarj.pfs.file.Errno;
@@ -13,6 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
 
+/**
+ * Locates a cluster: its ID, its PolarCtrl, and the socket of this host's PolarSwitch daemon, which
+ * is null if there is none.
+ */
 public record ClusterAddress(long clusterId, Address polarCtrl, Path polarSwitch) {
   private static final String FILE = "cluster.properties";
   private static final Path SOCKET = Path.of("polarswitch", "socket");
@@ -21,7 +23,7 @@ public record ClusterAddress(long clusterId, Address polarCtrl, Path polarSwitch
     this(clusterId, polarCtrl, null);
   }
 
-  /** Reads it in the data directory that {@code polarj up} made. */
+  /** Reads the address from a data directory that {@code polarj up} has created. */
   public static ClusterAddress ofDataDirectory(Path directory) throws IOException {
     Path file = directory.resolve(FILE);
     if (!Files.exists(file)) {

@@ -5,56 +5,56 @@ import io.polarj.platform.loop.Timer;
 import java.util.concurrent.Executor;
 
 /**
- * When a read-only mount looks for changes: as soon as it hears of some ({@link FileNews}), and
- * once a second in case that the news got lost. One look at a time. On the loop; the looks
- * themselves are made elsewhere. It ends with the loop.
+ * Schedules the journal polls of a read-only mount: after each change notification ({@link
+ * FileNews}), and once a second in case one is lost. One poll runs at a time, on another thread.
+ * Confined to the loop, with which it ends.
  */
 final class JournalWatch {
-  static final long PATIENCE_NANOS = 1_000_000_000L;
+  static final long POLL_INTERVAL_NANOS = 1_000_000_000L;
 
   private final EventLoop loop;
   private final Executor threads;
-  private final Runnable look;
-  private boolean looking;
+  private final Runnable poll;
+  private boolean polling;
   private boolean heard;
   private Timer next;
 
-  JournalWatch(EventLoop loop, Executor threads, Runnable look) {
+  JournalWatch(EventLoop loop, Executor threads, Runnable poll) {
     this.loop = loop;
     this.threads = threads;
-    this.look = look;
+    this.poll = poll;
   }
 
   void start() {
-    next = loop.schedule(PATIENCE_NANOS, this::look);
+    next = loop.schedule(POLL_INTERVAL_NANOS, this::poll);
   }
 
-  /** There is something new. */
+  /** Called for a change notification. */
   void heard() {
-    if (looking) {
-      heard = true; // the look under way may have begun before it
+    if (polling) {
+      heard = true; // the current poll may have started before the change
     } else {
       next.cancel();
-      look();
+      poll();
     }
   }
 
-  private void look() {
-    looking = true;
+  private void poll() {
+    polling = true;
     heard = false;
     threads.execute(() -> {
       try {
-        look.run();
+        poll.run();
       } finally {
-        loop.execute(this::looked);
+        loop.execute(this::polled);
       }
     });
   }
 
-  private void looked() {
-    looking = false;
+  private void polled() {
+    polling = false;
     if (heard) {
-      look();
+      poll();
     } else {
       start();
     }

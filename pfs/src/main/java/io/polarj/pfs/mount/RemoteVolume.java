@@ -1,6 +1,3 @@
-// A volume of a running cluster, mounted in this process: a loop, a network, PolarSwitch, and the
-// file system on top. Who writes is decided by the lock on the volume (DiskPaxos); its winner has
-// PolarCtrl raise the epoch. The refusal names the owner. Blocks its caller; any thread.
 package io.polarj.pfs.mount;
 
 import io.polarj.pfs.file.Errno;
@@ -50,6 +47,11 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+/**
+ * A volume of a running cluster, mounted in this process with its own loop, network and
+ * PolarSwitch. The volume's lock (Disk Paxos) elects the writer, which then has PolarCtrl raise the
+ * epoch. A refusal names the owner. Thread-safe; calls block.
+ */
 public final class RemoteVolume implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RemoteVolume.class);
   private static final long LIMIT_SECONDS = 60;
@@ -60,7 +62,7 @@ public final class RemoteVolume implements AutoCloseable {
   private final ThreadLoop loop;
   private final Network network;
   private final PolarCtrlClient client;
-  private Closeable givingBack = () -> {};
+  private Closeable releaseEpoch = () -> {};
   private String warning = "";
   private FencedDevice device;
   private volatile PfsVolume mounted;
@@ -75,7 +77,7 @@ public final class RemoteVolume implements AutoCloseable {
     this.client = new PolarCtrlClient(loop, network, cluster.polarCtrl(), RANDOM.nextLong() >>> 1);
   }
 
-  /** The network to clusters that speak TCP. */
+  /** Creates networks for a cluster that uses TCP. */
   public static Function<ThreadLoop, Network> tcp(ClusterAddress cluster) {
     return loop ->
         new TcpNetwork(
@@ -104,8 +106,8 @@ public final class RemoteVolume implements AutoCloseable {
   }
 
   /**
-   * The volume's blocks for reading, whatever stands on them; nothing is mounted. {@code snapshot}:
-   * as they were then, 0 for now.
+   * Opens the volume's raw blocks read-only, without mounting. {@code snapshot} selects a snapshot,
+   * or is 0 for the current content.
    */
   public static RemoteVolume device(
       String name, ClusterAddress cluster, Function<ThreadLoop, Network> networks, int snapshot)
@@ -113,14 +115,14 @@ public final class RemoteVolume implements AutoCloseable {
     return open(name, cluster, networks, volume -> volume.openForReading(snapshot));
   }
 
-  /** Mounts the volume for reading; it follows the writer. */
+  /** Mounts the volume read-only. The mount follows the writer. */
   public static RemoteVolume readOnly(
       String name, ClusterAddress cluster, Function<ThreadLoop, Network> networks)
       throws IOException {
     return snapshot(name, cluster, networks, 0);
   }
 
-  /** What a snapshot of the volume shows, or the volume as it is when that is 0. */
+  /** Mounts a snapshot of the volume read-only, or its current content if {@code snapshot} is 0. */
   public static RemoteVolume snapshot(
       String name, ClusterAddress cluster, Function<ThreadLoop, Network> networks, int snapshot)
       throws IOException {
@@ -128,8 +130,8 @@ public final class RemoteVolume implements AutoCloseable {
   }
 
   /**
-   * What is left of a damaged volume, or of a snapshot, as it is now. {@code report} is told of
-   * what is not.
+   * Mounts the intact part of a damaged volume or snapshot, without following a writer. {@code
+   * report} receives the losses.
    */
   public static RemoteVolume damaged(
       String name,
@@ -149,8 +151,8 @@ public final class RemoteVolume implements AutoCloseable {
   }
 
   /**
-   * Mounts the volume for reading and writing, as {@code owner}. EBUSY names the one who holds it;
-   * {@code takeOver} takes it off him, and his writes are refused from then on.
+   * Mounts the volume read-write as {@code owner}. Fails with EBUSY, naming the current writer,
+   * unless {@code takeOver} is set, which fences that writer.
    */
   public static RemoteVolume readWrite(
       String name,
@@ -163,8 +165,8 @@ public final class RemoteVolume implements AutoCloseable {
   }
 
   /**
-   * Verifies the volume's file system as its owner, and repairs it if need be. EBUSY names the one
-   * who holds it. {@code readData}: every block of every file, too.
+   * Locks the volume, verifies its file system, and repairs it if necessary. Fails with EBUSY,
+   * naming the current writer. {@code readData} also reads every block of every file.
    */
   public static FsckReport repair(
       String name,
@@ -180,17 +182,15 @@ public final class RemoteVolume implements AutoCloseable {
 
   private FsckReport repair(VolumeLock lock, boolean readData) throws IOException {
     FsckReport found = Fsck.verify(device, readData);
-    boolean nothingToGoOnWith = found.hopeless() && found.blocks() == 0;
-    FsckReport report =
-        found.clean() || nothingToGoOnWith ? found : Fsck.repair(device, lock, readData);
-    await("giving back", lock.release());
+    boolean unusable = found.hopeless() && found.blocks() == 0;
+    FsckReport report = found.clean() || unusable ? found : Fsck.repair(device, lock, readData);
+    await("releasing", lock.release());
     return report;
   }
 
   /**
-   * Makes a volume with an empty file system on it. A volume that is there but bears no file system
-   * is formatted; one that bears one is refused with EEXIST. Returns what PolarCtrl warns of, or an
-   * empty text.
+   * Creates a volume with an empty file system. An existing volume is formatted if it has no file
+   * system, and rejected with EEXIST otherwise. Returns PolarCtrl's warning, or an empty string.
    */
   public static String make(
       String name,
@@ -200,14 +200,14 @@ public final class RemoteVolume implements AutoCloseable {
       NewVolume size)
       throws IOException {
     try (RemoteVolume volume = open(name, cluster, networks, made -> made.create(owner, size))) {
-      LOG.info("volume {} is made and formatted", volume.name);
+      LOG.info("volume {} is created and formatted", volume.name);
       return volume.warning;
     }
   }
 
   /**
-   * What a new volume is like. {@code blockBytes}: of its file system, {@code files}: that it has
-   * room for from the beginning; 0 for what suits it.
+   * The parameters of a new volume. {@code blockBytes} is its file system's block size, and {@code
+   * files} its initial file capacity. 0 selects the default for either.
    */
   public record NewVolume(long bytes, long chunkBytes, int replicas, int blockBytes, long files) {
     MkfsOptions format(long volumeBytes) {
@@ -223,24 +223,25 @@ public final class RemoteVolume implements AutoCloseable {
 
   private void mountReadOnly(int snapshot) throws IOException {
     VolumeInfo info = openForReading(snapshot);
-    mustBeFormatted();
+    requireFormatted();
     mounted = PfsVolume.mountReadOnly(device, SystemClock.INSTANCE);
     if (snapshot == 0) {
-      JournalWatch watch = new JournalWatch(loop, Thread::startVirtualThread, this::look);
+      JournalWatch watch = new JournalWatch(loop, Thread::startVirtualThread, this::poll);
       loop.execute(watch::start);
       client.watchFiles(info.id(), watch::heard);
     }
   }
 
-  /** One that finds nothing new reads four sectors. */
-  private void look() {
+  /** A poll that finds no changes reads four sectors. */
+  private void poll() {
     try {
       if (!closed) {
         mounted.refresh();
       }
     } catch (IOException e) {
       if (!closed) {
-        LOG.warn("volume {}: what its writer does can't be read now: {}", name, e.getMessage());
+        LOG.warn(
+            "volume {}: cannot read its writer's changes at the moment: {}", name, e.getMessage());
       }
     }
   }
@@ -252,13 +253,13 @@ public final class RemoteVolume implements AutoCloseable {
     }
     openDevice(info, 0, snapshot);
     if (snapshot > 0) {
-      mustShow(snapshot);
+      requireSnapshot(snapshot);
     }
     return info;
   }
 
-  /** Whether there is such a snapshot the chunks tell at the first read. */
-  private void mustShow(int snapshot) throws IOException {
+  /** The first read shows whether the chunks have the snapshot. */
+  private void requireSnapshot(int snapshot) throws IOException {
     try {
       Mkfs.formatted(device);
     } catch (PfsException e) {
@@ -278,7 +279,7 @@ public final class RemoteVolume implements AutoCloseable {
             + "` lists them");
   }
 
-  /** Through the host's PolarSwitch daemon where there is one, else by a switch of its own. */
+  /** Uses the host's PolarSwitch daemon if there is one, and otherwise an in-process switch. */
   private void openDevice(VolumeInfo info, long epoch, int snapshot) throws IOException {
     Path daemon = cluster.polarSwitch();
     String owner = "process " + ProcessHandle.current().pid();
@@ -292,24 +293,26 @@ public final class RemoteVolume implements AutoCloseable {
 
   private void mountReadWrite(String owner, boolean takeOver) throws IOException {
     VolumeInfo info = openForReading(0);
-    mustBeFormatted();
+    requireFormatted();
     mounted =
         own(
             info,
             owner,
             takeOver,
-            lock -> telling(PfsVolume.mountReadWrite(device, lock, SystemClock.INSTANCE), info));
+            lock ->
+                publishingChanges(
+                    PfsVolume.mountReadWrite(device, lock, SystemClock.INSTANCE), info));
   }
 
-  /** Whoever reads the volume is told from now on when its files change. */
-  private PfsVolume telling(PfsVolume files, VolumeInfo info) {
-    FileNews.tellOf(files, loop, client, info.id());
+  /** Notifies the volume's readers of file changes from now on. */
+  private PfsVolume publishingChanges(PfsVolume files, VolumeInfo info) {
+    FileNews.publishChanges(files, loop, client, info.id());
     return files;
   }
 
   /**
-   * Makes a mount for reading the volume's writer in place, as {@link #readWrite} would: files that
-   * are open stay open. A failure leaves it a mount for reading.
+   * Turns a read-only mount into the volume's writer as {@link #readWrite} would, keeping its files
+   * open. After a failure the mount stays read-only.
    */
   public synchronized void promote(String owner, boolean takeOver) throws IOException {
     try {
@@ -324,25 +327,25 @@ public final class RemoteVolume implements AutoCloseable {
         takeOver,
         lock -> {
           mounted.promote(lock);
-          return telling(mounted, info);
+          return publishingChanges(mounted, info);
         });
   }
 
-  /** Becomes the volume's writer for that. */
+  /** Becomes the volume's writer and runs the action. */
   private <T> T own(VolumeInfo info, String owner, boolean takeOver, VolumeLocks.Use<T> use)
       throws IOException {
     PolarCtrlFence fence =
         await(
             "mounting for writing",
             PolarCtrlFence.join(loop, client, device, info, owner, this::lost));
-    Closeable back = () -> await("giving back", fence.release());
-    givingBack = back;
+    Closeable back = () -> await("releasing", fence.release());
+    releaseEpoch = back;
     RandomStream random = new RandomStream(RANDOM.nextLong());
-    HostIdentity me = VolumeLocks.newcomer(device, owner, random);
+    HostIdentity me = VolumeLocks.unusedIdentity(device, owner, random);
     LockRequest request =
         takeOver
             ? LockRequest.takingOver(me, LockSettings.DEFAULT)
-            : LockRequest.polite(me, LockSettings.DEFAULT);
+            : LockRequest.nonPreemptive(me, LockSettings.DEFAULT);
     try {
       return VolumeLocks.acquireFor(use, device, loop, fence, request, random);
     } catch (PfsException e) {
@@ -353,7 +356,8 @@ public final class RemoteVolume implements AutoCloseable {
   }
 
   private void create(String owner, NewVolume size) throws IOException {
-    Mkfs.layout(size.format(size.bytes()), size.bytes()); // refused before there is a volume
+    Mkfs.layout(
+        size.format(size.bytes()), size.bytes()); // validates the size before the volume is created
     BlockingPolarCtrl ctrl = new BlockingPolarCtrl(client);
     VolumeInfo info;
     try {
@@ -362,7 +366,7 @@ public final class RemoteVolume implements AutoCloseable {
       info = made.volume();
     } catch (CtrlException e) {
       throw switch (e.status()) {
-        case ALREADY_EXISTS -> alreadyMade();
+        case ALREADY_EXISTS -> alreadyExists();
         case INVALID -> refused(Errno.EINVAL, e);
         case NOT_ENOUGH_NODES -> refused(Errno.ENOSPC, e);
         default -> refused(Errno.EIO, e);
@@ -372,10 +376,10 @@ public final class RemoteVolume implements AutoCloseable {
         await(
             "mounting for writing",
             WriterLease.acquire(loop, client, info.id(), owner, false, this::lost));
-    givingBack = () -> await("giving back", lease.release());
+    releaseEpoch = () -> await("releasing", lease.release());
     openDevice(info, lease.epoch(), 0);
     if (Mkfs.formatted(device)) {
-      throw alreadyMade();
+      throw alreadyExists();
     }
     Mkfs.run(
         device,
@@ -403,17 +407,17 @@ public final class RemoteVolume implements AutoCloseable {
     return new PfsException(errno, "volume " + name + ": " + by.getMessage(), by);
   }
 
-  private PfsException alreadyMade() {
+  private PfsException alreadyExists() {
     return new PfsException(
         Errno.EEXIST,
         "volume "
             + name
-            + " exists already; name another one, or delete it with `polarj ctl volume delete "
+            + " already exists; choose another name, or delete it with `polarj ctl volume delete "
             + name
             + " --yes`");
   }
 
-  private void mustBeFormatted() throws IOException {
+  private void requireFormatted() throws IOException {
     if (!Mkfs.formatted(device)) {
       throw new PfsException(
           Errno.EINVAL,
@@ -422,7 +426,7 @@ public final class RemoteVolume implements AutoCloseable {
   }
 
   private void lost() {
-    LOG.warn("volume {} was taken by another writer; writes through this mount fail", name);
+    LOG.warn("volume {} was taken over by another writer; writes through this mount fail", name);
   }
 
   private <T> T await(String what, CompletableFuture<? extends T> future) throws IOException {
@@ -454,21 +458,21 @@ public final class RemoteVolume implements AutoCloseable {
   }
 
   /**
-   * Unmounts, and gives the volume back. One that has just freed blocks waits until they have
-   * rested (2 s): many such mounts are short, and nobody might come after them for long. So does
-   * one that is being promoted, until it knows what it has.
+   * Unmounts and releases the volume. A mount that has just freed blocks first waits for their
+   * quarantine (2 s), because many such mounts are short and the next may not come soon. A
+   * promotion in progress is also awaited.
    */
   @Override
   public synchronized void close() throws IOException {
     closed = true;
     try {
       if (mounted != null) {
-        mounted.awaitRest();
+        mounted.awaitQuarantine();
         mounted.close();
       } else if (device != null) {
         device.close();
       }
-      givingBack.close();
+      releaseEpoch.close();
     } finally {
       network.close();
       loop.close();

@@ -1,2 +1,2 @@
-/** A volume of a running cluster, mounted by a program that is no node of the cluster itself. */
+/** Mounts a volume of a running cluster in a program that is not one of its nodes. */
 package io.polarj.pfs.mount;

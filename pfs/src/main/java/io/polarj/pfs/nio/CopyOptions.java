@@ -1,4 +1,3 @@
-// The options of copy and move, checked as the JDK's own provider checks them.
 package io.polarj.pfs.nio;
 
 import com.sun.nio.file.ExtendedCopyOption;
@@ -7,6 +6,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.StandardCopyOption;
 import java.util.Objects;
 
+/** The options of copy and move, validated as in the JDK's default provider. */
 record CopyOptions(boolean replace, boolean attributes, boolean atomic, boolean followLinks) {
   static CopyOptions forCopy(CopyOption... options) {
     CopyOptions result = of(options);

@@ -1,7 +1,3 @@
-// The file locks of one mounted file system. A volume has one read-write mount, in one process, so
-// all writers that could contend stand in this table; as everywhere in Java, two locks of one
-// process that overlap are an error and never wait for each other. Other mounts (read-only ones of
-// other processes) do not see these locks. Any thread.
 package io.polarj.pfs.nio;
 
 import java.nio.channels.FileLock;
@@ -12,12 +8,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
+/**
+ * The file locks of one mounted file system. Thread-safe.
+ *
+ * <p>A volume has one read-write mount in one process, so this table covers all writers that could
+ * contend. As usual in Java, overlapping locks within a process are an error and never block.
+ * Read-only mounts in other processes do not see these locks.
+ */
 final class LockTable {
   private final Map<Long, List<FileLock>> byInode = new HashMap<>();
 
   synchronized void add(long inode, FileLock lock) {
     List<FileLock> held = byInode.computeIfAbsent(inode, key -> new ArrayList<>());
-    held.removeIf(other -> !other.isValid()); // one may have come just after its channel's end
+    held.removeIf(
+        other -> !other.isValid()); // a lock may have been added just after its channel closed
     for (FileLock other : held) {
       if (other.overlaps(lock.position(), lock.size())) {
         throw new OverlappingFileLockException();
@@ -30,7 +34,7 @@ final class LockTable {
     removeIf(inode, other -> other == lock);
   }
 
-  /** The locks of a channel end when it is closed. */
+  /** Releases the locks of a closed channel. */
   synchronized void removeAll(long inode, Object channel) {
     removeIf(inode, lock -> lock.acquiredBy() == channel);
   }

@@ -1,4 +1,3 @@
-// What FileSystems.newFileSystem is asked for: the environment, checked.
 package io.polarj.pfs.nio;
 
 import io.polarj.pfs.mount.ClusterAddress;
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 
+/** The validated environment of {@code FileSystems.newFileSystem}. */
 record MountRequest(ClusterAddress cluster, boolean writable, String owner, boolean takeOver) {
   private static final Set<String> KEYS =
       Set.of("data", "polarctrl", "cluster", "mode", "owner", "takeover");
@@ -16,12 +16,12 @@ record MountRequest(ClusterAddress cluster, boolean writable, String owner, bool
   static MountRequest of(Map<String, ?> environment) throws IOException {
     for (String key : environment.keySet()) {
       if (!KEYS.contains(key)) {
-        throw new IllegalArgumentException("unknown key '" + key + "'; there are " + KEYS);
+        throw new IllegalArgumentException("unknown key '" + key + "'; valid keys are " + KEYS);
       }
     }
     String mode = text(environment, "mode", "ro");
     if (!mode.equals("ro") && !mode.equals("rw")) {
-      throw new IllegalArgumentException("mode is ro or rw, not " + mode);
+      throw new IllegalArgumentException("mode must be ro or rw, not " + mode);
     }
     return new MountRequest(
         cluster(environment),

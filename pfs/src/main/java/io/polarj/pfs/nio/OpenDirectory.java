@@ -1,5 +1,3 @@
-// A directory that was opened like a file for reading, as libraries do that want to make its names
-// durable with force: they are durable already. Reading it fails as it does on Unix.
 package io.polarj.pfs.nio;
 
 import io.polarj.pfs.file.Errno;
@@ -9,6 +7,10 @@ import io.polarj.pfs.file.PolarFile;
 import io.polarj.platform.disk.IoCallback;
 import java.lang.foreign.MemorySegment;
 
+/**
+ * A directory opened as a read-only file, which libraries do to call {@code force} on it. Directory
+ * entries are already durable. Reads fail as on Unix.
+ */
 record OpenDirectory(String path, FileStat stat) implements PolarFile {
   private PfsException isDirectory() {
     return new PfsException(Errno.EISDIR, path);
@@ -51,11 +53,11 @@ record OpenDirectory(String path, FileStat stat) implements PolarFile {
 
   @Override
   public void sync() {
-    // names are durable when the call that made them returns
+    // Directory entries are durable when the call that created them returns.
   }
 
   @Override
   public void close() {
-    // holds nothing
+    // Nothing to release.
   }
 }

@@ -1,5 +1,3 @@
-// What the two kinds of channels share: an open file of a volume, what it was opened for, and its
-// locks. Any thread. Bytes are durable when a write returns.
 package io.polarj.pfs.nio;
 
 import io.polarj.pfs.file.FileSystem;
@@ -11,10 +9,14 @@ import java.nio.channels.FileLock;
 import java.nio.channels.NonReadableChannelException;
 import java.nio.channels.NonWritableChannelException;
 
+/**
+ * The state shared by both channel types: the open file, its options and its locks. Thread-safe.
+ * Data is durable when a write returns.
+ */
 final class OpenFile {
   private final PolarFileSystem fileSystem;
 
-  /** Also while the file system is being closed, and its channels with it. */
+  /** Remains usable while the file system closes its channels. */
   private final FileSystem mounted;
 
   private final PolarFile file;
@@ -36,19 +38,19 @@ final class OpenFile {
     return options.append();
   }
 
-  void mustBeReadable() {
+  void requireReadable() {
     if (!options.readable()) {
       throw new NonReadableChannelException();
     }
   }
 
-  void mustBeWritable() {
+  void requireWritable() {
     if (!options.writable()) {
       throw new NonWritableChannelException();
     }
   }
 
-  /** Reads into the rest of the buffer; -1 at or after the end of the file. */
+  /** Reads into the buffer's remaining space. Returns -1 at or beyond the end of the file. */
   int read(ByteBuffer target, long position) throws IOException {
     if (target.isReadOnly()) {
       throw new IllegalArgumentException("Read-only buffer");
@@ -74,7 +76,7 @@ final class OpenFile {
     return bytes;
   }
 
-  /** Writes at the end, whoever else writes there; returns the new end. */
+  /** Appends atomically and returns the offset after the appended data. */
   long append(ByteBuffer source) throws IOException {
     int bytes = source.remaining();
     long end = PosixErrors.ofChannel(path, () -> file.append(MemorySegment.ofBuffer(source)));
@@ -86,7 +88,7 @@ final class OpenFile {
     return PosixErrors.ofChannel(path, file::size);
   }
 
-  /** Cuts the file; one that is shorter stays as it is. */
+  /** Truncates the file if it is longer than {@code size}. */
   void truncate(long size) throws IOException {
     PosixErrors.ofChannel(
         path,
@@ -109,9 +111,9 @@ final class OpenFile {
 
   FileLock lock(FileLock lock) {
     if (lock.isShared()) {
-      mustBeReadable();
+      requireReadable();
     } else {
-      mustBeWritable();
+      requireWritable();
     }
     fileSystem.locks().add(inode, lock);
     return lock;
@@ -121,7 +123,7 @@ final class OpenFile {
     fileSystem.locks().remove(inode, lock);
   }
 
-  /** Called once, by the channel that is being closed. */
+  /** Called once, when the channel is closed. */
   void close(AutoCloseable channel) throws IOException {
     fileSystem.locks().removeAll(inode, channel);
     fileSystem.forget(channel);
@@ -136,12 +138,12 @@ final class OpenFile {
         });
   }
 
-  /** The option promises an attempt: the name may be gone, or a directory's by now. */
+  /** DELETE_ON_CLOSE is best effort: the name may be gone or may now be a directory. */
   private void tryToDelete() {
     try {
       mounted.unlink(path);
     } catch (IOException _) {
-      // then the file stays, and is closed all the same
+      // The file remains, but is still closed.
     }
   }
 }

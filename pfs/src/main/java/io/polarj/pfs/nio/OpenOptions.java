@@ -1,4 +1,3 @@
-// The options a file is opened with, checked as the JDK's own provider checks them.
 package io.polarj.pfs.nio;
 
 import com.sun.nio.file.ExtendedOpenOption;
@@ -12,6 +11,7 @@ import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;
 
+/** The options for opening a file, validated as in the JDK's default provider. */
 record OpenOptions(
     boolean readable,
     boolean writable,

@@ -1,10 +1,10 @@
-// The glob and regex syntaxes of FileSystem.getPathMatcher.
 package io.polarj.pfs.nio;
 
 import java.nio.file.PathMatcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
+/** The glob and regex syntaxes of {@code FileSystem.getPathMatcher}. */
 final class PathPatterns {
   private static final String NEEDS_ESCAPE = "\\.[]{}()<>*+-=!?^$|";
 

@@ -1,4 +1,3 @@
-// The permissions of POSIX as java.nio.file writes them, to and from the bits of a mode.
 package io.polarj.pfs.nio;
 
 import io.polarj.pfs.file.Access;
@@ -7,6 +6,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.EnumSet;
 import java.util.Set;
 
+/** Converts between {@link PosixFilePermission} sets and mode bits. */
 final class Permissions {
   private static final int HIGHEST = 0400;
 
@@ -22,7 +22,7 @@ final class Permissions {
     return result;
   }
 
-  /** The constants stand in the order of the bits, the highest first. */
+  /** The enum constants are declared in bit order, highest first. */
   private static int bit(PosixFilePermission permission) {
     return HIGHEST >>> permission.ordinal();
   }
@@ -35,7 +35,7 @@ final class Permissions {
     return mode;
   }
 
-  /** What a new file gets by the attributes it is made with: no others than its permissions. */
+  /** Returns the access of a new file. Permissions are the only supported initial attribute. */
   static Access initial(boolean directory, FileAttribute<?>... attributes) {
     Access result = Access.UNSET;
     for (FileAttribute<?> attribute : attributes) {

@@ -1,5 +1,3 @@
-// An AsynchronousFileChannel over a file of a volume. Transfers run on the executor given at
-// opening, else each on a virtual thread, which parks while the volume works.
 package io.polarj.pfs.nio;
 
 import java.io.IOException;
@@ -14,12 +12,16 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+/**
+ * An {@link AsynchronousFileChannel} for a file on a volume. Transfers run on the given executor,
+ * or each on its own virtual thread.
+ */
 final class PolarAsynchronousFileChannel extends AsynchronousFileChannel {
   private final OpenFile file;
   private final Executor executor;
   private final AtomicBoolean open = new AtomicBoolean(true);
 
-  /** {@code executor}: null for virtual threads. */
+  /** If {@code executor} is null, virtual threads are used. */
   PolarAsynchronousFileChannel(OpenFile file, Executor executor) {
     this.file = file;
     this.executor = executor == null ? Thread::startVirtualThread : executor;
@@ -35,7 +37,7 @@ final class PolarAsynchronousFileChannel extends AsynchronousFileChannel {
     executor.execute(() -> {
       T result;
       try {
-        mustBeOpen();
+        requireOpen();
         result = task.run();
       } catch (IOException | RuntimeException e) {
         handler.failed(e, attachment);
@@ -63,7 +65,7 @@ final class PolarAsynchronousFileChannel extends AsynchronousFileChannel {
     }
   }
 
-  private void mustBeOpen() throws ClosedChannelException {
+  private void requireOpen() throws ClosedChannelException {
     if (!open.get()) {
       throw new ClosedChannelException();
     }
@@ -76,7 +78,7 @@ final class PolarAsynchronousFileChannel extends AsynchronousFileChannel {
     if (target.isReadOnly()) {
       throw new IllegalArgumentException("Read-only buffer");
     }
-    file.mustBeReadable();
+    file.requireReadable();
     return () -> file.read(target, position);
   }
 
@@ -84,7 +86,7 @@ final class PolarAsynchronousFileChannel extends AsynchronousFileChannel {
     if (position < 0) {
       throw new IllegalArgumentException("Negative position");
     }
-    file.mustBeWritable();
+    file.requireWritable();
     return () -> file.write(source, position);
   }
 
@@ -118,7 +120,7 @@ final class PolarAsynchronousFileChannel extends AsynchronousFileChannel {
 
   @Override
   public long size() throws IOException {
-    mustBeOpen();
+    requireOpen();
     return file.size();
   }
 
@@ -127,15 +129,15 @@ final class PolarAsynchronousFileChannel extends AsynchronousFileChannel {
     if (size < 0) {
       throw new IllegalArgumentException("Negative size");
     }
-    file.mustBeWritable();
-    mustBeOpen();
+    file.requireWritable();
+    requireOpen();
     file.truncate(size);
     return this;
   }
 
   @Override
   public void force(boolean metaData) throws IOException {
-    mustBeOpen();
+    requireOpen();
     file.sync();
   }
 
@@ -171,7 +173,7 @@ final class PolarAsynchronousFileChannel extends AsynchronousFileChannel {
 
   @Override
   public FileLock tryLock(long position, long size, boolean shared) throws IOException {
-    mustBeOpen();
+    requireOpen();
     return acquire(position, size, shared);
   }
 

@@ -1,5 +1,3 @@
-// The views basic, posix and owner of a file: one class, whose name decides which attributes can be
-// read and set by name.
 package io.polarj.pfs.nio;
 
 import io.polarj.pfs.file.Access;
@@ -20,6 +18,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
+/**
+ * The basic, posix and owner attribute views. The name determines which attributes are accessible
+ * by name.
+ */
 record PolarAttributeView(String name, PolarPath path, boolean followLinks)
     implements PosixFileAttributeView {
   private static final Map<Class<?>, String> NAMES =
@@ -32,7 +34,7 @@ record PolarAttributeView(String name, PolarPath path, boolean followLinks)
     return Set.copyOf(NAMES.values());
   }
 
-  /** Null for a view that there is not. */
+  /** Returns null for an unsupported view. */
   static String nameOf(Class<? extends FileAttributeView> type) {
     return NAMES.get(Objects.requireNonNull(type));
   }
@@ -51,7 +53,7 @@ record PolarAttributeView(String name, PolarPath path, boolean followLinks)
     return readAttributes().owner();
   }
 
-  /** The volume keeps the time of the last change alone; the others are let go. */
+  /** The volume stores only the modification time, so the other times are ignored. */
   @Override
   public void setTimes(FileTime modified, FileTime accessed, FileTime created) throws IOException {
     if (modified != null) {
@@ -67,11 +69,11 @@ record PolarAttributeView(String name, PolarPath path, boolean followLinks)
   public void setPermissions(Set<PosixFilePermission> permissions) throws IOException {
     int mode = Permissions.toMode(permissions);
     FileStat stat = stat();
-    if (stat.access().isLink()) { // as on Linux, where everybody may follow it
+    if (stat.access().isLink()) { // as on Linux, where links have no permissions
       PfsException refused = new PfsException(Errno.ELOOP, path.toString());
       throw PosixErrors.translated(refused, path.toString(), null);
     }
-    setAccess(said(stat).withPermissions(mode));
+    setAccess(storedAccess(stat).withPermissions(mode));
   }
 
   @Override
@@ -83,8 +85,8 @@ record PolarAttributeView(String name, PolarPath path, boolean followLinks)
       throw new ProviderMismatchException();
     }
     FileStat stat = stat();
-    Access before = said(stat);
-    give(stat, new Access(before.mode(), user.id(), before.group()));
+    Access before = storedAccess(stat);
+    chown(stat, new Access(before.mode(), user.id(), before.group()));
   }
 
   @Override
@@ -93,16 +95,16 @@ record PolarAttributeView(String name, PolarPath path, boolean followLinks)
       throw new ProviderMismatchException();
     }
     FileStat stat = stat();
-    Access before = said(stat);
-    give(stat, new Access(before.mode(), before.owner(), ours.id()));
+    Access before = storedAccess(stat);
+    chown(stat, new Access(before.mode(), before.owner(), ours.id()));
   }
 
-  private static Access said(FileStat stat) {
-    return stat.access().orDefaults(stat.directory(), Access.UNSAID, Access.UNSAID);
+  private static Access storedAccess(FileStat stat) {
+    return stat.access().orDefaults(stat.directory(), Access.UNSPECIFIED, Access.UNSPECIFIED);
   }
 
-  /** A program does not lend the rights of an owner who has not agreed to that. */
-  private void give(FileStat stat, Access access) throws IOException {
+  /** Changes the owner or group and clears the setuid and setgid bits of a file. */
+  private void chown(FileStat stat, Access access) throws IOException {
     setAccess(stat.directory() ? access : access.afterWrite());
   }
 
@@ -111,7 +113,7 @@ record PolarAttributeView(String name, PolarPath path, boolean followLinks)
         .change(path, followLinks, (fileSystem, name) -> fileSystem.setAccess(name, access));
   }
 
-  /** Those named, {@code *} for all of the view. */
+  /** Returns the named attributes, or all attributes of the view for {@code *}. */
   Map<String, Object> read(String attributes) throws IOException {
     return readAttributes().named(name, attributes);
   }

@@ -14,9 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The attributes of a file. A volume keeps one time per file, that of the last change; it stands
- * for the other two as well. What has no owner is shown as root's, as on a FUSE mount that is not
- * told otherwise.
+ * The attributes of a file. A volume stores only the modification time, which is also reported as
+ * the access and creation time. Files without an owner belong to root, as on a default FUSE mount.
  */
 record PolarAttributes(FileStat stat) implements PosixFileAttributes {
   @Override
@@ -83,12 +82,12 @@ record PolarAttributes(FileStat stat) implements PosixFileAttributes {
     return Permissions.ofMode(access().mode());
   }
 
-  /** Whether anybody may run it. */
+  /** Returns whether any execute bit is set. */
   boolean isExecutable() {
     return (access().mode() & 0111) != 0;
   }
 
-  /** The named attributes of a view, {@code *} for all. */
+  /** Returns the named attributes of a view, or all of them for {@code *}. */
   Map<String, Object> named(String view, String names) {
     Map<String, Object> all = new LinkedHashMap<>();
     if (!view.equals("owner")) {

@@ -1,4 +1,3 @@
-// The entries of a directory as they were when the stream was opened.
 package io.polarj.pfs.nio;
 
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 
+/** The entries of a directory at the time the stream was opened. */
 final class PolarDirectoryStream implements DirectoryStream<Path> {
   private final List<Path> entries;
   private final Filter<? super Path> filter;

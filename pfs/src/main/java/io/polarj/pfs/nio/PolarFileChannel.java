@@ -1,6 +1,3 @@
-// A FileChannel over a file of a volume. The position is guarded by this channel's lock, held over
-// the transfer as the contract asks; positional transfers run side by side. An interrupt closes the
-// channel, as with every interruptible channel.
 package io.polarj.pfs.nio;
 
 import java.io.IOException;
@@ -16,6 +13,11 @@ import java.nio.channels.WritableByteChannel;
 import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 
+/**
+ * A {@link FileChannel} for a file on a volume. As the contract requires, operations that use the
+ * position hold a lock for the whole transfer, while positional transfers run concurrently. An
+ * interrupt closes the channel.
+ */
 final class PolarFileChannel extends FileChannel {
   private static final int PIECE_BYTES = 1 << 20;
   private final OpenFile file;
@@ -31,12 +33,12 @@ final class PolarFileChannel extends FileChannel {
     long run() throws IOException;
   }
 
-  /** A transfer that an interrupt ends by closing the channel. */
+  /** Runs a transfer, closing the channel if the thread is interrupted. */
   private long interruptibly(Transfer transfer) throws IOException {
     boolean completed = false;
     try {
       begin();
-      mustBeOpen();
+      requireOpen();
       long result = transfer.run();
       completed = true;
       return result;
@@ -46,7 +48,7 @@ final class PolarFileChannel extends FileChannel {
   }
 
   private long atPosition(Transfer transfer) throws IOException {
-    mustBeOpen();
+    requireOpen();
     positionLock.lock();
     try {
       return interruptibly(transfer);
@@ -55,7 +57,7 @@ final class PolarFileChannel extends FileChannel {
     }
   }
 
-  private void mustBeOpen() throws ClosedChannelException {
+  private void requireOpen() throws ClosedChannelException {
     if (!isOpen()) {
       throw new ClosedChannelException();
     }
@@ -63,8 +65,8 @@ final class PolarFileChannel extends FileChannel {
 
   @Override
   public int read(ByteBuffer target) throws IOException {
-    mustBeOpen();
-    file.mustBeReadable();
+    requireOpen();
+    file.requireReadable();
     return (int)
         atPosition(() -> {
           int bytes = file.read(target, position);
@@ -76,8 +78,8 @@ final class PolarFileChannel extends FileChannel {
   @Override
   public long read(ByteBuffer[] targets, int offset, int length) throws IOException {
     Objects.checkFromIndexSize(offset, length, targets.length);
-    mustBeOpen();
-    file.mustBeReadable();
+    requireOpen();
+    file.requireReadable();
     return atPosition(() -> {
       long total = 0;
       for (int i = offset; i < offset + length; i++) {
@@ -103,8 +105,8 @@ final class PolarFileChannel extends FileChannel {
   @Override
   public long write(ByteBuffer[] sources, int offset, int length) throws IOException {
     Objects.checkFromIndexSize(offset, length, sources.length);
-    mustBeOpen();
-    file.mustBeWritable();
+    requireOpen();
+    file.requireWritable();
     return atPosition(() -> {
       long total = 0;
       for (int i = offset; i < offset + length; i++) {
@@ -123,22 +125,22 @@ final class PolarFileChannel extends FileChannel {
   @Override
   public int read(ByteBuffer target, long at) throws IOException {
     Objects.requireNonNull(target);
-    mustNotBeNegative(at, "Negative position");
-    mustBeOpen();
-    file.mustBeReadable();
+    requireNonNegative(at, "Negative position");
+    requireOpen();
+    file.requireReadable();
     return (int) interruptibly(() -> file.read(target, at));
   }
 
   @Override
   public int write(ByteBuffer source, long at) throws IOException {
     Objects.requireNonNull(source);
-    mustNotBeNegative(at, "Negative position");
-    mustBeOpen();
-    file.mustBeWritable();
+    requireNonNegative(at, "Negative position");
+    requireOpen();
+    file.requireWritable();
     return (int) interruptibly(() -> writeAt(source, at));
   }
 
-  /** As pwrite on Linux: for who opened the file to append to it the offset counts nothing. */
+  /** As with pwrite on Linux, the offset is ignored in append mode. */
   private int writeAt(ByteBuffer source, long at) throws IOException {
     if (!file.append()) {
       return file.write(source, at);
@@ -155,8 +157,8 @@ final class PolarFileChannel extends FileChannel {
 
   @Override
   public FileChannel position(long newPosition) throws IOException {
-    mustBeOpen();
-    mustNotBeNegative(newPosition, "Negative position");
+    requireOpen();
+    requireNonNegative(newPosition, "Negative position");
     atPosition(() -> position = newPosition);
     return this;
   }
@@ -168,9 +170,9 @@ final class PolarFileChannel extends FileChannel {
 
   @Override
   public FileChannel truncate(long size) throws IOException {
-    mustBeOpen();
-    mustNotBeNegative(size, "Negative size");
-    file.mustBeWritable();
+    requireOpen();
+    requireNonNegative(size, "Negative size");
+    file.requireWritable();
     atPosition(() -> {
       file.truncate(size);
       position = Math.min(position, size);
@@ -189,13 +191,13 @@ final class PolarFileChannel extends FileChannel {
 
   @Override
   public long transferTo(long at, long count, WritableByteChannel target) throws IOException {
-    mustBeOpen();
+    requireOpen();
     if (!target.isOpen()) {
       throw new ClosedChannelException();
     }
-    file.mustBeReadable();
-    mustNotBeNegative(at, "Negative position");
-    mustNotBeNegative(count, "Negative count");
+    file.requireReadable();
+    requireNonNegative(at, "Negative position");
+    requireNonNegative(count, "Negative count");
     return interruptibly(() -> {
       long left = Math.min(count, file.size() - at);
       long done = 0;
@@ -220,13 +222,13 @@ final class PolarFileChannel extends FileChannel {
 
   @Override
   public long transferFrom(ReadableByteChannel source, long at, long count) throws IOException {
-    mustBeOpen();
+    requireOpen();
     if (!source.isOpen()) {
       throw new ClosedChannelException();
     }
-    file.mustBeWritable();
-    mustNotBeNegative(at, "Negative position");
-    mustNotBeNegative(count, "Negative count");
+    file.requireWritable();
+    requireNonNegative(at, "Negative position");
+    requireNonNegative(count, "Negative count");
     return interruptibly(() -> {
       if (count == 0) {
         return 0;
@@ -271,7 +273,7 @@ final class PolarFileChannel extends FileChannel {
 
   @Override
   public FileLock tryLock(long at, long size, boolean shared) throws IOException {
-    mustBeOpen();
+    requireOpen();
     return file.lock(
         new PolarFileLock(this, file, at, size == 0 ? Long.MAX_VALUE - at : size, shared));
   }
@@ -281,7 +283,7 @@ final class PolarFileChannel extends FileChannel {
     file.close(this);
   }
 
-  private static void mustNotBeNegative(long value, String message) {
+  private static void requireNonNegative(long value, String message) {
     if (value < 0) {
       throw new IllegalArgumentException(message);
     }

@@ -1,4 +1,3 @@
-// A lock that a channel holds; it ends with release or with its channel.
 package io.polarj.pfs.nio;
 
 import java.io.IOException;
@@ -7,6 +6,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 
+/** A lock held by a channel until it is released or the channel is closed. */
 final class PolarFileLock extends FileLock {
   private final OpenFile file;
   private volatile boolean released;

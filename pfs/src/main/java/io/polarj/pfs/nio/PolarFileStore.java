@@ -1,4 +1,3 @@
-// The space of a volume.
 package io.polarj.pfs.nio;
 
 import io.polarj.pfs.device.VolumeDevice;
@@ -9,6 +8,7 @@ import java.nio.file.attribute.FileAttributeView;
 import java.nio.file.attribute.FileStoreAttributeView;
 import java.util.Objects;
 
+/** Reports the space usage of a volume. */
 final class PolarFileStore extends FileStore {
   private final PolarFileSystem fileSystem;
 
@@ -50,7 +50,7 @@ final class PolarFileStore extends FileStore {
     return space().freeBytes();
   }
 
-  /** What direct transfers are to be aligned to. */
+  /** Returns the alignment for direct I/O. */
   @Override
   public long getBlockSize() {
     return VolumeDevice.ALIGNMENT;

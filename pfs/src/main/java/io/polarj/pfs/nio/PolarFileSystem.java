@@ -1,5 +1,3 @@
-// A mounted volume as a java.nio.file.FileSystem: paths, the open channels (closed with it), and
-// the locks. Any thread.
 package io.polarj.pfs.nio;
 
 import io.polarj.pfs.file.Errno;
@@ -22,6 +20,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+/**
+ * A mounted volume as a {@link FileSystem}. Tracks locks and open channels, and closes the channels
+ * when it is closed. Thread-safe.
+ */
 final class PolarFileSystem extends FileSystem {
   private final PolarFileSystemProvider provider;
   private final String volume;
@@ -31,7 +33,7 @@ final class PolarFileSystem extends FileSystem {
   private final Set<AutoCloseable> inUse = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean open = new AtomicBoolean(true);
 
-  /** {@code owner} is closed with this; it unmounts, or leaves the mount to others. */
+  /** {@code owner} is closed with this file system. It may unmount the volume or do nothing. */
   PolarFileSystem(
       PolarFileSystemProvider provider,
       String volume,
@@ -66,10 +68,7 @@ final class PolarFileSystem extends FileSystem {
     inUse.remove(user);
   }
 
-  /**
-   * The path on the volume, without dots and links; {@code last}: whether a link that the last name
-   * is is followed too.
-   */
+  /** Resolves dots and symbolic links. {@code last} also follows a link in the last component. */
   String resolve(PolarPath path, boolean last) throws IOException {
     return PosixErrors.of(path.toString(), () -> follow(path, last));
   }
@@ -78,7 +77,7 @@ final class PolarFileSystem extends FileSystem {
     return LinkWalk.follow(mounted(), path.toAbsolutePath().toString(), last);
   }
 
-  /** {@code last}: what is behind a link, rather than the link. */
+  /** {@code last} follows a link in the last component. */
   FileStat stat(PolarPath path, boolean last) throws IOException {
     FileStat stat = statOrNull(path, last);
     if (stat == null) {
@@ -87,7 +86,7 @@ final class PolarFileSystem extends FileSystem {
     return stat;
   }
 
-  /** Null when there is nothing of that name. */
+  /** Returns null if the file does not exist. */
   FileStat statOrNull(PolarPath path, boolean last) throws IOException {
     return PosixErrors.of(
         path.toString(),
@@ -108,7 +107,7 @@ final class PolarFileSystem extends FileSystem {
     void on(io.polarj.pfs.file.FileSystem fileSystem, String name) throws IOException;
   }
 
-  /** {@code last}: what is behind a link is changed, rather than the link. */
+  /** {@code last} changes the target of a link instead of the link itself. */
   void change(PolarPath path, boolean last, Change change) throws IOException {
     String name = resolve(path, last);
     PosixErrors.of(
@@ -153,7 +152,9 @@ final class PolarFileSystem extends FileSystem {
     return provider;
   }
 
-  /** Closes what is open on it, and unmounts the volume if it was mounted for this. */
+  /**
+   * Closes the open channels and streams, and unmounts the volume if this file system mounted it.
+   */
   @Override
   public void close() throws IOException {
     if (!open.compareAndSet(true, false)) {
@@ -176,7 +177,7 @@ final class PolarFileSystem extends FileSystem {
       return before;
     } catch (Exception e) {
       IOException failure =
-          e instanceof IOException io ? io : new IOException("closing " + part, e);
+          e instanceof IOException io ? io : new IOException("could not close " + part, e);
       if (before != null) {
         before.addSuppressed(failure);
         return before;

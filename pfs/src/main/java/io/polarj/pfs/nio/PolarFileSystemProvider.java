@@ -1,6 +1,3 @@
-// The provider of pfs://volume/path. Which volume a URI means is looked up among those mounted in
-// this process: by FileSystems.newFileSystem, which mounts one of a running cluster, or by mounted,
-// which takes a mount that the program has already. Any thread.
 package io.polarj.pfs.nio;
 
 import io.polarj.pfs.file.Access;
@@ -41,19 +38,27 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 
+/**
+ * The provider for {@code pfs://volume/path} URIs. Thread-safe.
+ *
+ * <p>The volume must be mounted in this process, either by {@code FileSystems.newFileSystem}, which
+ * connects to a running cluster, or by {@link #mounted}, which registers an existing mount.
+ */
 public final class PolarFileSystemProvider extends FileSystemProvider {
   /** The scheme of the URIs. */
   public static final String SCHEME = "pfs";
 
-  /** One table for all instances: the JDK makes its own beside this one. */
+  /** Static, because the JDK creates its own instance of the provider. */
   private static final Map<String, PolarFileSystem> MOUNTED = new ConcurrentHashMap<>();
 
-  /** Of all volumes: between those of two providers the JDK itself copies, and loses owners. */
-  private static final PolarFileSystemProvider OF_ALL = new PolarFileSystemProvider();
+  /**
+   * Shared by all volumes. Between different providers the JDK does the copy and loses the owner.
+   */
+  private static final PolarFileSystemProvider SHARED = new PolarFileSystemProvider();
 
   /**
-   * Makes a file system that the program has mounted reachable as {@code pfs://volume/}. Closing
-   * the result makes it unreachable and leaves the mount to the program.
+   * Registers an existing mount as {@code pfs://volume/}. Closing the result unregisters it without
+   * unmounting.
    */
   public static FileSystem mounted(String volume, io.polarj.pfs.file.FileSystem fileSystem) {
     return register(volume, fileSystem, () -> {});
@@ -61,11 +66,11 @@ public final class PolarFileSystemProvider extends FileSystemProvider {
 
   private static PolarFileSystem register(
       String volume, io.polarj.pfs.file.FileSystem fileSystem, AutoCloseable owner) {
-    PolarFileSystem made = new PolarFileSystem(OF_ALL, volume, fileSystem, owner);
-    if (MOUNTED.putIfAbsent(volume, made) != null) {
-      throw new FileSystemAlreadyExistsException("volume " + volume + " is mounted already");
+    PolarFileSystem created = new PolarFileSystem(SHARED, volume, fileSystem, owner);
+    if (MOUNTED.putIfAbsent(volume, created) != null) {
+      throw new FileSystemAlreadyExistsException("volume " + volume + " is already mounted");
     }
-    return made;
+    return created;
   }
 
   void forget(PolarFileSystem closed) {
@@ -78,10 +83,15 @@ public final class PolarFileSystemProvider extends FileSystemProvider {
   }
 
   /**
-   * Mounts a volume of a running cluster. {@code environment}: {@code data}, the cluster's data
-   * directory, or {@code polarctrl} ({@code host:port}) and {@code cluster} (its number); {@code
-   * mode}, {@code ro} (default) or {@code rw}; {@code owner}, the name others are told; {@code
-   * takeover}, {@code true} to take the volume off its writer.
+   * Mounts a volume of a running cluster. The environment has these keys:
+   *
+   * <ul>
+   *   <li>{@code data}: the cluster's data directory; or {@code polarctrl} ({@code host:port}) and
+   *       {@code cluster} (the cluster ID)
+   *   <li>{@code mode}: {@code ro} (default) or {@code rw}
+   *   <li>{@code owner}: the name shown to other hosts
+   *   <li>{@code takeover}: {@code true} to take the volume over from its writer
+   * </ul>
    */
   @Override
   public FileSystem newFileSystem(URI uri, Map<String, ?> environment) throws IOException {
@@ -90,14 +100,14 @@ public final class PolarFileSystemProvider extends FileSystemProvider {
       throw new IllegalArgumentException(uri + " names a file; a file system is pfs://volume/");
     }
     if (MOUNTED.containsKey(volume)) {
-      throw new FileSystemAlreadyExistsException("volume " + volume + " is mounted already");
+      throw new FileSystemAlreadyExistsException("volume " + volume + " is already mounted");
     }
     try {
       RemoteVolume remote = MountRequest.of(environment).mount(volume);
       try {
         return register(volume, remote.fileSystem(), remote);
       } catch (FileSystemAlreadyExistsException e) {
-        remote.close(); // another thread was faster
+        remote.close(); // another thread mounted it first
         throw e;
       }
     } catch (PfsException e) {
@@ -195,7 +205,7 @@ public final class PolarFileSystemProvider extends FileSystemProvider {
     return new PolarDirectoryStream(fileSystem, paths, filter);
   }
 
-  /** What is changed is the name itself, also where that is a link. */
+  /** Applies a change without following a link in the last component. */
   private static void change(PolarPath path, PolarFileSystem.Change change) throws IOException {
     path.getFileSystem().change(path, false, change);
   }
@@ -271,7 +281,7 @@ public final class PolarFileSystemProvider extends FileSystemProvider {
         && fileSystem.stat(first, true).inode() == fileSystem.stat(second, true).inode();
   }
 
-  /** As on Unix: names that begin with a dot. */
+  /** As on Unix, names that start with a dot are hidden. */
   @Override
   public boolean isHidden(Path path) {
     PolarPath name = PolarPath.of(path).getFileName();
@@ -338,7 +348,7 @@ public final class PolarFileSystemProvider extends FileSystemProvider {
     view(path, attribute, options).set(withoutView(attribute), value);
   }
 
-  /** The one that stands before the colon; basic without any. */
+  /** Returns the view named before the colon, or the basic view. */
   private static PolarAttributeView view(Path path, String attributes, LinkOption... options) {
     int colon = attributes.indexOf(':');
     String name = colon < 0 ? "basic" : attributes.substring(0, colon);

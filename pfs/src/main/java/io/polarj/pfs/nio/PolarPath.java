@@ -1,5 +1,3 @@
-// A path of a PolarFS file system: names between slashes, absolute or relative to the root. The
-// same rules as on Unix; nothing here looks at the volume, save toRealPath. Immutable.
 package io.polarj.pfs.nio;
 
 import java.io.IOException;
@@ -16,6 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
+/**
+ * An immutable PolarFS path with Unix semantics. Relative paths start at the root. Only {@link
+ * #toRealPath} accesses the volume.
+ */
 final class PolarPath implements Path {
   private final PolarFileSystem fileSystem;
   private final boolean absolute;
@@ -46,12 +48,12 @@ final class PolarPath implements Path {
     return new PolarPath(fileSystem, text.startsWith("/"), names);
   }
 
-  /** The path as ours, or ProviderMismatchException. */
+  /** Casts the path, or throws {@link ProviderMismatchException}. */
   static PolarPath of(Path path) {
     if (Objects.requireNonNull(path) instanceof PolarPath ours) {
       return ours;
     }
-    throw new ProviderMismatchException(path + " is not a path of PolarFS");
+    throw new ProviderMismatchException(path + " is not a PolarFS path");
   }
 
   private PolarPath with(boolean isAbsolute, List<String> others) {
@@ -216,7 +218,7 @@ final class PolarPath implements Path {
     }
   }
 
-  /** Relative paths begin at the root. */
+  /** Resolves relative paths against the root. */
   @Override
   public PolarPath toAbsolutePath() {
     if (absolute) {
@@ -235,7 +237,10 @@ final class PolarPath implements Path {
     return real;
   }
 
-  /** Only where the name before {@code ..} is no link: else that would be another directory. */
+  /**
+   * Removes {@code ..} only if the preceding name is not a link, since that would change the
+   * directory.
+   */
   private PolarPath withoutDots() throws IOException {
     PolarPath result = with(true, List.of());
     for (String name : toAbsolutePath().names) {
@@ -246,7 +251,7 @@ final class PolarPath implements Path {
         result = result.resolve(with(false, List.of(name)));
       }
     }
-    fileSystem.resolve(result, false); // tells of a file that is no directory
+    fileSystem.resolve(result, false); // fails if a parent is not a directory
     fileSystem.stat(result, false);
     return result;
   }

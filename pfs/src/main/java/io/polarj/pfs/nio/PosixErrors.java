@@ -1,4 +1,3 @@
-// POSIX errors as the exceptions that the JDK's own provider throws for them on Unix.
 package io.polarj.pfs.nio;
 
 import io.polarj.pfs.file.Errno;
@@ -10,6 +9,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
+/** Translates errno values to the exceptions that the JDK's default provider throws on Unix. */
 final class PosixErrors {
   private static final String TOO_MANY_LINKS = "Too many levels of symbolic links";
   static final String LINK_REFUSED = TOO_MANY_LINKS + " (NOFOLLOW_LINKS specified)";
@@ -21,7 +21,7 @@ final class PosixErrors {
     T run() throws IOException;
   }
 
-  /** Runs it; its errors name the file. */
+  /** Runs {@code body} and translates its errors, naming the file. */
   static <T> T of(String file, Body<T> body) throws IOException {
     return of(file, null, body);
   }
@@ -34,7 +34,7 @@ final class PosixErrors {
     }
   }
 
-  /** The same for a channel: its errors are plain ones. */
+  /** Runs a channel operation, whose errors are plain {@link IOException}s. */
   static <T> T ofChannel(String file, Body<T> body) throws IOException {
     try {
       return body.run();
@@ -59,7 +59,7 @@ final class PosixErrors {
     return result;
   }
 
-  /** What the C library says; the rest of the story is in the cause. */
+  /** Returns the strerror text. The details are in the cause. */
   private static String text(PfsException error) {
     Errno errno = error.errno();
     return switch (errno) {

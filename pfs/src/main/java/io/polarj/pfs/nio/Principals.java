@@ -1,5 +1,3 @@
-// Users and groups as a volume keeps them: by number. A number is its name here, for the host that
-// shows a file may not know whom another host means by it.
 package io.polarj.pfs.nio;
 
 import io.polarj.pfs.file.Access;
@@ -8,6 +6,10 @@ import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 
+/**
+ * Users and groups, which a volume stores as numeric IDs. The ID is also the name, because hosts
+ * may map IDs to names differently.
+ */
 final class Principals extends UserPrincipalLookupService {
   record User(int id) implements UserPrincipal {
     @Override
@@ -47,7 +49,7 @@ final class Principals extends UserPrincipalLookupService {
   private static int id(String name) throws UserPrincipalNotFoundException {
     try {
       int id = Integer.parseUnsignedInt(name);
-      if (id != Access.UNSAID) {
+      if (id != Access.UNSPECIFIED) {
         return id;
       }
     } catch (NumberFormatException e) {

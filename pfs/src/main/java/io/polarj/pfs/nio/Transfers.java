@@ -1,4 +1,3 @@
-// Copy and move, within a volume and between two.
 package io.polarj.pfs.nio;
 
 import io.polarj.pfs.file.Access;
@@ -15,6 +14,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.util.Set;
 
+/** Copies and moves files within a volume and between volumes. */
 final class Transfers {
   private static final int PIECE_BYTES = 1 << 20;
 
@@ -31,7 +31,7 @@ final class Transfers {
       if (same(source, from, target, to)) {
         return;
       }
-      makeRoom(target, options);
+      deleteTarget(target, options);
     }
     Access access = options.attributes() ? from.access() : from.access().ofCopy();
     if (from.directory()) {
@@ -53,7 +53,7 @@ final class Transfers {
     return source.getFileSystem() == target.getFileSystem() && from.inode() == to.inode();
   }
 
-  private static void makeRoom(PolarPath target, CopyOptions options) throws IOException {
+  private static void deleteTarget(PolarPath target, CopyOptions options) throws IOException {
     if (!options.replace()) {
       throw new FileAlreadyExistsException(target.toString());
     }
@@ -86,7 +86,7 @@ final class Transfers {
             source.toString(),
             target.toString(),
             () -> {
-              pour(in, out);
+              copyData(in, out);
               return null;
             });
         done = true;
@@ -98,7 +98,7 @@ final class Transfers {
     }
   }
 
-  private static void pour(PolarFile in, PolarFile out) throws IOException {
+  private static void copyData(PolarFile in, PolarFile out) throws IOException {
     try (Arena arena = Arena.ofShared()) {
       MemorySegment piece = arena.allocate(PIECE_BYTES, 4096);
       for (long at = 0; ; ) {
@@ -112,11 +112,14 @@ final class Transfers {
     }
   }
 
-  /** A new link is root's, and a new file in a setgid directory that one's group's. */
+  /**
+   * Needed because a new link belongs to root, and a new file inherits the group of a setgid
+   * directory.
+   */
   private static void keepAccess(PolarPath target, Access access) throws IOException {
     PolarFileSystem fileSystem = target.getFileSystem();
-    Access made = fileSystem.stat(target, false).access();
-    if (made.isSet() && !made.equals(access)) {
+    Access created = fileSystem.stat(target, false).access();
+    if (created.isSet() && !created.equals(access)) {
       fileSystem.change(target, false, (files, name) -> files.setAccess(name, access));
     }
   }
@@ -144,7 +147,7 @@ final class Transfers {
         }
         boolean renameReplaces = options.replace() && !from.directory() && !to.directory();
         if (!renameReplaces) {
-          makeRoom(target, options);
+          deleteTarget(target, options);
         }
       }
     }
@@ -181,7 +184,7 @@ final class Transfers {
         });
   }
 
-  /** Files and empty directories, as between two file systems of Unix. */
+  /** Moves a file or an empty directory, as between two Unix file systems. */
   private static void moveBetween(PolarPath source, PolarPath target, CopyOptions options)
       throws IOException {
     if (options.atomic()) {
@@ -199,7 +202,7 @@ final class Transfers {
     try {
       Files.delete(source);
     } catch (DirectoryNotEmptyException e) {
-      Files.delete(target); // somebody filled it meanwhile: it stays where it is
+      Files.delete(target); // entries were added concurrently, so undo the move
       throw e;
     }
   }

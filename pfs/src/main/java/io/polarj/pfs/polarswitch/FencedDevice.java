@@ -6,12 +6,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A volume of replicated chunks as one device, whichever way it is reached: through a {@link
- * PolarSwitch} in this process, or through the one of the host's daemon.
+ * A volume of replicated chunks as a single device, reached either through an in-process {@link
+ * PolarSwitch} or through the host's PolarSwitch daemon.
  */
 public interface FencedDevice extends VolumeDevice {
-  /** Longer than anybody waits. */
-  long PATIENCE_NANOS = TimeUnit.DAYS.toNanos(20);
+  /** A timeout that is effectively infinite. */
+  long INFINITE_TIMEOUT_NANOS = TimeUnit.DAYS.toNanos(20);
 
   @Override
   default int discardUnit() {
@@ -19,21 +19,21 @@ public interface FencedDevice extends VolumeDevice {
   }
 
   /**
-   * From now on requests wait for storage, however long it is away, as for a disk that is slow: for
-   * who can do nothing without it, and does not take an error well. They fail only when the device
-   * is closed, when there is a newer writer, and for blocks that no replica has whole.
+   * Makes requests wait indefinitely for storage, as they would for a slow disk. For callers that
+   * cannot proceed without storage and cannot handle I/O errors. Requests then fail only if the
+   * device is closed, a newer writer exists, or no replica has an intact copy of a block.
    */
   void waitForStorage();
 
   /**
-   * Ends that, for who is about to close the device: requests have the usual time again, those
-   * under way from now on. But what the host's daemon has already it keeps.
+   * Restores the normal timeout, for a caller that is about to close the device. For requests in
+   * flight the timeout starts now, except for those already handed to the host's daemon.
    */
   void waitNoLonger();
 
   /**
-   * Writes carry this epoch from now on, and a device that was read-only may write; writes under
-   * way under an older one fail with ESTALE. The future ends when that is so.
+   * Uses this epoch for later writes and makes a read-only device writable. Writes in flight under
+   * an older epoch fail with ESTALE. The future completes when the epoch is in effect.
    */
   CompletableFuture<Void> raiseEpoch(long epoch);
 }

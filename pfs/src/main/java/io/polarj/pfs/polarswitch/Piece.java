@@ -4,7 +4,9 @@ import io.polarj.storage.protocol.ChunkId;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
-/** The part of a request that one message to one chunk carries. Lives on the switch's loop. */
+/**
+ * The part of a request that is sent to one chunk in one message. Confined to the switch's loop.
+ */
 final class Piece {
   final VolumeIo io;
   final ChunkId chunk;
@@ -15,42 +17,46 @@ final class Piece {
 
   private final int length;
 
-  /** A write's sequence on its chunk, or a read's request id; 0 until it is first sent. */
+  /**
+   * The sequence number of a write on its chunk, or the request ID of a read. 0 until first sent.
+   */
   long id;
 
-  /** Whom it was last sent to. */
+  /** The node it was last sent to. */
   int node;
 
   /** {@link Route#confirmations} when it was last sent. */
   long confirmations;
 
-  /** Sent and not answered yet; otherwise it pauses until it is due. */
+  /**
+   * True while a reply is outstanding. Otherwise the piece is backing off until {@code dueNanos}.
+   */
   boolean awaiting;
 
-  /** Copies of a write that were sent and not answered: they may still arrive. */
+  /** The number of unanswered transmissions of a write. They may still be delivered. */
   int unanswered;
 
-  /** When it was asked for. */
-  long begunNanos;
+  /** The submission time. */
+  long startNanos;
 
-  /** When it fails: with its request, or sooner. */
+  /** The request's deadline, or an earlier one. */
   long deadlineNanos;
 
   long dueNanos;
   int attempts;
   int hops;
 
-  /** The log has told that it takes long. */
-  boolean told;
+  /** Whether a slow-request warning has been logged. */
+  boolean warned;
 
-  /** For the error of a request that ran out of time. */
-  String lastRefusal = "no replica answered";
+  /** Included in the timeout error. */
+  String lastFailure = "no replica answered";
 
-  /** Whether its chunk had the content from before a restore that others have been through. */
+  /** Whether its chunk returned data from before a restore that other chunks have completed. */
   boolean toBeRestored;
 
-  /** Its place among the pieces in flight, -1 outside. */
-  int place = -1;
+  /** The index in the list of pieces in flight, or -1. */
+  int flightIndex = -1;
 
   private byte[] payload;
 
@@ -63,7 +69,7 @@ final class Piece {
     this.deadlineNanos = io.deadlineNanos;
   }
 
-  /** A discard. */
+  /** Creates a discard. */
   Piece(VolumeIo io, ChunkId chunk, long offset, int length) {
     this.io = io;
     this.chunk = chunk;
@@ -73,7 +79,7 @@ final class Piece {
     this.deadlineNanos = io.deadlineNanos;
   }
 
-  /** It fails then at the latest. */
+  /** Moves the deadline forward to {@code nanos} if that is earlier. */
   void endBy(long nanos) {
     if (nanos - deadlineNanos < 0) {
       deadlineNanos = nanos;
@@ -88,7 +94,7 @@ final class Piece {
     return length;
   }
 
-  /** A write's bytes for a network that hands objects over, copied once for all attempts. */
+  /** Returns the write's data for a network that passes objects. Copied once for all attempts. */
   byte[] payload() {
     if (payload == null) {
       payload = memory.toArray(ValueLayout.JAVA_BYTE);

@@ -8,9 +8,9 @@ import io.polarj.polarctrl.protocol.VolumeInfo;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The fencing epoch of a volume of replicated chunks: PolarCtrl grants it and has every chunk
- * refuse the older ones. Whoever goes for the volume's lock writes its block under the epoch that
- * is in force, and has it raised when it has won.
+ * The fencing epoch of a replicated volume. PolarCtrl grants the epoch and makes every chunk reject
+ * older ones. A contender for the volume lock writes its lock block under the current epoch and
+ * raises the epoch after winning.
  */
 public final class PolarCtrlFence implements EpochFence {
   private final EventLoop loop;
@@ -39,8 +39,10 @@ public final class PolarCtrlFence implements EpochFence {
   }
 
   /**
-   * Joins the epoch that is in force, whoever's it is. {@code volume} as PolarCtrl tells it now;
-   * {@code onLost}: a later epoch was granted to somebody else.
+   * Joins the current epoch, regardless of its owner.
+   *
+   * @param volume the current state from PolarCtrl
+   * @param onLost called when a later epoch is granted to another writer
    */
   public static CompletableFuture<PolarCtrlFence> join(
       EventLoop loop,
@@ -55,7 +57,7 @@ public final class PolarCtrlFence implements EpochFence {
     return device.raiseEpoch(volume.epoch()).thenApply(done -> fence);
   }
 
-  /** For a device that was opened under an epoch granted to its host alone. */
+  /** Creates a fence for a device opened under an epoch granted exclusively to this host. */
   public static PolarCtrlFence granted(
       EventLoop loop,
       PolarCtrlClient client,
@@ -85,7 +87,7 @@ public final class PolarCtrlFence implements EpochFence {
     return vacant;
   }
 
-  /** A lease of an epoch before is given back first, or it would be told of the new one as lost. */
+  /** Releases the previous lease first, which would otherwise report the new epoch as a loss. */
   @Override
   public CompletableFuture<Long> raise(long from) {
     return release()
@@ -98,7 +100,7 @@ public final class PolarCtrlFence implements EpochFence {
         });
   }
 
-  /** Tells PolarCtrl that the volume has no writer any more. */
+  /** Reports to PolarCtrl that the volume no longer has a writer. */
   public CompletableFuture<Void> release() {
     WriterLease held = lease;
     return held == null ? CompletableFuture.completedFuture(null) : held.release();

@@ -12,10 +12,12 @@ import java.lang.foreign.MemorySegment;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A volume of replicated chunks as one device. Any thread may call; callbacks run on the switch's
- * loop, or at once when that has ended. A request that is older than the I/O timeout fails with
- * EIO, unless it is to {@link #waitForStorage wait}: a write that failed so may or may not have
- * happened, but it will not happen after a later write to the same chunk.
+ * A volume of replicated chunks as a single device.
+ *
+ * <p>Thread-safe. Callbacks run on the switch's loop, or inline if the loop has terminated. A
+ * request fails with EIO after the I/O timeout unless {@link #waitForStorage} was called. A write
+ * that timed out may or may not have been applied, but it is never applied after a later write to
+ * the same chunk.
  */
 public final class PolarSwitch implements FencedDevice {
   private final EventLoop loop;
@@ -25,7 +27,7 @@ public final class PolarSwitch implements FencedDevice {
   private final VolumeInfo volume;
   private final int snapshot;
   private volatile boolean readOnly;
-  private volatile boolean patient;
+  private volatile boolean waitIndefinitely;
   private final RouteSource source;
   private volatile long size;
   private volatile Runnable unwatch = () -> {};
@@ -47,16 +49,16 @@ public final class PolarSwitch implements FencedDevice {
     this.volume = volume;
     this.readOnly = epoch == 0;
     this.size = volume.sizeBytes();
-    this.routes = new RouteTable(loop, source, volume.id(), this::sized);
+    this.routes = new RouteTable(loop, source, volume.id(), this::updateSize);
     this.core = new SwitchCore(loop, network, routes, settings, clientId, epoch, snapshot);
   }
 
   /**
-   * Opens a volume for reading and writing under an epoch from {@code acquireWriter}. The future
-   * ends when the first routes are there.
+   * Opens a volume read-write under an epoch from {@code acquireWriter}. The future completes when
+   * the first routes have arrived.
    *
-   * @param loop also the network's
-   * @param clientId a random number above 0 that no switch has used or will use (S7)
+   * @param loop the event loop, which must also be the network's
+   * @param clientId a positive random number that is unique among all switches (S7)
    */
   public static CompletableFuture<PolarSwitch> open(
       EventLoop loop,
@@ -67,12 +69,12 @@ public final class PolarSwitch implements FencedDevice {
       long clientId,
       SwitchSettings settings) {
     if (epoch <= 0) {
-      throw new IllegalArgumentException("epoch " + epoch + " is not one that PolarCtrl gave");
+      throw new IllegalArgumentException("epoch " + epoch + " was not granted by PolarCtrl");
     }
     return start(new PolarSwitch(loop, network, source, volume, epoch, clientId, settings, 0));
   }
 
-  /** Opens a volume for reading alone: writes fail with EROFS. */
+  /** Opens a volume read-only. Writes fail with EROFS. */
   public static CompletableFuture<PolarSwitch> openReadOnly(
       EventLoop loop,
       Network network,
@@ -84,8 +86,8 @@ public final class PolarSwitch implements FencedDevice {
   }
 
   /**
-   * Opens what a snapshot of a volume shows, for reading alone. Reads of one that is not there, or
-   * behind the size that the volume had then, fail with ENOENT.
+   * Opens a snapshot read-only. Reads fail with ENOENT if the snapshot does not exist or if they
+   * are beyond the size that the volume had at the time.
    */
   public static CompletableFuture<PolarSwitch> openSnapshot(
       EventLoop loop,
@@ -101,7 +103,7 @@ public final class PolarSwitch implements FencedDevice {
     return start(new PolarSwitch(loop, network, source, volume, 0, clientId, settings, snapshot));
   }
 
-  /** Opens what the request says, and as it says. */
+  /** Opens a volume or snapshot as specified by {@code request}. */
   public static CompletableFuture<PolarSwitch> open(
       EventLoop loop,
       Network network,
@@ -138,7 +140,7 @@ public final class PolarSwitch implements FencedDevice {
     read(offset, target, timeoutNanos(), done);
   }
 
-  /** A read that fails with EIO after that time. */
+  /** Reads with an explicit timeout, after which the read fails with EIO. */
   public void read(long offset, MemorySegment target, long timeoutNanos, IoCallback done) {
     start(false, 0, offset, target, timeoutNanos, done);
   }
@@ -148,16 +150,16 @@ public final class PolarSwitch implements FencedDevice {
     start(true, 0, offset, source, timeoutNanos(), done);
   }
 
-  /** All writes of a device have tickets, or none has. */
+  /** Either all writes on a device use tickets or none does. */
   public void write(long offset, MemorySegment source, WriteTicket ticket, IoCallback done) {
     start(true, ticket.number(), offset, source, ticket.timeoutNanos(), done);
   }
 
-  /** Asks PolarCtrl for the volume's size, after it has grown. */
+  /** Fetches the volume size from PolarCtrl. */
   @Override
   public CompletableFuture<Long> refreshSize() {
     if (loop.ended()) {
-      return CompletableFuture.failedFuture(over());
+      return CompletableFuture.failedFuture(closedError());
     }
     CompletableFuture<Long> result = new CompletableFuture<>();
     loop.execute(() ->
@@ -181,7 +183,7 @@ public final class PolarSwitch implements FencedDevice {
       return CompletableFuture.failedFuture(
           new PfsException(Errno.EROFS, "snapshot " + snapshot + " cannot be written"));
     }
-    return refreshSize() // which tells of snapshots that the writer before has heard of
+    return refreshSize() // also learns of the snapshots that the previous writer knew about
         .thenAcceptAsync(
             known -> {
               core.raiseEpoch(epoch);
@@ -190,12 +192,12 @@ public final class PolarSwitch implements FencedDevice {
             loop::execute);
   }
 
-  /** Attempts beyond the first, of all pieces so far; on the loop it is exact. */
+  /** Returns the total number of retries. Exact only on the loop. */
   public long retries() {
     return core.retries();
   }
 
-  /** What is still under way fails with EBADF, on the loop. */
+  /** Fails the requests in flight with EBADF, on the loop. */
   @Override
   public void close() {
     unwatch.run();
@@ -223,13 +225,13 @@ public final class PolarSwitch implements FencedDevice {
       opened.completeExceptionally(error);
     } else {
       take(reply);
-      unwatch = source.watch(volume.id(), news -> loop.execute(() -> take(news)));
+      unwatch = source.watch(volume.id(), update -> loop.execute(() -> take(update)));
       opened.complete(this);
     }
   }
 
   private void take(RouteReply reply) {
-    core.heardOfSnapshot(reply.volume().snapshot());
+    core.observeSnapshot(reply.volume().snapshot());
     routes.take(reply);
   }
 
@@ -238,20 +240,20 @@ public final class PolarSwitch implements FencedDevice {
     whenGrown = listener;
   }
 
-  private void sized(long now) {
+  private void updateSize(long now) {
     if (now > size) {
       size = now;
       whenGrown.run();
     }
   }
 
-  /** Whole blocks of ChunkServers within the range go back to their disks. */
+  /** Releases the whole ChunkServer blocks within the range. */
   @Override
   public void discard(long offset, long bytes, IoCallback done) {
     discard(offset, bytes, 0, timeoutNanos(), done);
   }
 
-  /** As a write with a ticket. */
+  /** Discards with a ticket, like a write. */
   public void discard(long offset, long bytes, WriteTicket ticket, IoCallback done) {
     discard(offset, bytes, ticket.number(), ticket.timeoutNanos(), done);
   }
@@ -302,38 +304,38 @@ public final class PolarSwitch implements FencedDevice {
 
   @Override
   public void waitForStorage() {
-    patient = true;
+    waitIndefinitely = true;
   }
 
   @Override
   public void waitNoLonger() {
-    patient = false;
+    waitIndefinitely = false;
     loop.execute(() -> core.endWithin(timeoutNanos()));
   }
 
   private long timeoutNanos() {
-    return patient ? PATIENCE_NANOS : settings.ioTimeoutMillis() * 1_000_000L;
+    return waitIndefinitely ? INFINITE_TIMEOUT_NANOS : settings.ioTimeoutMillis() * 1_000_000L;
   }
 
   private void onLoop(IoCallback done, Runnable step) {
     if (loop.inLoop()) {
       step.run();
     } else if (loop.ended()) {
-      done.completed(over());
+      done.completed(closedError());
     } else {
       loop.execute(step);
     }
   }
 
-  private PfsException over() {
-    return new PfsException(Errno.EBADF, "volume '" + volume.name() + "' is closed, with its loop");
+  private PfsException closedError() {
+    return new PfsException(
+        Errno.EBADF, "volume '" + volume.name() + "' is closed and its event loop has stopped");
   }
 
   private boolean admitted(boolean write, long offset, long bytes, IoCallback done) {
     if (write && readOnly) {
       done.completed(
-          new PfsException(
-              Errno.EROFS, "volume '" + volume.name() + "' is open for reading alone"));
+          new PfsException(Errno.EROFS, "volume '" + volume.name() + "' is open read-only"));
       return false;
     }
     if (offset > size - bytes) {
@@ -346,7 +348,7 @@ public final class PolarSwitch implements FencedDevice {
                   + bytes
                   + " of volume '"
                   + volume.name()
-                  + "', which has "
+                  + "' exceed its size of "
                   + size));
       return false;
     }
@@ -362,7 +364,7 @@ public final class PolarSwitch implements FencedDevice {
               + bytes
               + " must be multiples of "
               + ALIGNMENT
-              + ", the length above 0");
+              + ", and the length must be positive");
     }
   }
 }

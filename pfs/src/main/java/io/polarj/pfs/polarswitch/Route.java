@@ -4,9 +4,11 @@ import io.polarj.storage.protocol.GroupMember;
 import java.util.List;
 
 /**
- * Where one chunk is, and who leads it as far as the switch knows. A member that stayed silent is
- * under suspicion for a while: neither PolarCtrl's nor a follower's word makes it the leader again,
- * for both go on naming a dead leader until they notice.
+ * The members of one chunk and its presumed leader.
+ *
+ * <p>A member that timed out is suspected for a while. During that time hints from PolarCtrl or a
+ * follower cannot make it the leader again, because both keep naming a dead leader until they
+ * detect the failure.
  */
 final class Route {
   private static final long SUSPICION_NANOS = 1_000_000_000L;
@@ -24,7 +26,7 @@ final class Route {
     this.leader = leader;
   }
 
-  /** What PolarCtrl says now. Its word on the leader is older than what answers told. */
+  /** Applies a route from PolarCtrl. Its leader is less recent than one learned from replies. */
   void update(List<GroupMember> newMembers, int newLeader, long nowNanos) {
     members = newMembers;
     if (leader != 0 && find(leader) == null) {
@@ -36,8 +38,8 @@ final class Route {
   }
 
   /**
-   * Whom to ask: the leader, or the next member in turn, but not one under suspicion as long as
-   * there is another. Null when the chunk has none.
+   * Returns the leader if known, otherwise the next member in round-robin order, skipping a
+   * suspected member if there is another. Returns null if the chunk has no members.
    */
   GroupMember target(long nowNanos) {
     GroupMember known = leader == 0 ? null : find(leader);
@@ -50,12 +52,11 @@ final class Route {
         : next;
   }
 
-  /** Whether it is known who leads. */
-  boolean led() {
+  boolean hasLeader() {
     return leader != 0;
   }
 
-  /** A member did what only the leader does. */
+  /** Records that a member served a request that only the leader can serve. */
   void confirmed(int node) {
     leader = node;
     if (proven != node) {
@@ -67,17 +68,20 @@ final class Route {
     }
   }
 
-  /** Counts the leaders that have proved themselves. */
+  /** Returns how many times a new leader has been confirmed. */
   long confirmations() {
     return confirmations;
   }
 
-  /** Whether another than that node has proved to be the leader since the count was so. */
+  /**
+   * Returns whether a leader other than {@code node} was confirmed since {@link #confirmations}
+   * returned {@code count}.
+   */
   boolean provenSince(long count, int node) {
     return confirmations != count && proven != 0 && proven != node;
   }
 
-  /** A member is not the leader. */
+  /** Records that a member is not the leader. */
   void refused(int node) {
     if (leader == node) {
       leader = 0;
@@ -88,14 +92,14 @@ final class Route {
     moveOn(node);
   }
 
-  /** A member did not answer. */
+  /** Records that a member did not reply. */
   void silent(int node, long nowNanos) {
     suspect = node;
     suspectUntilNanos = nowNanos + SUSPICION_NANOS;
     refused(node);
   }
 
-  /** Somebody says who leads; false when that is no use. */
+  /** Applies a leader hint. Returns false if the node is unknown or suspected. */
   boolean hinted(int node, long nowNanos) {
     if (node == 0 || suspected(node, nowNanos) || find(node) == null) {
       return false;

@@ -5,10 +5,10 @@ import io.polarj.polarctrl.protocol.RouteReply;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Where routes come from: {@code RouteSource.of(client)}. Called on the loop. */
+/** The source of routes, normally {@code RouteSource.of(client)}. Called on the loop. */
 @FunctionalInterface
 public interface RouteSource {
-  /** PolarCtrl, asked and listened to. */
+  /** Returns a source that queries and watches PolarCtrl. */
   static RouteSource of(PolarCtrlClient client) {
     return new RouteSource() {
       @Override
@@ -24,8 +24,8 @@ public interface RouteSource {
   }
 
   /**
-   * Has changes told as they come, until the result is run. A source that can not do that tells
-   * nothing, and its routes are asked for when they prove wrong.
+   * Subscribes to route changes and returns an action that unsubscribes. By default nothing is
+   * reported, and routes are fetched again when they turn out to be stale.
    */
   default Runnable watch(long volume, Consumer<RouteReply> changed) {
     return () -> {};

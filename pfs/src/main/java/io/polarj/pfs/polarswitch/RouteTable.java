@@ -10,21 +10,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The routes of a volume's chunks, asked for in runs of chunks when one is missing or doubtful.
- * What PolarCtrl does not answer stays as it was. Lives on the switch's loop.
+ * Caches the routes of a volume's chunks. Missing or stale routes are fetched in batches of
+ * consecutive chunks. Cached routes are kept while PolarCtrl is unreachable. Confined to the
+ * switch's loop.
  */
 final class RouteTable {
   private static final Logger LOG = LoggerFactory.getLogger(RouteTable.class);
-  private static final int RUN = 256;
-  private static final long PAUSE_NANOS = 200_000_000L;
+  private static final int BATCH_CHUNKS = 256;
+  private static final long MIN_REFRESH_INTERVAL_NANOS = 200_000_000L;
 
   private final EventLoop loop;
   private final RouteSource source;
   private final long volume;
   private final LongConsumer newSize;
   private final TreeMap<Integer, Route> routes = new TreeMap<>();
-  private final TreeSet<Integer> asking = new TreeSet<>();
-  private final TreeMap<Integer, Long> askedNanos = new TreeMap<>();
+  private final TreeSet<Integer> fetching = new TreeSet<>();
+  private final TreeMap<Integer, Long> lastFetchNanos = new TreeMap<>();
   private boolean unreachable;
 
   RouteTable(EventLoop loop, RouteSource source, long volume, LongConsumer newSize) {
@@ -34,7 +35,7 @@ final class RouteTable {
     this.newSize = newSize;
   }
 
-  /** Null when it is not known yet; then it has been asked for. */
+  /** Returns the route, or null if it is unknown, in which case it is fetched. */
   Route find(int chunk) {
     Route route = routes.get(chunk);
     if (route == null) {
@@ -43,19 +44,19 @@ final class RouteTable {
     return route;
   }
 
-  /** Asks PolarCtrl again, unless that was done just now. */
+  /** Fetches the route again, subject to a rate limit. */
   void refresh(int chunk) {
-    int run = chunk / RUN;
+    int batch = chunk / BATCH_CHUNKS;
     long now = loop.clock().nanoTime();
-    Long before = askedNanos.get(run);
-    boolean tooSoon = before != null && now - before < PAUSE_NANOS;
-    if (tooSoon || !asking.add(run)) {
+    Long before = lastFetchNanos.get(batch);
+    boolean tooSoon = before != null && now - before < MIN_REFRESH_INTERVAL_NANOS;
+    if (tooSoon || !fetching.add(batch)) {
       return;
     }
-    askedNanos.put(run, now);
+    lastFetchNanos.put(batch, now);
     source
-        .routes(volume, run * RUN, RUN)
-        .whenComplete((reply, error) -> loop.execute(() -> answered(run, reply, error)));
+        .routes(volume, batch * BATCH_CHUNKS, BATCH_CHUNKS)
+        .whenComplete((reply, error) -> loop.execute(() -> answered(batch, reply, error)));
   }
 
   void take(RouteReply reply) {
@@ -71,14 +72,17 @@ final class RouteTable {
     }
   }
 
-  private void answered(int run, RouteReply reply, Throwable error) {
-    asking.remove(run);
+  private void answered(int batch, RouteReply reply, Throwable error) {
+    fetching.remove(batch);
     if (error == null) {
       unreachable = false;
       take(reply);
     } else if (!unreachable) {
       unreachable = true;
-      LOG.warn("volume {}: routes stay as they are: {}", volume, error.getMessage());
+      LOG.warn(
+          "Could not refresh the routes of volume {}; keeping the cached routes: {}",
+          volume,
+          error.getMessage());
     }
   }
 }

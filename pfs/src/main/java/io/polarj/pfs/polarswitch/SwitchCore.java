@@ -29,24 +29,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The switch's state machine: sends pieces to leaders, follows hints, pauses, tries again, gives up
- * at the deadline. All on one loop; a timer runs only while something is in flight.
+ * The switch's state machine. Sends pieces to leaders, follows leader hints, retries with backoff,
+ * and fails requests at their deadline. Confined to one event loop. The timer runs only while
+ * requests are in flight.
  */
 final class SwitchCore {
   private static final Logger LOG = LoggerFactory.getLogger(SwitchCore.class);
   private static final long SWEEP_NANOS = 5_000_000;
-  private static final int HOPS_WITHOUT_PAUSE = 3;
+  private static final int MAX_IMMEDIATE_REDIRECTS = 3;
 
-  /** An election takes less than a second: whoever looks for its winner does not sleep over it. */
-  private static final long LONGEST_SEARCH_PAUSE_NANOS = 100_000_000;
+  /** Caps the backoff during leader discovery, because an election takes less than a second. */
+  private static final long MAX_DISCOVERY_BACKOFF_NANOS = 100_000_000;
 
-  /** A damaged block is repaired from other replicas within seconds, or there is none to do it. */
-  private static final long LONGEST_REPAIR_NANOS = 30_000_000_000L;
+  /** A corrupt block is repaired within seconds unless no replica has an intact copy. */
+  private static final long REPAIR_TIMEOUT_NANOS = 30_000_000_000L;
 
-  /** What takes longer is told, but not of every request. */
-  private static final long LONG_NANOS = 10_000_000_000L;
+  /** Requests slower than this are logged, subject to a rate limit. */
+  private static final long SLOW_REQUEST_NANOS = 10_000_000_000L;
 
-  private static final long TELL_NANOS = 60_000_000_000L;
+  private static final long WARN_INTERVAL_NANOS = 60_000_000_000L;
 
   private final EventLoop loop;
   private final Network network;
@@ -55,23 +56,23 @@ final class SwitchCore {
   private final long clientId;
   private long epoch;
   private final ArrayDeque<Piece> queue = new ArrayDeque<>();
-  private final ArrayList<Piece> flights = new ArrayList<>();
+  private final ArrayList<Piece> inFlight = new ArrayList<>();
   private final TreeMap<ChunkId, WriteLane> lanes = new TreeMap<>();
   private final Long2ObjectHashMap<Piece> reads = new Long2ObjectHashMap<>();
   private final TreeMap<Address, Link> links = new TreeMap<>();
   private long nextReadId = 1;
 
-  /** The snapshot that is read, 0 for the present content. */
+  /** The snapshot being read, or 0 for the live volume. */
   private final int view;
 
-  /** The newest snapshot that was heard of, or restore. */
+  /** The latest known snapshot number, which also counts restores. */
   private volatile int snapshot;
 
   private boolean sweeping;
   private boolean fenced;
   private boolean closed;
   private long retries;
-  private long nextTellNanos;
+  private long nextWarnNanos;
 
   SwitchCore(
       EventLoop loop,
@@ -88,32 +89,32 @@ final class SwitchCore {
     this.clientId = clientId;
     this.epoch = epoch;
     this.view = view;
-    this.nextTellNanos = loop.clock().nanoTime();
+    this.nextWarnNanos = loop.clock().nanoTime();
   }
 
   void submit(VolumeIo io) {
     if (closed) {
       io.end(new PfsException(Errno.EBADF, io.describe() + ": the volume is closed"));
     } else if (fenced && io.write) {
-      io.end(stale(io, "it was fenced before"));
+      io.end(stale(io, "this writer was already fenced"));
     } else if (io.pieces.isEmpty()) {
-      io.end(null); // a discard of less than a block
+      io.end(null); // a discard smaller than a block
     } else {
       long now = loop.clock().nanoTime();
       for (Piece piece : io.pieces) {
-        piece.begunNanos = now;
+        piece.startNanos = now;
         queue.add(piece);
       }
       pump();
     }
   }
 
-  /** Writes carry this epoch from now on; those under way under an older one fail. */
+  /** Uses this epoch for later writes and fails the writes in flight under an older one. */
   void raiseEpoch(long newEpoch) {
     if (newEpoch <= epoch) {
       return;
     }
-    ArrayList<Piece> all = new ArrayList<>(flights);
+    ArrayList<Piece> all = new ArrayList<>(inFlight);
     all.addAll(queue);
     for (Piece piece : all) {
       if (piece.io.write) {
@@ -124,16 +125,16 @@ final class SwitchCore {
     fenced = false;
   }
 
-  /** What is under way fails when it takes longer than that from now on. */
+  /** Limits all pending requests to {@code nanos} from now. */
   void endWithin(long nanos) {
     long limit = loop.clock().nanoTime() + nanos;
-    flights.forEach(piece -> piece.endBy(limit));
+    inFlight.forEach(piece -> piece.endBy(limit));
     queue.forEach(piece -> piece.endBy(limit));
   }
 
   void close() {
     closed = true;
-    ArrayList<Piece> all = new ArrayList<>(flights);
+    ArrayList<Piece> all = new ArrayList<>(inFlight);
     all.addAll(queue);
     queue.clear();
     for (Piece piece : all) {
@@ -144,38 +145,41 @@ final class SwitchCore {
     links.clear();
   }
 
-  /** Attempts beyond the first. */
   long retries() {
     return retries;
   }
 
   /**
-   * A snapshot of that number has begun somewhere. Heard before a request ends: whatever is issued
-   * after that end carries the number, and so is in no snapshot that the ended request is not in.
+   * Records that a snapshot has started on some chunk. Must be called before the request that
+   * reported it completes. Every later request then carries the number, so no snapshot contains a
+   * later write without the earlier one.
    */
-  void heardOfSnapshot(int number) {
+  void observeSnapshot(int number) {
     if (number > snapshot) {
       snapshot = number;
     }
   }
 
-  /** Restores that were heard of; they do not change what a snapshot shows. Any thread. */
+  /**
+   * Returns the number of known restores, or 0 for a snapshot, which restores do not affect.
+   * Thread-safe.
+   */
   int restores() {
     return view == 0 ? RestoreCount.before(snapshot) : 0;
   }
 
   private void pump() {
     Iterator<Piece> waiting = queue.iterator();
-    while (flights.size() < settings.maxInFlight() && waiting.hasNext()) {
+    while (inFlight.size() < settings.maxInFlight() && waiting.hasNext()) {
       Piece piece = waiting.next();
       if (piece.io.ended()) {
         waiting.remove();
-      } else if (!piece.io.write || !lane(piece).holds()) {
+      } else if (!piece.io.write || !lane(piece).blocked()) {
         waiting.remove();
         launch(piece);
       }
     }
-    if (!(flights.isEmpty() && queue.isEmpty()) && !sweeping) {
+    if (!(inFlight.isEmpty() && queue.isEmpty()) && !sweeping) {
       sweeping = true;
       loop.schedule(SWEEP_NANOS, this::sweep);
     }
@@ -188,8 +192,8 @@ final class SwitchCore {
       piece.id = nextReadId++;
       reads.put(piece.id, piece);
     }
-    piece.place = flights.size();
-    flights.add(piece);
+    piece.flightIndex = inFlight.size();
+    inFlight.add(piece);
     send(piece);
   }
 
@@ -202,14 +206,14 @@ final class SwitchCore {
     long now = loop.clock().nanoTime();
     GroupMember target = route == null ? null : route.target(now);
     if (target == null) {
-      pause(piece);
+      backOff(piece);
       return;
     }
     piece.node = target.node();
     piece.confirmations = route.confirmations();
     piece.awaiting = true;
-    // Who may be busy gets longer every time; who is only asked whether it leads does not.
-    piece.dueNanos = now + settings.attemptTimeoutNanos(route.led() ? piece.attempts : 0);
+    // Extend the timeout for a known leader, which may be busy, but not for leader discovery.
+    piece.dueNanos = now + settings.attemptTimeoutNanos(route.hasLeader() ? piece.attempts : 0);
     piece.unanswered++;
     link(target.address()).send(message(piece));
   }
@@ -258,23 +262,23 @@ final class SwitchCore {
   private void onMessage(Link from, Message message) {
     switch (message) {
       case WriteReply reply -> {
-        heardOfSnapshot(reply.snapshot());
+        observeSnapshot(reply.snapshot());
         WriteLane lane = lanes.get(reply.chunk());
         Piece piece =
             lane == null || reply.clientId() != clientId ? null : lane.find(reply.sequence());
-        if (piece != null && piece.place >= 0) {
+        if (piece != null && piece.flightIndex >= 0) {
           piece.unanswered--;
           answered(piece, reply.status(), reply.leaderHint(), reply.message());
         }
       }
       case ReadReply reply -> {
-        heardOfSnapshot(reply.snapshot());
+        observeSnapshot(reply.snapshot());
         Piece piece = reads.get(reply.requestId());
         if (piece != null && piece.chunk.equals(reply.chunk())) {
           readAnswered(piece, reply);
         }
       }
-      default -> LOG.warn("{} sent {}, which is not for a PolarSwitch", from.remote(), message);
+      default -> LOG.warn("Ignoring an unexpected message from {}: {}", from.remote(), message);
     }
   }
 
@@ -283,7 +287,7 @@ final class SwitchCore {
       answered(piece, reply.status(), reply.leaderHint(), reply.message());
     } else if (view == 0 && RestoreCount.isBehind(reply.snapshot(), snapshot)) {
       piece.toBeRestored = true;
-      refused(piece, Status.BUSY, 0, "it is still to be restored");
+      refused(piece, Status.BUSY, 0, "the chunk has not been restored yet");
     } else if (reply.payload().length != piece.length()) {
       String wrong = reply.payload().length + " bytes instead of " + piece.length();
       answered(piece, Status.ERROR, 0, wrong);
@@ -314,28 +318,28 @@ final class SwitchCore {
     }
   }
 
-  /** Not done, but it may be done elsewhere or later. */
+  /** Handles a retriable failure. */
   private void refused(Piece piece, Status status, int hint, String message) {
     if (!piece.awaiting) {
       return;
     }
-    piece.lastRefusal = "node " + piece.node + " answered " + status + detail(message);
+    piece.lastFailure = "node " + piece.node + " answered " + status + detail(message);
     if (status == Status.CORRUPT) {
-      piece.endBy(piece.begunNanos + LONGEST_REPAIR_NANOS);
+      piece.endBy(piece.startNanos + REPAIR_TIMEOUT_NANOS);
     }
     Route route = routes.find(piece.chunk.index());
     if (route == null) {
-      pause(piece);
+      backOff(piece);
       return;
     }
     switch (status) {
-      case BUSY, IN_DOUBT -> pause(piece, settings.backoffNanos(piece.attempts));
+      case BUSY, IN_DOUBT -> backOff(piece, settings.backoffNanos(piece.attempts));
       case NOT_LEADER -> notLeader(piece, route, hint);
       default -> {
         LOG.debug("chunk {}: node {}: {} {}", piece.chunk, piece.node, status, message);
         route.refused(piece.node);
         routes.refresh(piece.chunk.index());
-        pause(piece);
+        backOff(piece);
       }
     }
   }
@@ -346,22 +350,22 @@ final class SwitchCore {
       routes.refresh(piece.chunk.index());
     }
     boolean better = hint != piece.node && route.hinted(hint, loop.clock().nanoTime());
-    if (better && piece.hops < HOPS_WITHOUT_PAUSE) {
+    if (better && piece.hops < MAX_IMMEDIATE_REDIRECTS) {
       piece.hops++;
       retries++;
       send(piece);
     } else {
-      pause(piece);
+      backOff(piece);
     }
   }
 
-  /** Until it looks for the leader again. */
-  private void pause(Piece piece) {
+  /** Backs off before the next attempt to find the leader. */
+  private void backOff(Piece piece) {
     long backoff = settings.backoffNanos(piece.attempts);
-    pause(piece, Math.min(backoff, LONGEST_SEARCH_PAUSE_NANOS));
+    backOff(piece, Math.min(backoff, MAX_DISCOVERY_BACKOFF_NANOS));
   }
 
-  private void pause(Piece piece, long nanos) {
+  private void backOff(Piece piece, long nanos) {
     piece.awaiting = false;
     piece.hops = 0;
     piece.dueNanos = loop.clock().nanoTime() + nanos;
@@ -374,8 +378,8 @@ final class SwitchCore {
     while (!queue.isEmpty() && now - queue.peek().deadlineNanos >= 0) {
       timeOut(queue.poll());
     }
-    for (Piece piece : List.copyOf(flights)) {
-      if (piece.place >= 0) {
+    for (Piece piece : List.copyOf(inFlight)) {
+      if (piece.flightIndex >= 0) {
         inspect(piece, now);
       }
     }
@@ -383,10 +387,10 @@ final class SwitchCore {
   }
 
   private void inspect(Piece piece, long now) {
-    if (!piece.told && now - piece.begunNanos >= LONG_NANOS && now - nextTellNanos >= 0) {
-      piece.told = true;
-      nextTellNanos = now + TELL_NANOS;
-      LOG.warn("{} waits: {}", piece.io.describe(), late(piece, now));
+    if (!piece.warned && now - piece.startNanos >= SLOW_REQUEST_NANOS && now - nextWarnNanos >= 0) {
+      piece.warned = true;
+      nextWarnNanos = now + WARN_INTERVAL_NANOS;
+      LOG.warn("{} is still waiting: {}", piece.io.describe(), timeoutMessage(piece, now));
     }
     if (now - piece.deadlineNanos >= 0) {
       timeOut(piece);
@@ -408,7 +412,7 @@ final class SwitchCore {
     }
   }
 
-  /** Whether others have found the leader that this piece still waits for or looks for. */
+  /** Returns whether another request has found a new leader since this piece was sent. */
   private boolean leaderFound(Piece piece) {
     Route route = routes.find(piece.chunk.index());
     return route != null && route.provenSince(piece.confirmations, piece.node);
@@ -423,28 +427,29 @@ final class SwitchCore {
               piece.io.describe()
                   + ": the volume is being restored to a snapshot, and chunk "
                   + piece.chunk
-                  + " is still to come; `polarj ctl snapshot list` shows its progress"));
+                  + " has not been restored yet; `polarj ctl snapshot list` shows the progress"));
       return;
     }
     fail(
         piece.io,
         new PfsException(
-            Errno.EIO, piece.io.describe() + ": " + late(piece, loop.clock().nanoTime())));
+            Errno.EIO,
+            piece.io.describe() + ": " + timeoutMessage(piece, loop.clock().nanoTime())));
   }
 
-  private static String late(Piece piece, long now) {
-    return "chunk %s has not done it for %.0f s (%d attempts; last, %s): see whether a majority of its ChunkServers is up"
+  private static String timeoutMessage(Piece piece, long now) {
+    return "chunk %s has not completed the request after %.0f s (%d attempts; last result: %s); check that a majority of its ChunkServers is up"
         .formatted(
-            piece.chunk, (now - piece.begunNanos) / 1e9, piece.attempts + 1, piece.lastRefusal);
+            piece.chunk, (now - piece.startNanos) / 1e9, piece.attempts + 1, piece.lastFailure);
   }
 
   private void finish(Piece piece) {
-    if (piece.told) {
-      LOG.info("{} waits no longer: chunk {} has done it", piece.io.describe(), piece.chunk);
+    if (piece.warned) {
+      LOG.info("{} is no longer waiting: chunk {} completed it", piece.io.describe(), piece.chunk);
     }
-    land(piece);
+    removeInFlight(piece);
     if (piece.io.pieceDone()) {
-      settle(piece.io, WriteLane::end);
+      retireSequences(piece.io, WriteLane::end);
       piece.io.end(null);
     }
     pump();
@@ -454,17 +459,17 @@ final class SwitchCore {
     if (io.ended()) {
       return;
     }
-    io.pieces.forEach(this::land);
-    settle(io, WriteLane::giveUp);
+    io.pieces.forEach(this::removeInFlight);
+    retireSequences(io, WriteLane::abandon);
     io.end(error);
     pump();
   }
 
   /**
-   * The numbers of a write are free to be refused when all of it has ended, not piece by piece:
-   * whoever repeats it after this switch has died repeats all of it.
+   * Retires the sequence numbers of a write only once the whole write has completed. If this switch
+   * dies, the client retries every piece, so none may be rejected as stale before then.
    */
-  private void settle(VolumeIo io, BiConsumer<WriteLane, Piece> end) {
+  private void retireSequences(VolumeIo io, BiConsumer<WriteLane, Piece> end) {
     if (io.write) {
       for (Piece piece : io.pieces) {
         if (piece.id != 0) {
@@ -474,17 +479,17 @@ final class SwitchCore {
     }
   }
 
-  /** Takes a piece out of everything it is in; answers that still come are not for it any more. */
-  private void land(Piece piece) {
-    if (piece.place < 0) {
+  /** Removes a piece from the in-flight structures, so that late replies are ignored. */
+  private void removeInFlight(Piece piece) {
+    if (piece.flightIndex < 0) {
       return;
     }
-    Piece last = flights.removeLast();
+    Piece last = inFlight.removeLast();
     if (last != piece) {
-      flights.set(piece.place, last);
-      last.place = piece.place;
+      inFlight.set(piece.flightIndex, last);
+      last.flightIndex = piece.flightIndex;
     }
-    piece.place = -1;
+    piece.flightIndex = -1;
     if (!piece.io.write) {
       reads.remove(piece.id);
     }
@@ -496,7 +501,7 @@ final class SwitchCore {
         io.describe()
             + ": a newer writer owns the volume, or it is being restored; epoch "
             + epoch
-            + " is over"
+            + " is stale"
             + detail(message));
   }
 
@@ -505,7 +510,6 @@ final class SwitchCore {
         errno, piece.io.describe() + ": chunk " + piece.chunk + ": " + status + detail(message));
   }
 
-  /** Most refusals need no more words than their status. */
   private static String detail(String message) {
     return message.isEmpty() ? "" : ": " + message;
   }

@@ -1,14 +1,14 @@
 package io.polarj.pfs.polarswitch;
 
 /**
- * How a {@link PolarSwitch} behaves.
+ * Settings of a {@link PolarSwitch}.
  *
- * @param maxInFlight pieces under way at once; more wait
- * @param attemptTimeoutMillis silence after which a piece is sent again, to another member; doubles
- *     with every attempt up to the longest
- * @param firstBackoffMillis pause after a refusal; doubles likewise
- * @param ioTimeoutMillis age at which a request fails with EIO, unless its device {@link
- *     FencedDevice#waitForStorage waits}
+ * @param maxInFlight the maximum number of pieces in flight; further pieces are queued
+ * @param attemptTimeoutMillis the time without a reply after which a piece is sent to another
+ *     member; doubles on each attempt up to {@code longestAttemptTimeoutMillis}
+ * @param firstBackoffMillis the backoff after a rejection; doubles up to {@code maxBackoffMillis}
+ * @param ioTimeoutMillis the time after which a request fails with EIO, unless {@link
+ *     FencedDevice#waitForStorage} was called
  */
 public record SwitchSettings(
     int maxInFlight,

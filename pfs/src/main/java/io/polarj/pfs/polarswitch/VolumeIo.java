@@ -8,14 +8,14 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One read, write or discard of the volume, cut into pieces. Its callback is told once. */
+/** A read, write or discard on the volume, split into pieces. The callback is invoked once. */
 final class VolumeIo {
-  private static final long MOST_DISCARD_BYTES = 1L << 30;
+  private static final long MAX_DISCARD_BYTES = 1L << 30;
 
-  /** A write or a discard, which counts as one. */
+  /** True for writes and discards. */
   final boolean write;
 
-  /** From the sender's {@link WriteTicket}; 0: the lanes number the pieces. */
+  /** The number from the {@link WriteTicket}, or 0 if the lanes assign sequence numbers. */
   final long number;
 
   final long offset;
@@ -41,12 +41,12 @@ final class VolumeIo {
     this.offset = offset;
     this.deadlineNanos = deadlineNanos;
     this.done = done;
-    int most = write ? StorageLimits.MAX_WRITE_BYTES : StorageLimits.MAX_READ_BYTES;
+    int max = write ? StorageLimits.MAX_WRITE_BYTES : StorageLimits.MAX_READ_BYTES;
     long at = 0;
     while (at < memory.byteSize()) {
       long position = offset + at;
       long inChunk = position % chunkBytes;
-      long length = Math.min(Math.min(memory.byteSize() - at, chunkBytes - inChunk), most);
+      long length = Math.min(Math.min(memory.byteSize() - at, chunkBytes - inChunk), max);
       ChunkId chunk = new ChunkId(volume, (int) (position / chunkBytes));
       pieces.add(new Piece(this, chunk, inChunk, memory.asSlice(at, length)));
       at += length;
@@ -54,7 +54,7 @@ final class VolumeIo {
     open = pieces.size();
   }
 
-  /** A discard of the whole blocks in the range, one piece per chunk; there may be none. */
+  /** Creates a discard of the whole blocks in the range, split by chunk. It may have no pieces. */
   VolumeIo(
       long number,
       long offset,
@@ -78,9 +78,9 @@ final class VolumeIo {
       long from = (at - chunkStart + unit - 1) / unit * unit;
       long length = (next - chunkStart) / unit * unit - from;
       ChunkId chunk = new ChunkId(volume, (int) (chunkStart / chunkBytes));
-      for (long most; length > 0; from += most, length -= most) {
-        most = Math.min(length, MOST_DISCARD_BYTES);
-        pieces.add(new Piece(this, chunk, from, (int) most));
+      for (long max; length > 0; from += max, length -= max) {
+        max = Math.min(length, MAX_DISCARD_BYTES);
+        pieces.add(new Piece(this, chunk, from, (int) max));
       }
       at = next;
     }
@@ -91,7 +91,7 @@ final class VolumeIo {
     return ended;
   }
 
-  /** Whether that was the last piece. */
+  /** Returns whether this was the last outstanding piece. */
   boolean pieceDone() {
     open--;
     return open == 0;

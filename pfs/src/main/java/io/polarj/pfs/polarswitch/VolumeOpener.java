@@ -5,22 +5,22 @@ import io.polarj.platform.net.Network;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import java.util.concurrent.CompletableFuture;
 
-/** The way of a process to volumes. */
+/** Opens volumes for a process. */
 @FunctionalInterface
 public interface VolumeOpener {
   /**
-   * What is opened, and by whom.
+   * Identifies the volume to open and the client.
    *
-   * @param epoch one that PolarCtrl granted, for writing; 0 for reading alone
-   * @param snapshot the one that is read, with epoch 0; 0 for the present content
-   * @param clientId a random number above 0 that nobody has used or will use (S7)
+   * @param epoch an epoch granted by PolarCtrl, or 0 to open read-only
+   * @param snapshot the snapshot to read (requires epoch 0), or 0 for the live volume
+   * @param clientId a positive random number that is unique among all clients (S7)
    */
   record Request(VolumeInfo volume, long epoch, int snapshot, long clientId) {}
 
-  /** Ends when the volume can be read, and written if that was asked for. */
+  /** The future completes when the volume is ready for I/O. */
   CompletableFuture<? extends FencedDevice> open(Request request);
 
-  /** A switch in this process for every volume, on that loop and network. */
+  /** Returns an opener that creates an in-process switch for each volume. */
   static VolumeOpener direct(
       EventLoop loop, Network network, RouteSource routes, SwitchSettings settings) {
     return request -> PolarSwitch.open(loop, network, routes, request, settings);

@@ -3,23 +3,24 @@ package io.polarj.pfs.polarswitch;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The writes of this switch to one chunk: their sequence numbers, and which of them have had no
- * final answer. A chunk refuses what lies below the oldest of these, so that a write that was given
- * up here never lands later on top of a newer one (S7). A number is the lane's own, or its
- * request's {@link WriteTicket}; all of a lane's writes are of one kind, and their numbers rise.
+ * Tracks the sequence numbers of this switch's writes to one chunk.
  *
- * <p>While an older write is pending, the chunk would still take one that was given up. So nothing
- * new begins until it is the chunk's to refuse.
+ * <p>A chunk rejects numbers below the oldest pending one, so an abandoned write can never
+ * overwrite a newer one (S7). Numbers increase, and come either all from the lane or all from
+ * {@link WriteTicket}s.
+ *
+ * <p>While an older write is pending, the chunk would still accept an abandoned write. New writes
+ * are therefore held back until the chunk would reject it.
  */
 final class WriteLane {
   private final Long2ObjectHashMap<Piece> pending = new Long2ObjectHashMap<>();
   private long next = 1;
   private long oldest = 1;
 
-  /** The highest number that was given up with copies still on their way. */
-  private long givenUp;
+  /** The highest sequence number abandoned with transmissions still in flight. */
+  private long highestAbandoned;
 
-  /** Numbers a write that is about to be sent for the first time. */
+  /** Assigns a sequence number before the first transmission. */
   void begin(Piece piece) {
     long given = piece.io.number;
     piece.id = given == 0 ? next : given;
@@ -30,20 +31,20 @@ final class WriteLane {
     pending.put(piece.id, piece);
   }
 
-  /** Null when it has ended. */
+  /** Returns the pending write with this sequence number, or null. */
   Piece find(long sequence) {
     return pending.get(sequence);
   }
 
-  /** Whether new writes have to wait. */
-  boolean holds() {
-    return givenUp >= oldest;
+  /** Returns whether new writes must wait. */
+  boolean blocked() {
+    return highestAbandoned >= oldest;
   }
 
-  /** Ends a write that has failed. */
-  void giveUp(Piece piece) {
+  /** Removes a failed write. */
+  void abandon(Piece piece) {
     if (piece.unanswered > 0) {
-      givenUp = Math.max(givenUp, piece.id);
+      highestAbandoned = Math.max(highestAbandoned, piece.id);
     }
     end(piece);
   }

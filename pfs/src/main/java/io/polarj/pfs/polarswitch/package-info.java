@@ -1,10 +1,9 @@
 /**
- * PolarSwitch: the way of a volume's reads and writes to the leaders of its chunks.
+ * PolarSwitch routes a volume's reads and writes to the leaders of its chunks.
  *
- * <p>{@link io.polarj.pfs.polarswitch.PolarSwitch} takes requests from any thread and hands them to
- * its loop; there {@code SwitchCore}, which is sans-I/O, cuts them at chunk edges, sends the pieces
- * to the leaders, and sends them again under the same number until they are answered (S7) or the
- * request's time is over. Routes come from PolarCtrl and are kept: with PolarCtrl dead, I/O goes
- * on.
+ * <p>{@link io.polarj.pfs.polarswitch.PolarSwitch} accepts requests from any thread and passes them
+ * to its event loop. There the sans-I/O {@code SwitchCore} splits them at chunk boundaries, sends
+ * the pieces to the leaders, and retries under the same sequence number (S7) until they complete or
+ * time out. Routes from PolarCtrl are cached, so I/O continues while PolarCtrl is down.
  */
 package io.polarj.pfs.polarswitch;

@@ -18,18 +18,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Hands out data blocks and takes them back, and writes zeros where a block would show what a file
- * before it left. A block that a file had rests before another gets it ({@link RestingBlocks}). Any
- * thread; the block map has its own lock here.
+ * Allocates and frees data blocks, and zeros ranges that would expose an earlier file's data. A
+ * freed block is quarantined before it is reused ({@link BlockQuarantine}). Thread-safe; this class
+ * locks the block map.
  */
 final class Blocks {
-  private static final long VIRGIN_STEP_BYTES = 1L << 30;
+  private static final long HIGH_WATER_STEP_BYTES = 1L << 30;
 
   /**
-   * Small volumes go in steps of such a part. A mount does not know which blocks below the limit
-   * were freed just now, so that only those above it can be had at once.
+   * On small volumes, the high-water mark advances by this fraction. A new mount does not know
+   * which blocks below the mark were freed recently, so only those above it are available at once.
    */
-  private static final int VIRGIN_STEPS = 16;
+  private static final int HIGH_WATER_STEPS = 16;
 
   private static final int ZERO_BYTES = 1 << 20;
   private static final MemorySegment ZEROS =
@@ -40,81 +40,81 @@ final class Blocks {
   private final Growth growth;
   private final BlockMap map;
   private final Object reservation = new Object();
-  private final RestingBlocks resting;
+  private final BlockQuarantine quarantine;
 
-  /** Blocks that nobody has and nobody can have yet: they rest, or are being discarded. */
-  private int coming;
+  /** The number of blocks that are quarantined or being discarded. */
+  private int pending;
 
-  /** The volume is unmounted: what is freed now comes to nobody here. */
+  /** Set at unmount. Blocks freed later are left to the next mount. */
   private boolean stopped;
 
-  /** Free blocks may hold something that the device still keeps room for. */
-  private boolean keepRoom;
+  /** Whether some free blocks may still occupy space on the device. */
+  private boolean undiscarded;
 
   private volatile JournalWriter journal;
 
   /**
-   * {@code map}: of the files as they are at mount. What is free there and was used once may have
-   * been freed just before, unless the mount before has {@code rested}: so it rests like what is
-   * freed from now on, {@code restNanos} by the loop's clock.
+   * {@code map} reflects the files at mount time. Its free blocks below the high-water mark may
+   * have been freed just before, unless the previous mount {@code drained}. They are then
+   * quarantined like newly freed ones, for {@code quarantineNanos} on the loop's clock.
    */
   Blocks(
       DeviceIo io,
       VolumeLayout layout,
       Growth growth,
       BlockMap map,
-      boolean rested,
+      boolean drained,
       EventLoop loop,
-      long restNanos) {
+      long quarantineNanos) {
     this.io = io;
     this.layout = layout;
     this.growth = growth;
     this.map = map;
-    this.resting = new RestingBlocks(loop, restNanos, this::discard);
-    if (!rested) {
-      rest(map.takeUsed());
+    this.quarantine = new BlockQuarantine(loop, quarantineNanos, this::discard);
+    if (!drained) {
+      addToQuarantine(map.takeUsed());
     }
   }
 
-  /** The volume is mounted: blocks that have rested are given back and free from now on. */
+  /** Starts to release blocks whose quarantine has ended. Called once the volume is mounted. */
   void start() {
-    resting.start();
+    quarantine.start();
   }
 
-  /** The volume is unmounted: nothing is given back any more, and nobody need wait for it. */
+  /** Stops releasing blocks at unmount, and wakes the threads that wait for them. */
   void stop() {
-    resting.stop();
+    quarantine.stop();
     synchronized (map) {
       stopped = true;
-      coming = 0;
+      pending = 0;
       map.notifyAll();
     }
   }
 
-  /** Whether all that is free has rested and was given back to the device. */
-  boolean rested() {
+  /** Whether all free blocks have left quarantine and have been discarded. */
+  boolean drained() {
     synchronized (map) {
-      return coming == 0 && !keepRoom;
+      return pending == 0 && !undiscarded;
     }
   }
 
-  long restingBytes() {
+  long quarantinedBytes() {
     synchronized (map) {
-      return (long) coming * layout.blockBytes();
+      return (long) pending * layout.blockBytes();
     }
   }
 
-  /** Waits until no block rests any more or is being given back, but not for longer than that. */
-  void awaitRest(long limitMillis) {
+  /** Waits up to the limit until no block is quarantined or being discarded. */
+  void awaitQuarantine(long limitMillis) {
     long until = System.nanoTime() + limitMillis * 1_000_000;
     synchronized (map) {
       long leftMillis = limitMillis;
-      while (coming > 0 && leftMillis > 0) {
+      while (pending > 0 && leftMillis > 0) {
         try {
           map.wait(leftMillis);
         } catch (InterruptedException e) {
           Thread.currentThread().interrupt();
-          return; // what still rests is the next mount's
+          return; // the next mount handles the remaining blocks
         }
         leftMillis = (until - System.nanoTime()) / 1_000_000;
       }
@@ -125,14 +125,14 @@ final class Blocks {
     journal = writer;
   }
 
-  /** How many of a file's blocks hold its first bytes. */
+  /** The number of blocks that hold that many bytes. */
   int blocksFor(long bytes) {
     return Math.clamp(Math.ceilDiv(bytes, (long) layout.blockBytes()), 0, Integer.MAX_VALUE);
   }
 
-  int virginLimit() {
+  int highWaterLimit() {
     synchronized (map) {
-      return map.virginLimit();
+      return map.highWaterLimit();
     }
   }
 
@@ -142,7 +142,7 @@ final class Blocks {
     }
   }
 
-  /** The volume has that many blocks now. */
+  /** Extends the volume to that many blocks. */
   void grow(int count) {
     synchronized (map) {
       map.grow(count);
@@ -151,8 +151,8 @@ final class Blocks {
   }
 
   /**
-   * Blocks for a range of a file that has none there, as few runs as can be had. Looks whether the
-   * volume has grown before it says that there is no space. ENOSPC leaves no trace.
+   * Reserves blocks in as few runs as possible. Checks whether the volume has grown before it fails
+   * with ENOSPC, which leaves no trace.
    */
   List<Run> reserve(int wanted) throws IOException {
     try {
@@ -167,24 +167,24 @@ final class Blocks {
   }
 
   private List<Run> reserveKnown(int wanted) throws IOException {
-    synchronized (reservation) { // nobody else takes blocks between these steps
-      requireRoom(wanted);
-      moveVirginLimit(wanted);
+    synchronized (reservation) { // no other thread allocates between these steps
+      requireSpace(wanted);
+      raiseHighWaterMark(wanted);
       return take(wanted);
     }
   }
 
-  private void requireRoom(int wanted) throws PfsException {
+  private void requireSpace(int wanted) throws PfsException {
     synchronized (map) {
-      awaitRoom(wanted);
+      awaitSpace(wanted);
       if (map.free() < wanted) {
         throw new PfsException(
             Errno.ENOSPC,
             "the volume is full: "
                 + (long) wanted * layout.blockBytes()
-                + " bytes asked for, "
-                + ((long) map.free() + coming) * layout.blockBytes()
-                + " free; `polarj pfs growfs` makes it larger");
+                + " bytes requested, "
+                + ((long) map.free() + pending) * layout.blockBytes()
+                + " free; enlarge it with `polarj pfs growfs`");
       }
     }
   }
@@ -202,10 +202,10 @@ final class Blocks {
     return runs;
   }
 
-  /** Blocks that rest or are being discarded are free soon. */
-  private void awaitRoom(int wanted) {
+  /** Waits for blocks that are quarantined or being discarded, if they would suffice. */
+  private void awaitSpace(int wanted) {
     boolean interrupted = false;
-    while (map.free() < wanted && map.free() + coming >= wanted) {
+    while (map.free() < wanted && map.free() + pending >= wanted) {
       try {
         map.wait();
       } catch (InterruptedException e) {
@@ -217,53 +217,54 @@ final class Blocks {
     }
   }
 
-  /** The anchor says how far blocks may have been used before any is used. */
-  private void moveVirginLimit(int wanted) throws IOException {
+  /** Persists a higher high-water mark in the anchor before any block above the old one is used. */
+  private void raiseHighWaterMark(int wanted) throws IOException {
     int before;
     synchronized (map) {
-      before = map.virginLimit();
-      if (map.virgin() + wanted <= map.virginLimit() || map.virginLimit() >= map.blocks()) {
+      before = map.highWaterLimit();
+      if (map.highWater() + wanted <= map.highWaterLimit()
+          || map.highWaterLimit() >= map.blocks()) {
         return;
       }
-      long usual = Math.min(VIRGIN_STEP_BYTES / layout.blockBytes(), map.blocks() / VIRGIN_STEPS);
-      int step = (int) Math.max(wanted, usual);
-      map.virginLimit((int) Math.min((long) map.virgin() + step, map.blocks()));
+      long defaultStep =
+          Math.min(HIGH_WATER_STEP_BYTES / layout.blockBytes(), map.blocks() / HIGH_WATER_STEPS);
+      int step = (int) Math.max(wanted, defaultStep);
+      map.highWaterLimit((int) Math.min((long) map.highWater() + step, map.blocks()));
     }
     try {
       journal.checkpoint();
     } catch (IOException e) {
       synchronized (map) {
-        map.virginLimit(before); // the anchor may not say it
+        map.highWaterLimit(before); // the anchor may not have been written
       }
       throw e;
     }
   }
 
-  /** The transaction that freed these blocks is durable: they rest from now on. */
+  /** Quarantines blocks once the transaction that freed them is durable. */
   void freed(List<Extent> extents) {
-    rest(
+    addToQuarantine(
         extents.stream()
             .map(extent -> new Run(extent.volumeBlock(), extent.count(), false))
             .toList());
   }
 
-  private void rest(List<Run> runs) {
+  private void addToQuarantine(List<Run> runs) {
     synchronized (map) {
       if (stopped) {
         return;
       }
       for (Run run : runs) {
-        coming += run.count();
+        pending += run.count();
       }
     }
-    resting.add(runs);
+    quarantine.add(runs);
   }
 
   /**
-   * Gives the room of blocks that have rested back to the device, and then takes them for free. Not
-   * before, for a discard and the write of who has them next must not cross. One that failed is
-   * nothing worse than a block that keeps its room: a later write comes behind it (S7), and a used
-   * block is zeroed anyway.
+   * Discards blocks after their quarantine, and only then marks them free, so that the discard
+   * cannot race with the next owner's write. If the discard fails, the blocks merely keep their
+   * space: a later write is ordered after it (S7), and reused blocks are zeroed anyway.
    */
   private void discard(Run run) {
     io.device()
@@ -273,19 +274,19 @@ final class Blocks {
             error -> discarded(run, error == null));
   }
 
-  private void discarded(Run run, boolean givenBack) {
+  private void discarded(Run run, boolean discarded) {
     synchronized (map) {
-      keepRoom |= !givenBack;
+      undiscarded |= !discarded;
       map.release(run.block(), run.count());
-      coming -= run.count();
+      pending -= run.count();
       map.notifyAll();
     }
   }
 
-  /** They were reserved for a file that did not come to have them. */
+  /** Releases reserved blocks that were not added to a file. */
   void releaseRuns(List<Run> runs) {
     synchronized (map) {
-      keepRoom |= !runs.isEmpty(); // something may have been written there
+      undiscarded |= !runs.isEmpty(); // they may have been written
       for (Run run : runs) {
         map.release(run.block(), run.count());
       }
@@ -308,7 +309,7 @@ final class Blocks {
     }
   }
 
-  /** False if the device refuses, as a clone does that is short of space. */
+  /** Returns false if the device refuses, as a clone does that is short of space. */
   private boolean discardNow(long offset, long bytes) throws IOException {
     IoWait wait = new IoWait();
     io.device().discard(offset, bytes, wait);

@@ -16,16 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One step in which a file takes blocks, by a thread that holds the file's growth lock: blocks are
- * reserved, what they held before is covered with zeros where the file would show it (INV-PFS-3),
- * and then either the map is committed or {@link #close} gives back those that the file did not
- * get.
+ * One allocation step of a file, by a thread that holds its growth lock. Blocks are reserved, and
+ * their old content is zeroed wherever the file would expose it (INV-PFS-3). Then either the new
+ * map is committed, or {@link #close} releases the blocks that the file did not get.
  */
 final class FileSpace implements AutoCloseable {
   private static final int SECTOR = FileTransfer.SECTOR;
 
-  /** What is larger takes longer to write twice than to write first one thing, then the other. */
-  static final int MOST_BYTES_AT_ONCE = 16 << 10;
+  /** Above this size, writing the data twice takes longer than writing data and journal in turn. */
+  static final int MAX_JOURNALED_APPEND_BYTES = 16 << 10;
 
   private final VolumeMetadata metadata;
   private final DeviceIo io;
@@ -48,12 +47,12 @@ final class FileSpace implements AutoCloseable {
     this.map = state.map();
   }
 
-  /** The file's map with what was taken. */
+  /** The file's map, including the reserved blocks. */
   ExtentMap map() {
     return map;
   }
 
-  /** Runs {first block, count} of the range that have no blocks. */
+  /** The holes in the range, each as its first block and its length. */
   static List<int[]> missing(ExtentMap map, int blockBytes, long offset, long bytes) {
     List<int[]> missing = new ArrayList<>(0);
     int block = (int) (offset / blockBytes);
@@ -83,13 +82,13 @@ final class FileSpace implements AutoCloseable {
     }
   }
 
-  private boolean allVirgin() {
-    return reserved.stream().allMatch(Run::virgin);
+  private boolean allNeverUsed() {
+    return reserved.stream().allMatch(Run::neverUsed);
   }
 
-  /** Zeros in all blocks that were taken in the range and held something before. */
+  /** Zeros the newly reserved blocks in the range, unless they were never used. */
   void zeroTaken(long from, long to) throws IOException {
-    if (allVirgin()) {
+    if (allNeverUsed()) {
       return;
     }
     for (int[] added : missing(state.map(), blockBytes, from, to - from)) {
@@ -98,19 +97,19 @@ final class FileSpace implements AutoCloseable {
     }
   }
 
-  /** The same, but not where [from, to) is going to be written anyway. */
+  /** Like {@link #zeroTaken}, but skips [from, to), which is about to be written. */
   void zeroAround(long from, long to) throws IOException {
-    if (allVirgin()) {
+    if (allNeverUsed()) {
       return;
     }
     for (int[] added : missing(state.map(), blockBytes, from, to - from)) {
       long start = (long) added[0] * blockBytes;
       long end = start + (long) added[1] * blockBytes;
       zero(map, start, Math.min(end, FileTransfer.sectorBefore(from)));
-      // what lies beyond the size is made zeros by the write that grows the file over it
+      // The part beyond the size is zeroed by the write that extends the file over it.
       long visible = Math.min(end, FileTransfer.sectorAfter(state.size()));
       zero(map, Math.max(start, FileTransfer.sectorAfter(to)), visible);
-      // the sectors at the edges are read before they are written: they must be zeros too
+      // The edge sectors are read before they are written, so they must be zeroed too.
       zeroEdge(from, start, end);
       zeroEdge(to, start, end);
     }
@@ -138,8 +137,8 @@ final class FileSpace implements AutoCloseable {
   }
 
   /**
-   * What the file has between its size and the beginning of a write may hold what was there before
-   * a truncation, or what a write left that a crash cut off: zeros.
+   * Zeros the range between the file's size and the start of a write. It may hold data from before
+   * a truncation, or from a write that a crash interrupted.
    */
   void zeroGap(long writeStart) throws IOException {
     long size = state.size();
@@ -155,23 +154,23 @@ final class FileSpace implements AutoCloseable {
         copy.asSlice(size - sector).fill((byte) 0);
         transfer.write(state.map(), size, sector, copy);
       } finally {
-        io.giveBack(memory);
+        io.release(memory);
       }
     }
     zero(state.map(), FileTransfer.sectorAfter(size), FileTransfer.sectorAfter(writeStart));
   }
 
   /**
-   * Writes sectors that begin at the file's end to their place, and at the same time the journal,
-   * which has them too for as long (INV-JOURNAL-3). So that costs hardly more than a write in
-   * place. False, and nothing done, for what is too large or does not lie together. The caller is
-   * alone in the file; {@link #commit} has to follow in any case.
+   * Appends sectors by writing them in place and to the journal concurrently, which costs little
+   * more than an overwrite. The journal carries the data until it is in place (INV-JOURNAL-3).
+   * Returns false, without effect, if the data is too large or not contiguous. The caller must have
+   * exclusive access, and must call {@link #commit} in either case.
    */
   boolean append(long start, MemorySegment sectors, long size) throws IOException {
     long bytes = sectors.byteSize();
     int block = (int) (start / blockBytes);
     int blocks = (int) Math.ceilDiv(start + bytes, (long) blockBytes) - block;
-    if (bytes > MOST_BYTES_AT_ONCE || map.runLength(block, blocks) < blocks) {
+    if (bytes > MAX_JOURNALED_APPEND_BYTES || map.runLength(block, blocks) < blocks) {
       return false;
     }
     long place = transfer.deviceOffset(map.volumeBlock(block), start);
@@ -192,18 +191,19 @@ final class FileSpace implements AutoCloseable {
       metadata.append(state, taken, size, data);
       committed = true;
     } finally {
-      awaitPlace(write, start, before, data);
+      awaitDataWrite(write, start, before, data);
     }
     return true;
   }
 
-  private void awaitPlace(IoWait write, long start, long before, NewData data) throws IOException {
+  private void awaitDataWrite(IoWait write, long start, long before, NewData data)
+      throws IOException {
     try {
       transfer.await(write, true, start);
       data.over();
     } catch (IOException e) {
       try {
-        metadata.takeBack(state, before, data);
+        metadata.undoAppend(state, before, data);
       } catch (IOException alsoFailed) {
         e.addSuppressed(alsoFailed);
       }
@@ -216,8 +216,8 @@ final class FileSpace implements AutoCloseable {
   }
 
   /**
-   * Makes what was taken the file's, with the size. False when nothing was to do; what the file had
-   * already is durable then, too.
+   * Commits the reserved blocks and the size. Returns false if nothing changed, after waiting until
+   * the file's existing state is durable.
    */
   boolean commit(long size) throws IOException {
     if (committed) {

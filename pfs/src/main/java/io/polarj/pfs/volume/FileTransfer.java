@@ -12,16 +12,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Moves bytes between memory and the blocks that a file's map names. Holes read as zeros and are
- * never written. Whole sectors from aligned memory go without a copy; at other edges sectors are
- * read, changed and written, and the caller sees to it that nobody else does so meanwhile.
+ * Transfers data between memory and the blocks of a file's map. Holes read as zeros and are never
+ * written. Whole sectors in aligned memory need no copy. Partial sectors are read, modified and
+ * written, and the caller must prevent concurrent writes to them.
  */
 final class FileTransfer {
   static final int SECTOR = VolumeDevice.ALIGNMENT;
 
-  /** Another way for whole sectors to get to a file. False: not for these, nothing was done. */
+  /** An alternative write path for whole sectors. Returns false, without effect, if it declines. */
   @FunctionalInterface
-  interface Way {
+  interface SectorWriter {
     boolean write(long offset, MemorySegment sectors) throws IOException;
   }
 
@@ -41,7 +41,7 @@ final class FileTransfer {
     return ((offset | bytes) & (SECTOR - 1)) == 0;
   }
 
-  /** Whether the device can take the memory as it is. */
+  /** Whether the device can use the memory without a copy. */
   static boolean usable(MemorySegment memory) {
     return DeviceIo.sharable(memory) && (memory.address() & (SECTOR - 1)) == 0;
   }
@@ -72,21 +72,21 @@ final class FileTransfer {
       whole(map, false, start, copy);
       MemorySegment.copy(copy, offset - start, target, 0, target.byteSize());
     } finally {
-      io.giveBack(memory);
+      io.release(memory);
     }
   }
 
-  /** Writes any range; what its last sector has beyond {@code size} and the range becomes zeros. */
+  /** Writes any range. The part of its last sector beyond both it and {@code size} is zeroed. */
   void write(ExtentMap map, long size, long offset, MemorySegment source) throws IOException {
     write(map, size, offset, source, (start, sectors) -> false);
   }
 
-  /** The same, by that way if it can. */
-  void write(ExtentMap map, long size, long offset, MemorySegment source, Way way)
+  /** Like the other {@code write}, but tries the supplied writer first. */
+  void write(ExtentMap map, long size, long offset, MemorySegment source, SectorWriter writer)
       throws IOException {
     long bytes = source.byteSize();
     if (aligned(offset, bytes) && usable(source)) {
-      writeWhole(map, offset, source, way);
+      writeWhole(map, offset, source, writer);
       return;
     }
     long start = sectorBefore(offset);
@@ -105,20 +105,20 @@ final class FileTransfer {
       if (live < end) {
         copy.asSlice(live - start).fill((byte) 0);
       }
-      writeWhole(map, start, copy, way);
+      writeWhole(map, start, copy, writer);
     } finally {
-      io.giveBack(memory);
+      io.release(memory);
     }
   }
 
-  private void writeWhole(ExtentMap map, long offset, MemorySegment sectors, Way way)
+  private void writeWhole(ExtentMap map, long offset, MemorySegment sectors, SectorWriter writer)
       throws IOException {
-    if (!way.write(offset, sectors)) {
+    if (!writer.write(offset, sectors)) {
       whole(map, true, offset, sectors);
     }
   }
 
-  /** Whole sectors, waited for. */
+  /** Transfers whole sectors and waits. */
   private void whole(ExtentMap map, boolean write, long offset, MemorySegment memory)
       throws IOException {
     IoWait wait = new IoWait();
@@ -126,12 +126,12 @@ final class FileTransfer {
     await(wait, write, offset);
   }
 
-  /** Returns when a transfer of the file is over. */
+  /** Waits for a transfer of this file. */
   void await(IoWait transfer, boolean write, long offset) throws IOException {
     transfer.await((write ? "write of " : "read of ") + path, offset);
   }
 
-  /** Starts the device I/O for a range of whole sectors in memory that the device can take. */
+  /** Starts the device I/O for whole sectors in memory that the device can use. */
   void start(ExtentMap map, boolean write, long offset, MemorySegment memory, IoCallback done) {
     long bytes = memory.byteSize();
     int block = (int) (offset / blockBytes);

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How a read-only mount keeps up: it reads on in the journal, and starts over from the homes when
- * the writer has cut what it had not read yet, when there is a new writer, and when the volume has
- * been made what a snapshot of it showed. One thread at a time.
+ * Keeps a read-only mount current by tailing the journal. It reloads from the metadata slots if the
+ * writer has truncated unread batches, if there is a new writer, or if the volume has been restored
+ * from a snapshot. Used by one thread at a time.
  */
 final class Follower {
   private final VolumeLoader loader;
@@ -25,18 +25,18 @@ final class Follower {
     this.metadata = metadata;
   }
 
-  /** Brings the metadata up to what the writer has made durable. */
+  /** Applies the writer's durable changes. */
   void follow() throws IOException {
-    if (metadata.leftBehind() || !readOn()) {
-      metadata.leaveBehind(); // until it is loaded, which may fail
+    if (metadata.isStale() || !readJournal()) {
+      metadata.markStale(); // stays set if the load fails
       loaded = loader.load();
       metadata.inJournal(loaded.journal().data());
       metadata.replace(loaded.namespace(), null);
     }
   }
 
-  /** Returns false when the journal does not lead on from where this mount is. */
-  private boolean readOn() throws IOException {
+  /** Returns false if the journal does not continue from this mount's position. */
+  private boolean readJournal() throws IOException {
     JournalReader journal = loaded.journal();
     List<Map<Integer, MetadataObject>> changes = new ArrayList<>();
     boolean sameWriter;
@@ -45,18 +45,18 @@ final class Follower {
         sameWriter = journal.readSameWriter(changes::add);
       } finally {
         metadata.inJournal(journal.data());
-        take(changes); // also when a later batch can't be read: these are not read again
+        take(changes); // even if a later batch is unreadable, since these are not read again
       }
     } catch (MalformedMessageException e) {
-      return false; // overwritten while it was read, most likely: loading tells
+      return false; // probably overwritten during the read; the reload detects real damage
     }
-    return sameWriter && isAtTheEnd(journal) && !metadata.leftBehind();
+    return sameWriter && isAtTheEnd(journal) && !metadata.isStale();
   }
 
   /**
-   * Nothing stands behind what was read last. That is the journal's end, unless the writer has cut
-   * it further on and written over it, or this is not the history any more that was read: then the
-   * anchor is an older one or of another writer, or the last batch is gone.
+   * Whether the missing next batch really is the journal's end. It is not if the writer has
+   * truncated and overwritten it. Nor is it if the history has changed, which shows in an older
+   * anchor, another writer's anchor, or the loss of the last batch read.
    */
   private boolean isAtTheEnd(JournalReader journal) throws IOException {
     Anchor began = loaded.anchor();

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes in what a volume has grown by: when PolarSwitch tells of it, when no space is found, and at
- * mount. Only the writer's mount has one.
+ * Extends the file system after its volume has grown: when PolarSwitch reports it, when space runs
+ * out, and at mount. Used only by a read-write mount.
  */
 final class Growth {
   private static final Logger LOG = LoggerFactory.getLogger(Growth.class);
@@ -18,7 +18,7 @@ final class Growth {
   private final VolumeLayout layout;
   private final VolumeMetadata metadata;
 
-  /** The last transaction of this kind, also when it failed; null before the first. */
+  /** The last growth transaction, even if it failed, or null. */
   private JournalWriter.Ticket newest;
 
   Growth(VolumeDevice device, VolumeLayout layout, VolumeMetadata metadata) {
@@ -28,8 +28,8 @@ final class Growth {
   }
 
   /**
-   * Grows now, and whenever the device tells that there is more. The mount is the volume's writer
-   * also when its size is not to be had: it is asked for again when no space is found.
+   * Grows now and whenever the device reports growth. The mount succeeds even if the size is
+   * unavailable, since it is fetched again when space runs out.
    */
   void follow() {
     device.whenGrown(() -> Thread.startVirtualThread(this::growIfPossible));
@@ -40,21 +40,21 @@ final class Growth {
     try {
       grow();
     } catch (IOException e) {
-      LOG.warn("what the volume may have grown by is not taken in yet: {}", e.getMessage());
+      LOG.warn("cannot check whether the volume has grown: {}", e.getMessage());
     }
   }
 
   /**
-   * One transaction that read-only mounts follow; returns the size that the file system has. The
-   * blocks can be had then, also when another thread was about to take them in.
+   * Grows in one transaction that read-only mounts follow, and returns the file system's size. The
+   * new blocks are available on return, even if another thread started the growth.
    */
   long grow() throws IOException {
     Blocks blocks = metadata.checkWritable("/").blocks();
-    takeIn(VolumeLocks.await(device.refreshSize()), blocks);
+    extendTo(VolumeLocks.await(device.refreshSize()), blocks);
     return metadata.volumeBytes();
   }
 
-  private synchronized void takeIn(long bytes, Blocks blocks) throws IOException {
+  private synchronized void extendTo(long bytes, Blocks blocks) throws IOException {
     metadata.mutate(
         "/",
         now -> {

@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A volume's files by inode id, for who asks for a name once and means that file from then on, as
- * the kernel does. An id holds its generation and is never given again, unless the volume is
- * restored to a snapshot ({@link #restores}): when the inode is gone, or the directory of a name,
- * every call ends with ESTALE. Otherwise all is as in {@link io.polarj.pfs.file.FileSystem}.
+ * Accesses a volume's files by inode ID, for callers like the kernel that resolve a name once and
+ * then refer to the file. An ID includes a generation and is never reused, unless the volume is
+ * restored from a snapshot ({@link #restores}). A call fails with ESTALE if its inode or directory
+ * no longer exists. Otherwise the semantics are those of {@link io.polarj.pfs.file.FileSystem}.
  *
- * <p>Who looks a name up knows the inode until it says {@link #forget}. A known file that a rename
- * replaces stays until then, so that it can be opened between the two. One that is unlinked goes at
- * once, so that its room is free when the call returns, unless it is open.
+ * <p>A lookup adds a reference to the inode, which {@link #forget} drops. A referenced file that a
+ * rename replaces stays until then, so that it can still be opened. An unlinked file that is not
+ * open is removed at once, so that its space is free when the call returns.
  */
 public final class Inodes {
   /** The root directory's id. */
@@ -34,38 +34,38 @@ public final class Inodes {
   }
 
   /**
-   * How often the volume had been restored when what is shown now was loaded. Ids that were learned
-   * under another count may mean other files.
+   * The volume's restore count when the current metadata was loaded. IDs obtained under another
+   * count may refer to other files.
    */
   public int restores() {
     return volume.metadata().restores();
   }
 
   /**
-   * How many more there is room for: each takes an object, and its name another. Free blocks become
-   * homes of objects when there are no others.
+   * The number of files that can still be created. Each takes two metadata objects, and free blocks
+   * can be converted into slots for them.
    */
   public long free() throws IOException {
-    long homes = volume.space().freeBytes() / MetadataObject.BYTES;
-    return volume.metadata().look(now -> (now.freeObjects() + homes) / 2);
+    long slots = volume.space().freeBytes() / MetadataObject.BYTES;
+    return volume.metadata().withReadLock(now -> (now.freeObjects() + slots) / 2);
   }
 
-  /** What has the name; its id is known once more. */
+  /** Looks up a name and adds a reference to its inode. */
   public FileStat lookup(long directory, String name) throws IOException {
-    return names.statAndKnow(PathName.in(directory, name));
+    return names.statAndReference(PathName.in(directory, name));
   }
 
-  /** The same for an inode whose id is at hand, of a new file for instance. */
+  /** Adds a reference to an inode whose ID the caller already has, such as that of a new file. */
   public FileStat know(long inode) throws IOException {
-    return names.statAndKnow(PathName.of(inode));
+    return names.statAndReference(PathName.of(inode));
   }
 
-  /** Ids that are known so many times less. */
+  /** Drops the given number of references to each inode. */
   public void forget(Map<Long, Long> timesByInode) throws IOException {
     volume.metadata().forgotten(timesByInode);
   }
 
-  /** Without a name: it may have several, or none. */
+  /** The result has no name, since the inode may have several or none. */
   public FileStat stat(long inode) throws IOException {
     return names.stat(PathName.of(inode));
   }
@@ -89,7 +89,7 @@ public final class Inodes {
 
   public void symlink(long directory, String name, byte[] content, Access access)
       throws IOException {
-    names.makeWhole(PathName.in(directory, name), content, access, volume.io());
+    names.createWithContent(PathName.in(directory, name), content, access, volume.io());
   }
 
   public void link(long existing, long directory, String name) throws IOException {
@@ -104,7 +104,7 @@ public final class Inodes {
     names.removeDirectory(PathName.in(directory, name));
   }
 
-  /** Not {@code replacing}: EEXIST when the new name is taken. */
+  /** Unless {@code replacing}, fails with EEXIST if the new name exists. */
   public void rename(long from, String oldName, long to, String newName, boolean replacing)
       throws IOException {
     names.rename(PathName.in(from, oldName), PathName.in(to, newName), replacing);
@@ -119,8 +119,8 @@ public final class Inodes {
   }
 
   /**
-   * When a file was written, as {@link PolarFile#write} notes it for writes of its own: at once for
-   * who asks, and durable when the file is closed or the volume unmounted.
+   * Records a file's modification time as {@link PolarFile#write} does. It is visible at once, and
+   * durable when the file is closed or the volume is unmounted.
    */
   public void written(long inode, long atMillis) throws IOException {
     names.written(PathName.of(inode), atMillis);

@@ -19,16 +19,16 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Makes a file system on a volume. The superblock is written last: a volume whose mkfs was cut
- * short is not mountable, and mkfs can be run again.
+ * Creates a file system on a volume. The superblock is written last, so an interrupted mkfs leaves
+ * an unmountable volume and can be run again.
  */
 public final class Mkfs {
   private static final int PIECE_BYTES = 1 << 20;
-  private static final int LEAST_BLOCKS = 4;
+  private static final int MIN_BLOCKS = 4;
 
   /**
-   * In place of the superblocks while mkfs is at work on a volume that was used before. With zeros
-   * there the next run would take its blocks for untouched (INV-PFS-3).
+   * Replaces the superblocks while mkfs runs on a previously used volume. With zeros there, the
+   * next run would assume that the blocks were never used (INV-PFS-3).
    */
   private static final byte[] UNFINISHED =
       Arrays.copyOf(
@@ -37,7 +37,7 @@ public final class Mkfs {
 
   private Mkfs() {}
 
-  /** Whether the volume carries a file system, be it one that only later versions can read. */
+  /** Whether the volume has a file system, even one that only later versions can read. */
   public static boolean formatted(VolumeDevice device) throws IOException {
     return formatted(new DeviceIo(device));
   }
@@ -50,7 +50,7 @@ public final class Mkfs {
     }
   }
 
-  /** The superblock or its copy; null when neither is one. */
+  /** The superblock or its copy, or null if neither is valid. */
   static SuperBlock superBlock(DeviceIo io) throws IOException {
     SuperBlock first =
         SuperBlock.decode(io.readBytes(VolumeLayout.SUPERBLOCK, VolumeLayout.SECTOR));
@@ -59,7 +59,7 @@ public final class Mkfs {
         : SuperBlock.decode(io.readBytes(VolumeLayout.SUPERBLOCK_COPY, VolumeLayout.SECTOR));
   }
 
-  /** Where things will stand on a volume of that size; refuses what does not fit. */
+  /** Computes the layout for a volume of that size. Fails if it does not fit. */
   public static VolumeLayout layout(MkfsOptions options, long volumeBytes) throws PfsException {
     VolumeLayout layout;
     try {
@@ -67,24 +67,24 @@ public final class Mkfs {
     } catch (IllegalArgumentException e) {
       throw new PfsException(Errno.EINVAL, e.getMessage(), e);
     }
-    if (layout.blocksOf(volumeBytes) < LEAST_BLOCKS) {
+    if (layout.blocksOf(volumeBytes) < MIN_BLOCKS) {
       throw new PfsException(
           Errno.ENOSPC,
           "a volume of "
               + volumeBytes
               + " bytes is too small for "
-              + LEAST_BLOCKS
+              + MIN_BLOCKS
               + " blocks of "
               + options.blockBytes()
-              + " behind its metadata: that takes "
-              + layout.offsetOfBlock(LEAST_BLOCKS));
+              + " after its metadata, which needs "
+              + layout.offsetOfBlock(MIN_BLOCKS));
     }
     return layout;
   }
 
   /**
-   * {@code volumeId} tells this file system from all others; {@code nowMillis} dates the root
-   * directory.
+   * {@code volumeId} identifies the file system, and {@code nowMillis} is the root directory's
+   * time.
    */
   public static void run(VolumeDevice device, MkfsOptions options, long volumeId, long nowMillis)
       throws IOException {
@@ -99,7 +99,7 @@ public final class Mkfs {
     if (!untouched) {
       io.writeBytes(VolumeLayout.SUPERBLOCK, UNFINISHED);
     }
-    // stale batches can't be taken for new ones (the volume id differs), stale objects could
+    // Stale batches have another volume ID and are ignored, but stale objects must be cleared.
     zero(io, layout.objectsOffset(), layout.dataOffset());
     zero(io, LockArea.OFFSET, LockArea.OFFSET + LockArea.BYTES);
     writeRoot(io, layout, nowMillis);
@@ -114,7 +114,7 @@ public final class Mkfs {
     io.writeBytes(VolumeLayout.SUPERBLOCK, superBlock);
   }
 
-  /** Gives a volume of an older format what the newest has; the caller is its one writer. */
+  /** Upgrades a volume to the newest format. The caller must be its only writer. */
   static void upgrade(DeviceIo io, SuperBlock superBlock) throws IOException {
     if (superBlock.format() < SuperBlock.FORMAT) {
       byte[] now =
@@ -139,7 +139,7 @@ public final class Mkfs {
     io.writeBytes(layout.sectorOfObject(0), sector);
   }
 
-  /** Writes zeros only where there are none yet: on a fresh volume nothing is written. */
+  /** Writes only the pieces that are not zero yet, so a fresh volume needs no writes. */
   private static void zero(DeviceIo io, long from, long to) throws IOException {
     Arena arena = Arena.ofAuto();
     MemorySegment zeros = arena.allocate(PIECE_BYTES, VolumeDevice.ALIGNMENT);
@@ -153,7 +153,7 @@ public final class Mkfs {
         }
       }
     } finally {
-      io.giveBack(piece);
+      io.release(piece);
     }
   }
 

@@ -21,14 +21,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What names mean on a mounted volume, and how they are made, moved and removed. */
+/** Path resolution and directory operations on a mounted volume. */
 final class Names {
-  /** A read-only mount follows the writer when it does not find a name. */
+  /** Catches up with the writer, which a read-only mount does when a name is not found. */
   interface Refresh {
     void run() throws IOException;
   }
 
-  /** An open inode, and the name it was opened by. */
+  /** An open inode and the path by which it was opened. */
   record Opened(String path, InodeState inode) {}
 
   private final VolumeMetadata metadata;
@@ -41,18 +41,18 @@ final class Names {
     this.refresh = refresh;
   }
 
-  // --- looking up
+  // ---- lookup
 
   private static InodeState find(Namespace namespace, PathName path) throws PfsException {
     return find(namespace, path, path.names().size());
   }
 
-  /** Where its first {@code steps} names lead. */
+  /** Resolves the first {@code steps} components of the path. */
   private static InodeState find(Namespace namespace, PathName path, int steps)
       throws PfsException {
     InodeState at = namespace.inode(path.from());
-    if (at == null || at.version().isGoing()) {
-      throw new PfsException(Errno.ESTALE, path.text() + ": the inode is gone");
+    if (at == null || at.version().isBeingFreed()) {
+      throw new PfsException(Errno.ESTALE, path.text() + ": the inode no longer exists");
     }
     for (int i = 0; i < steps; i++) {
       if (!at.directory()) {
@@ -90,17 +90,17 @@ final class Names {
   }
 
   /**
-   * Answers, or fails, once all is durable that the answer rests on: another thread may have
-   * changed it just now.
+   * Runs a lookup. Returns or fails only once the state that it saw is durable, since another
+   * thread may just have changed it.
    */
-  private <T> T look(PathName name, VolumeMetadata.Lookup<T> lookup) throws IOException {
+  private <T> T lookUp(PathName name, VolumeMetadata.Lookup<T> lookup) throws IOException {
     metadata.checkOpen();
-    if (metadata.leftBehind()) {
-      refresh.run(); // or tells why not: an old tree would pass for the one of now
+    if (metadata.isStale()) {
+      refresh.run(); // fails rather than serving a stale tree
     }
     long[] newest = new long[1];
     try {
-      return metadata.look(now -> {
+      return metadata.withReadLock(now -> {
         newest[0] = newestChange(now, name);
         return lookup.in(now);
       });
@@ -112,10 +112,10 @@ final class Names {
       metadata.awaitChange(newest[0]);
     }
     refresh.run();
-    return metadata.look(lookup);
+    return metadata.withReadLock(lookup);
   }
 
-  /** The last transaction that has changed what the path leads to, or a directory on the way. */
+  /** The newest transaction that changed the path's inode or a directory on the path. */
   private static long newestChange(Namespace namespace, PathName path) {
     long newest = 0;
     int step = 0;
@@ -131,14 +131,14 @@ final class Names {
   }
 
   FileStat stat(PathName name) throws IOException {
-    return look(name, now -> statOf(name.last(), require(now, name)));
+    return lookUp(name, now -> statOf(name.last(), require(now, name)));
   }
 
-  /** The same; when a rename replaces the file it stays until it is forgotten as often. */
-  FileStat statAndKnow(PathName name) throws IOException {
+  /** Also adds a reference, which keeps a file that a rename replaces until it is forgotten. */
+  FileStat statAndReference(PathName name) throws IOException {
     InodeState[] known = new InodeState[1];
     try {
-      return look(
+      return lookUp(
           name,
           now -> {
             known[0] = require(now, name);
@@ -147,7 +147,7 @@ final class Names {
           });
     } catch (IOException e) {
       if (known[0] != null) {
-        metadata.unknown(known[0], e);
+        metadata.dropReference(known[0], e);
       }
       throw e;
     }
@@ -172,7 +172,7 @@ final class Names {
   List<FileStat> list(PathName name) throws IOException {
     long[] newest = new long[1];
     List<FileStat> found =
-        look(
+        lookUp(
             name,
             now -> {
               InodeState directory = require(now, name);
@@ -193,9 +193,9 @@ final class Names {
     return found;
   }
 
-  /** Where a file's bytes lie on the volume, in the file's order; holes are left out. */
+  /** The locations of a file's bytes on the volume, in file order and without holes. */
   List<FileExtent> extents(PathName name) throws IOException {
-    return look(
+    return lookUp(
         name,
         now -> {
           InodeState inode = require(now, name);
@@ -213,7 +213,7 @@ final class Names {
         });
   }
 
-  // --- opening
+  // ---- opening
 
   Opened open(PathName name, Set<OpenMode> modes, Access created) throws IOException {
     return modes.contains(OpenMode.CREATE)
@@ -222,7 +222,7 @@ final class Names {
   }
 
   private Opened openExisting(PathName name) throws IOException {
-    look(name, now -> require(now, name)); // a read-only mount may have to follow the writer first
+    lookUp(name, now -> require(now, name)); // a read-only mount may have to catch up first
     return metadata.alter(now -> opened(name, require(now, name)));
   }
 
@@ -265,7 +265,7 @@ final class Names {
     }
   }
 
-  // --- changing
+  // ---- changes
 
   private long create(
       Change change, InodeState parent, PathName name, boolean directory, Access access) {
@@ -275,14 +275,15 @@ final class Names {
     return id;
   }
 
-  /** Makes a file that is there with all of its content or not at all. */
-  void makeWhole(PathName name, byte[] content, Access access, DeviceIo io) throws IOException {
+  /** Creates a file atomically with its content. */
+  void createWithContent(PathName name, byte[] content, Access access, DeviceIo io)
+      throws IOException {
     if (content.length == 0 || content.length >= VolumeLayout.SECTOR) { // the kernel's limit
       throw new PfsException(Errno.ENAMETOOLONG, name.text() + ": " + content.length + " bytes");
     }
     Blocks blocks = metadata.checkWritable(name.text()).blocks();
     List<Run> runs = blocks.reserve(1);
-    boolean[] taken = new boolean[1]; // then the block is the file's, durable or not yet
+    boolean[] taken = new boolean[1]; // the file owns the block, even if that is not durable yet
     try {
       int block = runs.getFirst().block();
       io.writeBytes(layout.offsetOfBlock(block), Arrays.copyOf(content, VolumeLayout.SECTOR));
@@ -357,8 +358,8 @@ final class Names {
   }
 
   /**
-   * A file loses a name with the change. With the last one the file goes, now or when nobody uses
-   * it any more.
+   * Submits a change that removes one link of a file. After its last link, the file is freed now or
+   * when it is no longer in use.
    */
   private JournalWriter.Ticket submitWithout(Change change, InodeState inode, boolean used)
       throws PfsException {
@@ -368,7 +369,7 @@ final class Names {
     return left > 0 || used || inode.opens() > 0 ? ticket : metadata.submitRemoval(inode);
   }
 
-  /** As many names as there is room for: each takes an object, and these are counted by an int. */
+  /** The link count cannot overflow, because each link takes an object, and an int counts those. */
   void link(PathName existing, PathName name) throws IOException {
     metadata.mutate(
         name.text(),
@@ -379,7 +380,7 @@ final class Names {
           }
           if (inode.directory()) {
             throw new PfsException(
-                Errno.EPERM, existing.text() + " is a directory: it has one name");
+                Errno.EPERM, existing.text() + " is a directory and cannot have hard links");
           }
           Change change = new Change(now);
           change.update(inode, inode.size(), inode.modifiedMillis(), inode.links() + 1);
@@ -449,7 +450,7 @@ final class Names {
   }
 
   void written(PathName name, long atMillis) throws IOException {
-    metadata.look(now -> {
+    metadata.withReadLock(now -> {
       require(now, name).written(atMillis);
       return null;
     });

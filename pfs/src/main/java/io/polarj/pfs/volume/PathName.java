@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where a file is: checked names, one in the other, from an inode on. Of a path that is the root
- * directory; who knows an inode by its id needs one name at most.
+ * A sequence of validated path components, relative to an inode. For an absolute path that is the
+ * root directory. Callers that use inode IDs need at most one component.
  */
 record PathName(long from, List<String> names) {
   /** An absolute path. */
@@ -38,16 +38,16 @@ record PathName(long from, List<String> names) {
     }
   }
 
-  /** What has this name in that directory. */
+  /** A name in a directory. */
   static PathName in(long directory, String name) throws PfsException {
     if (name.isEmpty() || name.indexOf('/') >= 0) {
-      throw new PfsException(Errno.EINVAL, "'" + name + "' is not one name");
+      throw new PfsException(Errno.EINVAL, "'" + name + "' is not a single path component");
     }
     check(name, name);
     return new PathName(directory, List.of(name));
   }
 
-  /** The inode itself, whatever its names are. */
+  /** The inode itself, regardless of its names. */
   static PathName of(long inode) {
     return new PathName(inode, List.of());
   }
@@ -58,12 +58,12 @@ record PathName(long from, List<String> names) {
     return from == Namespace.ROOT ? path : "inode " + from + (names.isEmpty() ? "" : path);
   }
 
-  /** Whether it is where it begins: nothing can be made or removed there. */
+  /** Whether the path has no components, so that nothing can be created or removed at it. */
   boolean isRoot() {
     return names.isEmpty();
   }
 
-  /** Of the place where it begins only the root has one. */
+  /** The last component. Without components, it is "/" for the root and otherwise empty. */
   String last() {
     if (names.isEmpty()) {
       return from == Namespace.ROOT ? "/" : "";

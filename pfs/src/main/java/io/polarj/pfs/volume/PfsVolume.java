@@ -12,7 +12,7 @@ import io.polarj.pfs.file.PolarFile;
 import io.polarj.pfs.file.SpaceStat;
 import io.polarj.pfs.volume.format.Anchor;
 import io.polarj.pfs.volume.format.MetadataObject.Extent;
-import io.polarj.pfs.volume.format.MetadataObject.HomeArea;
+import io.polarj.pfs.volume.format.MetadataObject.SlotArea;
 import io.polarj.pfs.volume.format.SuperBlock;
 import io.polarj.pfs.volume.format.VolumeLayout;
 import io.polarj.pfs.volume.fsck.Salvage;
@@ -30,21 +30,25 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A mounted volume: how it is mounted, who owns it, and how that ends. Names are {@link Names}'
- * part, growth is {@link Growth}'s, and the data of a file {@link VolumeFile}'s; they share {@link
- * VolumeMetadata}.
+ * A mounted volume: mounting, ownership and unmounting. {@link Names} handles directories, {@link
+ * Growth} resizing, and {@link VolumeFile} file data. They share {@link VolumeMetadata}.
  *
- * <p>INV-PFS-1: what an operation returned for is in the journal. INV-PFS-2: blocks are reused only
- * after the transaction that freed them is durable. INV-PFS-3: a block shows zeros or what was
- * written through this file, never an older file's data. A read-only mount shows a prefix of the
- * writer's history (F2); that its reads do is INV-PFS-4, {@link RestingBlocks}.
+ * <ul>
+ *   <li>INV-PFS-1: a completed operation is in the journal.
+ *   <li>INV-PFS-2: a block is reused only after the transaction that freed it is durable.
+ *   <li>INV-PFS-3: a block contains zeros or data written through its current file, never an
+ *       earlier file's data.
+ * </ul>
+ *
+ * <p>A read-only mount shows a prefix of the writer's history (F2). INV-PFS-4 extends that to its
+ * reads; see {@link BlockQuarantine}.
  */
 public final class PfsVolume implements FileSystem {
-  private static final long AWAIT_REST_MILLIS = 10_000;
+  private static final long AWAIT_QUARANTINE_MILLIS = 10_000;
 
   private final DeviceIo io;
   private final Clock clock;
-  private final long restNanos;
+  private final long quarantineNanos;
   private final VolumeLayout layout;
   private final VolumeMetadata metadata;
   private final Names names;
@@ -52,49 +56,49 @@ public final class PfsVolume implements FileSystem {
   private volatile Follower follower;
   private volatile Runnable whenChanged = () -> {};
 
-  /** Why files of a damaged volume can't be read, by inode. */
+  /** For a damaged volume, the reason why each affected inode is unreadable. */
   private Map<Long, String> unreadable = Map.of();
 
-  /** What a read-only mount has its knowledge from. */
-  private volatile Look lastLook = new Look(0, 0);
+  /** The last journal poll of a read-only mount. */
+  private volatile JournalPoll lastPoll = new JournalPoll(0, 0);
 
   /**
-   * A look into the journal.
+   * A poll of the journal.
    *
-   * @param begunNanos by the mount's clock
-   * @param restores of the volume, when what it went on from was loaded
+   * @param begunNanos its start on the mount's clock
+   * @param restores the volume's restore count when the polled metadata was loaded
    */
-  record Look(long begunNanos, int restores) {}
+  record JournalPoll(long begunNanos, int restores) {}
 
   private PfsVolume(
-      DeviceIo io, Clock clock, long restNanos, SuperBlock superBlock, Namespace namespace) {
+      DeviceIo io, Clock clock, long quarantineNanos, SuperBlock superBlock, Namespace namespace) {
     this.io = io;
     this.clock = clock;
-    this.restNanos = restNanos;
+    this.quarantineNanos = quarantineNanos;
     this.layout = superBlock.layout();
     this.metadata = new VolumeMetadata(namespace, io.device()::restores, clock);
     this.names = new Names(metadata, layout, this::refresh);
     this.growth = new Growth(io.device(), layout, metadata);
   }
 
-  /** Mounts a volume for reading alone; it follows the writer. */
+  /** Mounts a volume read-only. The mount follows the writer. */
   public static PfsVolume mountReadOnly(VolumeDevice device, Clock clock) throws IOException {
     DeviceIo io = new DeviceIo(device);
     VolumeLoader loader = new VolumeLoader(io);
     long begun = clock.nanoTime();
     VolumeLoader.Loaded loaded = loader.load();
     PfsVolume volume =
-        new PfsVolume(io, clock, RestingBlocks.REST_NANOS, loaded.superBlock(), loaded.namespace());
-    volume.lastLook = new Look(begun, volume.metadata.restores());
+        new PfsVolume(
+            io, clock, BlockQuarantine.QUARANTINE_NANOS, loaded.superBlock(), loaded.namespace());
+    volume.lastPoll = new JournalPoll(begun, volume.metadata.restores());
     volume.metadata.inJournal(loaded.journal().data());
     volume.follower = new Follower(loader, loaded, volume.metadata);
     return volume;
   }
 
   /**
-   * Mounts what is left of a damaged volume for reading alone, as it is now: it does not follow a
-   * writer. A file that the damage touches answers EIO when it is opened; {@code report} is told of
-   * each, and of what else is lost.
+   * Mounts the intact part of a damaged volume read-only, without following a writer. Opening an
+   * affected file fails with EIO. {@code report} receives each such file and every other loss.
    */
   public static PfsVolume mountDamaged(VolumeDevice device, Clock clock, Consumer<String> report)
       throws IOException {
@@ -105,30 +109,32 @@ public final class PfsVolume implements FileSystem {
     }
     left.report().forEach(report);
     PfsVolume volume =
-        new PfsVolume(io, clock, RestingBlocks.REST_NANOS, left.superBlock(), left.namespace());
+        new PfsVolume(
+            io, clock, BlockQuarantine.QUARANTINE_NANOS, left.superBlock(), left.namespace());
     volume.unreadable = left.unreadable();
     volume.metadata.inJournal(left.inJournal());
-    volume.lastLook = new Look(clock.nanoTime(), volume.metadata.restores());
+    volume.lastPoll = new JournalPoll(clock.nanoTime(), volume.metadata.restores());
     return volume;
   }
 
   /**
-   * Mounts a volume read-write: replays the journal, frees what a crash left without a name, and
-   * makes all of it the new start of the journal. {@code lock}: from {@link VolumeLocks}; it is
-   * given back at {@link #close}.
+   * Mounts a volume read-write. Replays the journal, frees the orphans that a crash left, and
+   * writes a checkpoint. {@code lock} comes from {@link VolumeLocks}, and {@link #close} releases
+   * it.
    */
   public static PfsVolume mountReadWrite(VolumeDevice device, VolumeLock lock, Clock clock)
       throws IOException {
-    return mountReadWrite(device, lock, clock, RestingBlocks.REST_NANOS);
+    return mountReadWrite(device, lock, clock, BlockQuarantine.QUARANTINE_NANOS);
   }
 
-  /** The same, for tests that free blocks and want them back at once. */
-  static PfsVolume mountReadWrite(VolumeDevice device, VolumeLock lock, Clock clock, long restNanos)
-      throws IOException {
+  /** Takes a quarantine time, for tests that reuse freed blocks at once. */
+  static PfsVolume mountReadWrite(
+      VolumeDevice device, VolumeLock lock, Clock clock, long quarantineNanos) throws IOException {
     DeviceIo io = new DeviceIo(device);
     checkOwned(device, lock);
     VolumeLoader.Loaded loaded = new VolumeLoader(io).load();
-    PfsVolume volume = new PfsVolume(io, clock, restNanos, loaded.superBlock(), loaded.namespace());
+    PfsVolume volume =
+        new PfsVolume(io, clock, quarantineNanos, loaded.superBlock(), loaded.namespace());
     volume.own(loaded, lock);
     return volume;
   }
@@ -141,8 +147,8 @@ public final class PfsVolume implements FileSystem {
   }
 
   /**
-   * Makes a read-only mount a read-write one in place: open files stay open. The device has become
-   * writable, and the lock is this host's. A failure leaves it a mount for reading.
+   * Turns a read-only mount into a read-write one, keeping its files open. The device must have
+   * become writable, and this host must hold the lock. After a failure the mount stays read-only.
    */
   public void promote(VolumeLock lock) throws IOException {
     Follower before = promotable();
@@ -152,7 +158,7 @@ public final class PfsVolume implements FileSystem {
     }
   }
 
-  /** To be asked before the volume is taken off somebody for a promotion that can't be. */
+  /** Fails if promotion is impossible. Call it before taking the volume from its current writer. */
   public void checkPromotable() throws PfsException {
     promotable();
   }
@@ -164,36 +170,42 @@ public final class PfsVolume implements FileSystem {
       throw new PfsException(
           Errno.EINVAL,
           readOnly()
-              ? "it is damaged; `polarj pfs fsck --repair` has to come first"
+              ? "it is damaged; run `polarj pfs fsck --repair` first"
               : "it is mounted read-write here already; if another host has taken it over since,"
                   + " unmount it and mount it again");
     }
     return now;
   }
 
-  /** Takes over as the writer, from the state that the loaded journal ends with. */
+  /** Becomes the writer, starting from the end of the loaded journal. */
   private void own(VolumeLoader.Loaded loaded, VolumeLock lock) throws IOException {
     Mkfs.upgrade(io, loaded.superBlock());
     loaded.journal().data().place(io);
     Blocks blocks =
         new Blocks(
-            io, layout, growth, blockMap(loaded), rested(loaded, lock), lock.loop(), restNanos);
+            io,
+            layout,
+            growth,
+            blockMap(loaded),
+            drained(loaded, lock),
+            lock.loop(),
+            quarantineNanos);
     JournalWriter journal =
         new JournalWriter(
             io,
             loaded.superBlock(),
-            loaded.homes(),
+            loaded.slots(),
             loaded.anchor(),
             lock.epoch(),
             loaded.journal().nextBatch(),
             loaded.journal().nextSector(),
-            blocks::virginLimit);
+            blocks::highWaterLimit);
     blocks.journal(journal);
     journal.whenWritten(() -> whenChanged.run());
-    loaded.namespace().generation(loaded.homes().generation());
+    loaded.namespace().generation(loaded.slots().generation());
     journal.checkpoint();
     if (loaded.journal().data() != DataImages.NONE) {
-      journal.addBatch(); // that data may be written over from now on, whichever anchor is read
+      journal.addBatch(); // allows overwrites of that data, whichever anchor a later mount reads
     }
     metadata.own(loaded.namespace(), new VolumeMetadata.Writer(journal, blocks, lock));
     follower = null;
@@ -202,22 +214,23 @@ public final class PfsVolume implements FileSystem {
   }
 
   /**
-   * Whether the mount before this one has left no block that still rests. The epochs tell that
-   * nobody came in between, who may have made the volume what a snapshot of it showed.
+   * Whether the previous mount left no block in quarantine. Consecutive epochs prove that no other
+   * writer, and hence no restore, came in between.
    */
-  private static boolean rested(VolumeLoader.Loaded loaded, VolumeLock lock) {
+  private static boolean drained(VolumeLoader.Loaded loaded, VolumeLock lock) {
     Anchor last = loaded.anchor();
-    return last.rested()
+    return last.drained()
         && loaded.journal().nextBatch() == last.firstBatch()
         && lock.epoch() == last.epoch() + 1;
   }
 
   private static BlockMap blockMap(VolumeLoader.Loaded loaded) throws IOException {
     int count = loaded.superBlock().layout().blocksOf(loaded.namespace().volumeBytes());
-    BlockMap map = new BlockMap(count, Math.min(count, loaded.anchor().virginBlock()));
-    for (HomeArea area : loaded.namespace().addedHomes()) {
+    BlockMap map = new BlockMap(count, Math.min(count, loaded.anchor().highWaterMark()));
+    for (SlotArea area : loaded.namespace().addedSlots()) {
       if (!map.take(area.firstBlock(), area.blocks())) {
-        throw new PfsException(Errno.EIO, "the volume has no space where it should have " + area);
+        throw new PfsException(
+            Errno.EIO, "the volume's blocks cannot hold its metadata area " + area);
       }
     }
     for (InodeState inode : loaded.namespace().inodes()) {
@@ -231,7 +244,7 @@ public final class PfsVolume implements FileSystem {
                   + extent.volumeBlock()
                   + "+"
                   + extent.count()
-                  + " that are another's or outside of the volume");
+                  + " that belong to another file or lie outside the volume");
         }
       }
     }
@@ -239,22 +252,22 @@ public final class PfsVolume implements FileSystem {
   }
 
   /**
-   * Takes in what the volume has grown by, in one transaction that read-only mounts follow; returns
-   * its size. A volume that PolarCtrl has made larger tells so by itself.
+   * Extends the file system to the volume's current size, in one transaction that read-only mounts
+   * follow, and returns that size. Growth through PolarCtrl triggers this automatically.
    */
   public long grow() throws IOException {
     return growth.grow();
   }
 
   /**
-   * Has a listener told whenever this mount has changed names, sizes or places of files, once that
-   * is durable. The thread that did it calls, and must not be held up.
+   * Sets a listener for this mount's durable changes to names, sizes and extents. It runs on the
+   * thread that wrote the change, and must not block.
    */
   public void whenChanged(Runnable listener) {
     whenChanged = listener;
   }
 
-  /** The volume's size, as far as the file system has taken it in. */
+  /** The volume's size as the file system knows it. */
   public long volumeBytes() {
     return metadata.volumeBytes();
   }
@@ -269,45 +282,55 @@ public final class PfsVolume implements FileSystem {
     metadata.checkOpen();
     Follower following = follower;
     if (following == null) {
-      if (metadata.leftBehind()) {
+      if (metadata.isStale()) {
         throw new PfsException(
-            Errno.ESTALE, "the damaged volume was restored to a snapshot since; mount it again");
+            Errno.ESTALE, "the damaged volume has been restored from a snapshot; mount it again");
       }
       return;
     }
     long asked = clock.nanoTime();
     synchronized (following) {
-      if (follower == null || lastLook.begunNanos() - asked > 0) {
-        return; // promoted meanwhile, or another thread's look has begun since
+      if (follower == null || lastPoll.begunNanos() - asked > 0) {
+        return; // promoted meanwhile, or another thread has started a newer poll
       }
       long begun = clock.nanoTime();
       following.follow();
       if (metadata.volumeBytes() > io.device().size()) {
         VolumeLocks.await(io.device().refreshSize());
       }
-      lastLook = new Look(begun, metadata.restores());
+      lastPoll = new JournalPoll(begun, metadata.restores());
     }
   }
 
   /**
-   * Waits until the blocks that are free have rested and were given back ({@link RestingBlocks}),
-   * so that the next mount has them at once. For mounts that end soon after they have freed
-   * something. Where the device is slow that is left to the next mount after all.
+   * Waits until all freed blocks have left quarantine and have been discarded ({@link
+   * BlockQuarantine}), so that the next mount can use them at once. For mounts that end soon after
+   * freeing blocks. If the device is slow, the rest is left to the next mount.
    */
-  public void awaitRest() {
-    awaitRest(0);
+  public void awaitQuarantine() {
+    awaitQuarantine(0);
   }
 
-  /** As {@link #awaitRest()}, but returns at once if fewer bytes are waiting. */
+  /** The earlier name of {@link #awaitQuarantine()}. */
+  public void awaitRest() {
+    awaitQuarantine();
+  }
+
+  /** The earlier name of {@link #awaitQuarantine(long)}. */
   public void awaitRest(long minBytes) {
+    awaitQuarantine(minBytes);
+  }
+
+  /** Like {@link #awaitQuarantine()}, but returns at once if fewer bytes are in quarantine. */
+  public void awaitQuarantine(long minBytes) {
     VolumeMetadata.Writer writer = metadata.writer();
-    if (writer != null && writer.blocks().restingBytes() >= minBytes) {
-      writer.blocks().awaitRest(AWAIT_REST_MILLIS);
+    if (writer != null && writer.blocks().quarantinedBytes() >= minBytes) {
+      writer.blocks().awaitQuarantine(AWAIT_QUARANTINE_MILLIS);
     }
   }
 
   /**
-   * Unmounts. Files that are still open fail from now on. A read-write mount leaves an empty
+   * Unmounts. Calls on files that are still open then fail. A read-write mount leaves an empty
    * journal.
    */
   @Override
@@ -319,12 +342,12 @@ public final class PfsVolume implements FileSystem {
     try {
       if (writer != null) {
         metadata.saveTimes();
-        writer.journal().conclude(writer.blocks()::rested);
+        writer.journal().conclude(writer.blocks()::drained);
       }
     } catch (PfsException e) {
       if (e.errno() != Errno.ESTALE) {
         throw e;
-      } // the next owner has, and will replay, all that was promised
+      } // Every completed operation is in the journal, which the next owner replays.
     } finally {
       metadata.close();
       if (writer != null) {
@@ -335,12 +358,12 @@ public final class PfsVolume implements FileSystem {
     }
   }
 
-  /** The same files by inode id, for the kernel. */
+  /** Access by inode ID, for the kernel. */
   public Inodes inodes() {
     return new Inodes(this);
   }
 
-  // --- files and names
+  // ---- files and directories
 
   @Override
   public PolarFile open(String path, Set<OpenMode> modes) throws IOException {
@@ -358,7 +381,7 @@ public final class PfsVolume implements FileSystem {
       metadata.checkWritable(name.text());
     }
     checkReadable(name);
-    Look before = lastLook;
+    JournalPoll before = lastPoll;
     VolumeFile file = new VolumeFile(this, before, names.open(name, modes, created), writable);
     if (modes.contains(OpenMode.TRUNCATE)) {
       emptied(file);
@@ -371,7 +394,7 @@ public final class PfsVolume implements FileSystem {
       file.empty();
     } catch (IOException | RuntimeException e) {
       try {
-        file.close(); // nobody else has the handle, and it would keep a removed file's blocks
+        file.close(); // an unreturned handle would keep a removed file's blocks
       } catch (IOException alsoFailed) {
         e.addSuppressed(alsoFailed);
       }
@@ -398,7 +421,7 @@ public final class PfsVolume implements FileSystem {
 
   @Override
   public void symlink(String path, byte[] content, Access access) throws IOException {
-    names.makeWhole(PathName.parse(path), content, access, io);
+    names.createWithContent(PathName.parse(path), content, access, io);
   }
 
   @Override
@@ -454,7 +477,7 @@ public final class PfsVolume implements FileSystem {
     names.setModified(PathName.parse(path), modifiedMillis);
   }
 
-  /** Where a file's bytes lie on the volume, in the file's order; holes are left out. */
+  /** The locations of a file's bytes on the volume, in file order and without holes. */
   public List<FileExtent> extents(String path) throws IOException {
     PathName name = PathName.parse(path);
     checkReadable(name);
@@ -464,7 +487,7 @@ public final class PfsVolume implements FileSystem {
   @Override
   public SpaceStat space() throws IOException {
     metadata.checkOpen();
-    return metadata.look(now -> {
+    return metadata.withReadLock(now -> {
       long total = layout.blocksOf(now.volumeBytes());
       return new SpaceStat(
           total * layout.blockBytes(),
@@ -473,17 +496,19 @@ public final class PfsVolume implements FileSystem {
     });
   }
 
-  // --- for VolumeFile
+  // ---- for VolumeFile
 
-  /** Of a read-only mount. To be had before what is relied on. */
-  Look lastLook() {
-    return lastLook;
+  /** The last poll of a read-only mount. Read it before the metadata that it validates. */
+  JournalPoll lastPoll() {
+    return lastPoll;
   }
 
-  /** Whether the blocks that a file had at that look still have its bytes, whoever has them now. */
-  boolean holdsSince(Look look) {
-    return clock.nanoTime() - look.begunNanos() < RestingBlocks.TRUST_NANOS
-        && look.restores() == io.device().restores();
+  /**
+   * Whether the blocks that a file had at that poll must still hold its data, even if freed since.
+   */
+  boolean isTrusted(JournalPoll poll) {
+    return clock.nanoTime() - poll.begunNanos() < BlockQuarantine.TRUST_NANOS
+        && poll.restores() == io.device().restores();
   }
 
   DeviceIo io() {

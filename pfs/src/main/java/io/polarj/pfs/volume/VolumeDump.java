@@ -1,5 +1,3 @@
-// What stands on a volume, in words: superblock, anchor, the batches of the journal, the metadata
-// objects as of the journal's end. Reads only; the volume may be in use. One thread.
 package io.polarj.pfs.volume;
 
 import io.polarj.pfs.device.DeviceIo;
@@ -14,6 +12,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
+/**
+ * Prints a volume's superblock, anchor, journal batches, and metadata objects as of the journal's
+ * end. It only reads, so the volume may be in use. Not thread-safe.
+ */
 public final class VolumeDump {
   private final DeviceIo io;
   private final VolumeLoader loader;
@@ -40,7 +42,7 @@ public final class VolumeDump {
                 anchor.firstBatch(),
                 anchor.firstSector(),
                 anchor.epoch(),
-                anchor.virginBlock()));
+                anchor.highWaterMark()));
   }
 
   /** Every transaction from the anchor to the end of the journal. */
@@ -105,7 +107,7 @@ public final class VolumeDump {
                       text(entry.name()),
                       entry.directory(),
                       entry.inode(),
-                      entry.nextPart() == 0 ? "" : ", goes on in " + entry.nextPart());
+                      entry.nextPart() == 0 ? "" : ", continued in " + entry.nextPart());
           case MetadataObject.VolumeSize other -> other.toString();
           case MetadataObject.NamePart part -> "rest of a name '" + text(part.name()) + "'";
         };

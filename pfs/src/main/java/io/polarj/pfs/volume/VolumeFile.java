@@ -16,10 +16,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
- * An open file of a volume. A write inside the size into mapped blocks is device I/O and nothing
- * else (F3), unless another thread has just made the blocks the file's: then it waits for that
- * transaction. One that grows the file or fills a hole writes its data into reserved blocks first
- * and then commits blocks and size as one transaction; a small one at the end does both at once.
+ * An open file of a volume. A write to allocated blocks within the size is only device I/O (F3),
+ * unless another thread has just allocated them, in which case it also waits for that transaction.
+ * A write that extends the file or fills a hole first writes its data to reserved blocks, and then
+ * commits blocks and size in one transaction. A small append does both concurrently.
  */
 final class VolumeFile implements PolarFile {
   private final PfsVolume volume;
@@ -31,14 +31,15 @@ final class VolumeFile implements PolarFile {
   private final AtomicBoolean open = new AtomicBoolean(true);
   private volatile InodeState inode;
 
-  /** Of a read-only mount: the file as it was there after a look into the journal. */
+  /** On a read-only mount, the file's state as of the last journal poll that a read used. */
   private volatile Seen lastSeen;
 
-  /** What {@code state} maps was the file's when the look began, or became it later. */
-  private record Seen(PfsVolume.Look look, InodeState state) {}
+  /** The blocks in {@code state} belonged to the file at the start of the poll, or later. */
+  private record Seen(PfsVolume.JournalPoll poll, InodeState state) {}
 
-  /** {@code before}: the mount's last look before the file was found. */
-  VolumeFile(PfsVolume volume, PfsVolume.Look before, Names.Opened opened, boolean writable) {
+  /** {@code before} is the mount's last poll before the file was looked up. */
+  VolumeFile(
+      PfsVolume volume, PfsVolume.JournalPoll before, Names.Opened opened, boolean writable) {
     this.volume = volume;
     this.metadata = volume.metadata();
     this.path = opened.path();
@@ -56,28 +57,28 @@ final class VolumeFile implements PolarFile {
 
   @Override
   public long size() throws IOException {
-    return shown().size();
+    return visibleVersion().size();
   }
 
   @Override
   public FileStat stat() throws IOException {
-    Version shown = shown();
-    return volume.names().statOf(path.substring(path.lastIndexOf('/') + 1), inode, shown);
+    Version visibleVersion = visibleVersion();
+    return volume.names().statOf(path.substring(path.lastIndexOf('/') + 1), inode, visibleVersion);
   }
 
-  /** For who looks: also a file that the writer has removed or replaced a moment ago. */
-  private Version shown() throws PfsException {
+  /** The visible version, even of a file that the writer has just removed or replaced. */
+  private Version visibleVersion() throws PfsException {
     try {
-      return standing(state());
+      return liveVersion(state());
     } catch (PfsException e) {
       return lingering(e).state().whole();
     }
   }
 
-  /** To a read-only mount a file is removed as soon as the first of its blocks are free. */
-  private Version standing(InodeState state) throws PfsException {
+  /** A read-only mount treats a file as removed once any of its blocks have been freed. */
+  private Version liveVersion(InodeState state) throws PfsException {
     Version version = state.version();
-    if (version.isGoing() && metadata.readOnly()) {
+    if (version.isBeingFreed() && metadata.readOnly()) {
       throw removed();
     }
     return version;
@@ -88,12 +89,12 @@ final class VolumeFile implements PolarFile {
   }
 
   /**
-   * On a read-only mount a removed file is there as long as its blocks rest for certain
-   * (INV-PFS-4): who has just opened what a rename replaces reads it to its end.
+   * On a read-only mount, a removed file stays readable while its blocks are certainly quarantined
+   * (INV-PFS-4). A reader that has just opened a file that a rename replaces can thus finish.
    */
   private Seen lingering(PfsException stale) throws PfsException {
     Seen seen = lastSeen;
-    if (stale.errno() == Errno.ESTALE && metadata.readOnly() && volume.holdsSince(seen.look())) {
+    if (stale.errno() == Errno.ESTALE && metadata.readOnly() && volume.isTrusted(seen.poll())) {
       return seen;
     }
     throw stale;
@@ -115,27 +116,27 @@ final class VolumeFile implements PolarFile {
       throw removed();
     }
     if (state != known) {
-      inode = state; // only then: another thread may have a newer one here, which close waits for
+      inode = state; // only if changed: another thread may have stored a newer one
     }
     return state;
   }
 
   /**
-   * Holds the file for an operation. While that waited the handle may have been closed, and a file
-   * without a name have gone with it: only what still stands under the locks counts. From then on
-   * {@link #close} waits. Null when {@code way} gives none.
+   * Locks the file for an operation, and validates the handle again under the locks: while waiting,
+   * it may have been closed, and an unlinked file freed. From then on {@link #close} waits for the
+   * operation. Returns null if {@code locker} does.
    */
-  private FileHold hold(Function<InodeState, FileHold> way) throws PfsException {
+  private FileLocks hold(Function<InodeState, FileLocks> locker) throws PfsException {
     while (true) {
-      FileHold hold = way.apply(state());
-      boolean stands = false;
+      FileLocks hold = locker.apply(state());
+      boolean valid = false;
       try {
-        stands = hold == null || hold.state() == state();
-        if (stands) {
+        valid = hold == null || hold.state() == state();
+        if (valid) {
           return hold;
         }
       } finally {
-        if (!stands) {
+        if (!valid) {
           hold.close();
         }
       }
@@ -155,25 +156,25 @@ final class VolumeFile implements PolarFile {
     }
   }
 
-  /** The same where the file is to reach to the end of the range: its blocks have to be counted. */
+  /** Also checks that the file's block count would not overflow at the end of the range. */
   private void checkReach(long offset, long length) throws PfsException {
     checkRange(offset, length);
-    long most = volume.layout().mostFileBytes();
-    if (offset + length > most) {
+    long max = volume.layout().maxFileBytes();
+    if (offset + length > max) {
       throw new PfsException(
           Errno.EFBIG,
-          "%s can't reach to byte %d: with blocks of %d bytes a file has at most %d"
-              .formatted(path, offset + length, blockBytes, most));
+          "%s cannot extend to byte %d: with blocks of %d bytes a file has at most %d"
+              .formatted(path, offset + length, blockBytes, max));
     }
   }
 
-  // --- reading and writing
+  // ---- reads and writes
 
   @Override
   public int read(long offset, MemorySegment target) throws IOException {
     checkRange(offset, target.byteSize());
     if (!metadata.readOnly()) {
-      try (FileHold hold = hold(FileHold::shared)) {
+      try (FileLocks hold = hold(FileLocks::shared)) {
         return read(hold.state().version(), offset, target);
       }
     }
@@ -191,11 +192,11 @@ final class VolumeFile implements PolarFile {
       throws IOException {
     Seen seen = lingering(stale);
     int bytes;
-    try (FileHold hold = FileHold.shared(seen.state())) {
+    try (FileLocks hold = FileLocks.shared(seen.state())) {
       bytes = read(hold.state().whole(), offset, target);
     }
-    if (!volume.holdsSince(seen.look())) {
-      throw stale; // the blocks may have gone to another file while they were read
+    if (!volume.isTrusted(seen.poll())) {
+      throw stale; // the blocks may have been reused during the read
     }
     if (bytes < target.byteSize() && !followedToItsEnd(seen.state())) {
       throw stale; // it may have grown before it was removed
@@ -203,43 +204,43 @@ final class VolumeFile implements PolarFile {
     return bytes;
   }
 
-  /** Else the mount has loaded the volume anew and found the file gone. */
+  /** False if the mount has reloaded the volume and found the file gone. */
   private static boolean followedToItsEnd(InodeState state) {
-    return state.removed() || state.version().isGoing();
+    return state.removed() || state.version().isBeingFreed();
   }
 
   private int readFollowing(long offset, MemorySegment target) throws IOException {
-    while (true) { // another round only if the file has changed, and each follows a look
-      PfsVolume.Look look = volume.lastLook();
+    while (true) { // repeats only after a poll has found the file changed
+      PfsVolume.JournalPoll poll = volume.lastPoll();
       InodeState state;
       Version version;
       int bytes;
-      try (FileHold hold = hold(FileHold::shared)) {
+      try (FileLocks hold = hold(FileLocks::shared)) {
         state = hold.state();
-        version = standing(state);
-        lastSeen = new Seen(look, state);
+        version = liveVersion(state);
+        lastSeen = new Seen(poll, state);
         bytes = read(version, offset, target);
       }
-      if (volume.holdsSince(look) || hasStill(state, version.map())) {
+      if (volume.isTrusted(poll) || stillHasBlocks(state, version.map())) {
         return bytes;
       }
     }
   }
 
-  /** Whether the file has had the same blocks all the time, up to now (INV-PFS-4). */
-  private boolean hasStill(InodeState state, ExtentMap map) throws IOException {
-    lookWhoseBlocks();
+  /** Whether the file has kept the same blocks until now (INV-PFS-4). */
+  private boolean stillHasBlocks(InodeState state, ExtentMap map) throws IOException {
+    pollForReuse();
     return state() == state && state.map() == map;
   }
 
-  private void lookWhoseBlocks() throws IOException {
+  private void pollForReuse() throws IOException {
     try {
       volume.refresh();
     } catch (PfsException e) {
       throw new PfsException(
           e.errno(),
           path
-              + ": its blocks may be another file's by now, and the journal cannot be checked: "
+              + ": its blocks may have been reused, and the journal cannot be checked: "
               + e.reason(),
           e);
     }
@@ -254,11 +255,11 @@ final class VolumeFile implements PolarFile {
   }
 
   /**
-   * On a read-only mount some bytes may have come no further than the journal. That has them until
-   * they are in their place, and as long nobody writes over them.
+   * On a read-only mount, some data may be only in the journal. It stays there until it is in
+   * place, and is not overwritten meanwhile.
    */
   private void readPlaced(Version version, long offset, MemorySegment target) throws IOException {
-    while (true) { // another round only after a newer batch
+    while (true) { // repeats only after a newer batch
       DataImages inJournal = metadata.inJournal();
       transfer.read(version.map(), offset, target);
       if (inJournal.agreeWith(version.image().id(), offset, target)) {
@@ -278,33 +279,34 @@ final class VolumeFile implements PolarFile {
     checkWritable();
     long bytes = source.byteSize();
     if (bytes == 0) {
-      state(); // a closed file says so
+      state(); // fails if the file is closed
       return;
     }
     if (writeInPlace(offset, source)) {
       return;
     }
-    // parts of the last sector change with the size, those of new ones with the map: alone in it
-    try (FileHold hold = hold(growth(offset, bytes))) {
+    // Partial writes to the last sector or to a hole need exclusive access, because those sectors
+    // change with the size and the map.
+    try (FileLocks hold = hold(growth(offset, bytes))) {
       grow(hold, offset, source);
     }
   }
 
-  private Function<InodeState, FileHold> growth(long offset, long bytes) throws PfsException {
+  private Function<InodeState, FileLocks> growth(long offset, long bytes) throws PfsException {
     if (!FileTransfer.aligned(offset, bytes)) {
-      return FileHold::alone;
+      return FileLocks::exclusive;
     }
-    boolean smallAppend = bytes <= FileSpace.MOST_BYTES_AT_ONCE && offset == state().size();
-    return smallAppend ? FileHold::growingAlone : FileHold::growing;
+    boolean smallAppend = bytes <= FileSpace.MAX_JOURNALED_APPEND_BYTES && offset == state().size();
+    return smallAppend ? FileLocks::growingExclusive : FileLocks::growing;
   }
 
   /**
-   * Into sectors that lie inside the size whole and have blocks; false, and nothing done, for
-   * others.
+   * Overwrites allocated sectors that lie entirely within the size. Otherwise returns false,
+   * without effect.
    */
   private boolean writeInPlace(long offset, MemorySegment source) throws IOException {
     long reliedOn;
-    try (FileHold hold = hold(FileHold::shared)) {
+    try (FileLocks hold = hold(FileLocks::shared)) {
       InodeState state = hold.state();
       Version version = state.version();
       if (FileTransfer.sectorAfter(offset + source.byteSize()) > version.size()
@@ -326,11 +328,11 @@ final class VolumeFile implements PolarFile {
     return FileSpace.missing(map, blockBytes, offset, bytes).isEmpty();
   }
 
-  /** Grows the file, fills holes, or writes into its last sector; one thread at a time. */
-  private void grow(FileHold hold, long offset, MemorySegment source) throws IOException {
+  /** Extends the file, fills holes, or writes its last sector. The caller holds the growth lock. */
+  private void grow(FileLocks hold, long offset, MemorySegment source) throws IOException {
     InodeState state = hold.state();
     long end = offset + source.byteSize();
-    boolean appends = offset == state.size() && hold.isAlone();
+    boolean appends = offset == state.size() && hold.isExclusive();
     if (offset < state.size()) {
       metadata.supersede(state, offset, source.byteSize());
     }
@@ -356,8 +358,8 @@ final class VolumeFile implements PolarFile {
   @Override
   public long append(MemorySegment source) throws IOException {
     checkWritable();
-    // the sector at the end is read, changed and written: nobody else may transfer meanwhile
-    try (FileHold hold = hold(FileHold::alone)) {
+    // The last sector is read, modified and written, which excludes all other transfers.
+    try (FileLocks hold = hold(FileLocks::exclusive)) {
       long offset = hold.state().size();
       checkReach(offset, source.byteSize());
       if (source.byteSize() > 0) {
@@ -377,11 +379,11 @@ final class VolumeFile implements PolarFile {
     startAsync(true, offset, source, done);
   }
 
-  /** What ends a read of a read-only mount: it is made again if it may have come too late. */
+  /** Wraps the callback of a read-only mount's read, to repeat the read if it finished too late. */
   private IoCallback checked(long offset, MemorySegment target, IoCallback done) {
-    PfsVolume.Look look = volume.lastLook();
+    PfsVolume.JournalPoll poll = volume.lastPoll();
     return error -> {
-      if (error != null || volume.holdsSince(look)) {
+      if (error != null || volume.isTrusted(poll)) {
         done.completed(error);
       } else {
         Thread.startVirtualThread(() -> readAgain(offset, target, done));
@@ -392,7 +394,7 @@ final class VolumeFile implements PolarFile {
   private void readAgain(long offset, MemorySegment target, IoCallback done) {
     IOException failure = null;
     try {
-      lookWhoseBlocks();
+      pollForReuse();
       if (read(offset, target) < target.byteSize()) {
         failure = outside(offset);
       }
@@ -404,7 +406,7 @@ final class VolumeFile implements PolarFile {
 
   private PfsException outside(long offset) {
     return new PfsException(
-        Errno.EINVAL, path + ": offset " + offset + " is outside of what is allocated");
+        Errno.EINVAL, path + ": offset " + offset + " is outside the allocated range");
   }
 
   private void startAsync(boolean write, long offset, MemorySegment memory, IoCallback done) {
@@ -417,12 +419,12 @@ final class VolumeFile implements PolarFile {
           || !FileTransfer.usable(memory)
           || memory.byteSize() == 0) {
         throw new PfsException(
-            Errno.EINVAL, path + ": asynchronous transfers are of whole 4 KiB sectors");
+            Errno.EINVAL, path + ": asynchronous transfers must be whole 4 KiB sectors");
       }
-      FileHold hold = hold(FileHold::sharedAtOnce);
+      FileLocks hold = hold(FileLocks::tryShared);
       if (hold == null) {
-        // a truncation is under way; the caller may be the very thread that completes its I/O, so
-        // it must not wait
+        // A truncation is in progress. The caller may be the thread that completes its I/O, so it
+        // must not block.
         Thread.startVirtualThread(() -> transferLater(write, offset, memory, done));
       } else {
         transferHeld(hold, write, offset, memory, done);
@@ -433,9 +435,9 @@ final class VolumeFile implements PolarFile {
   }
 
   private void transferLater(boolean write, long offset, MemorySegment memory, IoCallback done) {
-    FileHold hold;
+    FileLocks hold;
     try {
-      hold = hold(FileHold::shared);
+      hold = hold(FileLocks::shared);
     } catch (PfsException e) {
       done.completed(e);
       return;
@@ -444,7 +446,7 @@ final class VolumeFile implements PolarFile {
   }
 
   private void transferHeld(
-      FileHold hold, boolean write, long offset, MemorySegment memory, IoCallback done) {
+      FileLocks hold, boolean write, long offset, MemorySegment memory, IoCallback done) {
     InodeState state = hold.state();
     Version version = state.version();
     if (offset + memory.byteSize() > version.size()
@@ -474,12 +476,12 @@ final class VolumeFile implements PolarFile {
     SectorLocks.Write sectors = atOnce ? state.writes().tryLock(offset, memory.byteSize()) : null;
     if (sectors != null) {
       writeHeld(hold, sectors, offset, memory, done);
-    } else { // another thread writes a part of one, say, and the caller must not wait
+    } else { // For example, another thread is writing part of a sector. The caller must not block.
       Thread.startVirtualThread(() -> writeLater(hold, offset, memory, done));
     }
   }
 
-  private void writeLater(FileHold hold, long offset, MemorySegment memory, IoCallback done) {
+  private void writeLater(FileLocks hold, long offset, MemorySegment memory, IoCallback done) {
     InodeState state = hold.state();
     try {
       metadata.supersede(state, offset, memory.byteSize());
@@ -493,7 +495,7 @@ final class VolumeFile implements PolarFile {
   }
 
   private void writeHeld(
-      FileHold hold,
+      FileLocks hold,
       SectorLocks.Write sectors,
       long offset,
       MemorySegment memory,
@@ -517,7 +519,7 @@ final class VolumeFile implements PolarFile {
         });
   }
 
-  // --- space
+  // ---- space
 
   @Override
   public void allocate(long offset, long length) throws IOException {
@@ -532,7 +534,7 @@ final class VolumeFile implements PolarFile {
   private void allocate(long offset, long length, boolean keepSize) throws IOException {
     checkReach(offset, length);
     checkWritable();
-    try (FileHold hold = hold(FileHold::growing);
+    try (FileLocks hold = hold(FileLocks::growing);
         FileSpace space = new FileSpace(volume, transfer, hold.state())) {
       InodeState state = hold.state();
       long end = offset + length;
@@ -548,7 +550,7 @@ final class VolumeFile implements PolarFile {
   public void punch(long offset, long length) throws IOException {
     checkRange(offset, length);
     checkWritable();
-    try (FileHold hold = hold(FileHold::alone)) {
+    try (FileLocks hold = hold(FileLocks::exclusive)) {
       InodeState state = hold.state();
       long end = Math.min(offset + length, state.size());
       long lastWhole = (offset + length) / blockBytes;
@@ -568,7 +570,7 @@ final class VolumeFile implements PolarFile {
     }
   }
 
-  /** Zeros over a part of a block that the file has; alone in the file. */
+  /** Zeros part of an allocated block. Requires exclusive access. */
   private void zeroPart(InodeState state, long from, long to) throws IOException {
     if (from < to && state.map().volumeBlock((int) (from / blockBytes)) >= 0) {
       MemorySegment zeros = MemorySegment.ofArray(new byte[(int) (to - from)]);
@@ -581,7 +583,7 @@ final class VolumeFile implements PolarFile {
   public void truncate(long size) throws IOException {
     checkReach(size, 0);
     checkWritable();
-    try (FileHold hold = hold(FileHold::alone);
+    try (FileLocks hold = hold(FileLocks::exclusive);
         FileSpace space = new FileSpace(volume, transfer, hold.state())) {
       InodeState state = hold.state();
       if (size >= state.size()) {
@@ -596,11 +598,11 @@ final class VolumeFile implements PolarFile {
   }
 
   /**
-   * What opening with TRUNCATE does, whether or not the handle is one for writing. An empty file
-   * may have blocks that were allocated beyond its size, and its time changes in any case.
+   * Implements opening with TRUNCATE, even for a read-only handle. An empty file may have blocks
+   * allocated beyond its size, and its modification time changes in any case.
    */
   void empty() throws IOException {
-    try (FileHold hold = hold(FileHold::alone)) {
+    try (FileLocks hold = hold(FileLocks::exclusive)) {
       InodeState state = hold.state();
       if (state.size() > 0 || state.map().blocks() > 0) {
         metadata.truncate(state, 0);
@@ -612,8 +614,8 @@ final class VolumeFile implements PolarFile {
   }
 
   /**
-   * Nothing is held back: data is durable when its write returns, and so is metadata. But what the
-   * caller sees of the file may be the change of another thread that still waits for that.
+   * Data and metadata are durable when a write returns. This only waits for changes by other
+   * threads that the caller may already have seen.
    */
   @Override
   public void sync() throws IOException {

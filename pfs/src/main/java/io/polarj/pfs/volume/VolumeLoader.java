@@ -5,12 +5,12 @@ import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.volume.format.Anchor;
 import io.polarj.pfs.volume.format.MetadataObject;
-import io.polarj.pfs.volume.format.ObjectHomes;
+import io.polarj.pfs.volume.format.ObjectSlots;
 import io.polarj.pfs.volume.format.SuperBlock;
 import io.polarj.pfs.volume.format.VolumeLayout;
-import io.polarj.pfs.volume.journal.HomeImages;
 import io.polarj.pfs.volume.journal.JournalReader;
 import io.polarj.pfs.volume.journal.JournalScan;
+import io.polarj.pfs.volume.journal.SlotImages;
 import io.polarj.pfs.volume.meta.Namespace;
 import io.polarj.platform.net.MalformedMessageException;
 import java.io.IOException;
@@ -21,11 +21,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Reads a volume's metadata at mount: anchor, homes, journal from the anchor on. While a writer
- * works, the homes may be ahead of the anchor that was read; replaying the journal to its end
- * brings everything to one state, because after-images are idempotent. The journal is read in
- * between the homes, so that a writer has to go around the whole ring within one piece of them to
- * overtake; then it is all read again.
+ * Loads a volume's metadata at mount: the anchor, the slots, and the journal from the anchor on.
+ *
+ * <p>With an active writer, the slots may be newer than the anchor that was read. Replaying the
+ * journal to its end gives a consistent state, because after-images are idempotent. The journal is
+ * read between pieces of the slot area, so the writer can overtake the loader only by wrapping
+ * around the ring within one piece. The load then starts again.
  */
 final class VolumeLoader {
   /** The metadata as of the journal's end. */
@@ -33,12 +34,12 @@ final class VolumeLoader {
       SuperBlock superBlock,
       Anchor anchor,
       Namespace namespace,
-      HomeImages homes,
+      SlotImages slots,
       JournalReader journal) {}
 
   private static final int ATTEMPTS = 20;
 
-  /** Read at once; the device takes it in smaller requests that are under way together. */
+  /** The sectors per read, which the device splits into concurrent requests. */
   private static final int PIECE_SECTORS = (4 << 20) / VolumeLayout.SECTOR;
 
   private final DeviceIo io;
@@ -47,7 +48,7 @@ final class VolumeLoader {
     this.io = io;
   }
 
-  /** Reads that a restore fell between do not belong together: then all is read again. */
+  /** Loads the metadata, and starts again if the volume is restored meanwhile. */
   Loaded load() throws IOException {
     while (true) {
       int restores = io.device().restores();
@@ -88,7 +89,7 @@ final class VolumeLoader {
       }
     }
     throw new PfsException(
-        Errno.EAGAIN, "the writer cut its journal faster than it could be read; try again");
+        Errno.EAGAIN, "the writer truncated its journal faster than it could be read; try again");
   }
 
   SuperBlock readSuperBlock() throws IOException {
@@ -123,7 +124,7 @@ final class VolumeLoader {
             () -> new PfsException(Errno.EIO, "both anchor slots of the volume are damaged"));
   }
 
-  /** Those of the valid slots. */
+  /** The anchors in the valid slots. */
   private List<Anchor> readAnchors(SuperBlock superBlock) throws IOException {
     List<Anchor> anchors = new ArrayList<>(2);
     for (int slot = 0; slot < 2; slot++) {
@@ -139,9 +140,9 @@ final class VolumeLoader {
   }
 
   /**
-   * Null when the writer has overwritten batches that were not read yet. {@code written}: a batch
-   * that the journal has to lead to. From the older anchor on it does, if the newer one was torn
-   * while it was written; if that was lost later, the journal may have been overwritten since.
+   * Returns null if the writer has overwritten unread batches. The journal must reach batch {@code
+   * written}. From the older anchor it does if the newer one was torn while being written. If the
+   * newer one was damaged later, the journal may have been overwritten since.
    */
   private Loaded load(int restores, SuperBlock superBlock, Anchor anchor, long written)
       throws IOException {
@@ -149,23 +150,24 @@ final class VolumeLoader {
     JournalReader journal = new JournalReader(io, superBlock, anchor);
     List<Map<Integer, MetadataObject>> changes = new ArrayList<>();
     TreeMap<Integer, MetadataObject> images =
-        readHomes(layout, anchor, () -> journal.readAll(changes::add));
+        readSlots(layout, anchor, () -> journal.readAll(changes::add));
     if (readAnchor(superBlock).firstBatch() > journal.nextBatch()) {
       return null;
     }
     if (journal.nextBatch() <= written) {
-      throw new MalformedMessageException("the newer anchor is lost, and the journal has gone on");
+      throw new MalformedMessageException(
+          "the newer anchor is lost, and the journal has been overwritten");
     }
-    HomeImages homes = new HomeImages(layout, anchor.version());
-    images.forEach(homes::load);
+    SlotImages slots = new SlotImages(layout, anchor.version());
+    images.forEach(slots::load);
     for (Map<Integer, MetadataObject> change : changes) {
-      homes.replay(change);
+      slots.replay(change);
       images.putAll(change);
     }
     Namespace namespace = new Namespace(layout, superBlock.volumeBytes(), restores);
     images.values().removeIf(image -> image instanceof MetadataObject.Free);
     namespace.apply(images);
-    return new Loaded(superBlock, anchor, namespace, homes, journal);
+    return new Loaded(superBlock, anchor, namespace, slots, journal);
   }
 
   @FunctionalInterface
@@ -173,39 +175,41 @@ final class VolumeLoader {
     void run() throws IOException;
   }
 
-  /** Only as far as the anchor says that there are any: what came later is in the journal. */
-  private TreeMap<Integer, MetadataObject> readHomes(
+  /** Reads only the slots that the anchor lists as used. Newer objects are in the journal. */
+  private TreeMap<Integer, MetadataObject> readSlots(
       VolumeLayout layout, Anchor anchor, Step afterEachPiece) throws IOException {
     TreeMap<Integer, MetadataObject> images = new TreeMap<>();
-    ObjectHomes homes = ObjectHomes.of(layout, null);
+    ObjectSlots slots = ObjectSlots.of(layout, null);
     int from = 0;
-    while (from < usedSectors(homes, anchor)) {
-      int left = usedSectors(homes, anchor) - from;
-      ObjectHomes.Run run = homes.runFrom(from, Math.min(PIECE_SECTORS, left));
+    while (from < usedSectors(slots, anchor)) {
+      int left = usedSectors(slots, anchor) - from;
+      ObjectSlots.Run run = slots.runFrom(from, Math.min(PIECE_SECTORS, left));
       byte[] piece = io.readBytes(run.offset(), run.sectors() * VolumeLayout.SECTOR);
       int first = from * MetadataObject.PER_SECTOR;
       for (int i = 0; i < piece.length / MetadataObject.BYTES; i++) {
-        MetadataObject object = home(piece, i, first + i);
+        MetadataObject object = slot(piece, i, first + i);
         if (!(object instanceof MetadataObject.Free)) {
           images.put(first + i, object);
         }
       }
       afterEachPiece.run();
       from += run.sectors();
-      homes = ObjectHomes.of(layout, images.get(Namespace.SIZE_OBJECT)); // it came first
+      slots =
+          ObjectSlots.of(
+              layout, images.get(Namespace.SIZE_OBJECT)); // object 0 is in the first piece
     }
     return images;
   }
 
-  private static int usedSectors(ObjectHomes homes, Anchor anchor) {
+  private static int usedSectors(ObjectSlots slots, Anchor anchor) {
     int count =
         anchor.usedObjects() == Anchor.ALL_OBJECTS
-            ? homes.objectCount()
-            : Math.min(homes.objectCount(), anchor.usedObjects());
+            ? slots.objectCount()
+            : Math.min(slots.objectCount(), anchor.usedObjects());
     return Math.ceilDiv(count, MetadataObject.PER_SECTOR);
   }
 
-  private static MetadataObject home(byte[] piece, int index, int objectNo) {
+  private static MetadataObject slot(byte[] piece, int index, int objectNo) {
     try {
       return MetadataObject.decode(piece, index * MetadataObject.BYTES);
     } catch (MalformedMessageException e) {

@@ -17,20 +17,23 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** The lock of a volume, acquired by a thread that waits for it. */
+/** Blocking acquisition of a volume's lock. */
 public final class VolumeLocks {
-  /** The host id of the cluster itself: of its database, and of who repairs its volume. */
+  /** The host ID of the cluster itself, used by its database and for repairs of its volume. */
   public static final int CLUSTER_HOST = 1;
 
   private VolumeLocks() {}
 
-  /** What is done with a volume by its owner. */
+  /** An action that requires the volume's lock. */
   @FunctionalInterface
   public interface Use<T> {
     T with(VolumeLock lock) throws IOException;
   }
 
-  /** Goes for the lock and uses it; gives it back if that fails, so that nobody waits for it. */
+  /**
+   * Acquires the lock and runs the action. Releases the lock if the action fails, so that other
+   * hosts need not wait for the lease.
+   */
   public static <T> T acquireFor(
       Use<T> use,
       VolumeDevice device,
@@ -49,10 +52,10 @@ public final class VolumeLocks {
   }
 
   /**
-   * An identity for a process that has no host id of its own: one that nobody uses. Where there is
-   * none, one of those that died is waited for.
+   * Chooses an unused host ID for a process that has none of its own. If all are taken, chooses one
+   * at random, and acquiring the lock then waits in case its host is dead.
    */
-  public static HostIdentity newcomer(VolumeDevice device, String name, RandomStream random)
+  public static HostIdentity unusedIdentity(VolumeDevice device, String name, RandomStream random)
       throws IOException {
     DeviceIo io = new DeviceIo(device);
     long volumeId = new VolumeLoader(io).readSuperBlock().volumeId();
@@ -66,10 +69,15 @@ public final class VolumeLocks {
     return new HostIdentity(id, name);
   }
 
+  /** The earlier name of {@link #unusedIdentity}. */
+  public static HostIdentity newcomer(VolumeDevice device, String name, RandomStream random)
+      throws IOException {
+    return unusedIdentity(device, name, random);
+  }
+
   /**
-   * Goes for the lock of the file system on the device, and returns when it is this host's. Fails
-   * with EBUSY and the owner's name when it is another's. {@code loop} carries the renewals; the
-   * caller must not be on it.
+   * Acquires the lock of the file system on the device. Fails with EBUSY, naming the owner, if
+   * another host holds it. {@code loop} runs the renewals, and the caller must not be on it.
    */
   public static VolumeLock acquire(
       VolumeDevice device,
@@ -82,7 +90,7 @@ public final class VolumeLocks {
     return await(VolumeLock.acquire(loop, device, volumeId, fence, request, random));
   }
 
-  /** Waits; an interrupt does not end that, and is kept for later. */
+  /** Waits uninterruptibly, preserving the interrupt flag. */
   static <T> T await(CompletableFuture<T> future) throws IOException {
     boolean interrupted = false;
     try {

@@ -21,45 +21,45 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.IntSupplier;
 
 /**
- * The metadata of a mounted volume in memory, under one lock that is never held over I/O. A change
- * is applied there and queued for the journal under the lock; its caller waits outside of it until
- * it is durable. Without a journal the mount is read-only.
+ * The in-memory metadata of a mounted volume, under one lock that is never held during I/O. A
+ * change is applied and queued for the journal under the lock, and its caller waits for durability
+ * outside it. A mount without a journal writer is read-only.
  */
 final class VolumeMetadata {
-  /** Who may write, and with what; set together when the mount becomes the volume's writer. */
+  /** The state of a read-write mount, set as a whole when the mount becomes the writer. */
   record Writer(JournalWriter journal, Blocks blocks, VolumeLock ownership) {}
 
-  /** Looks something up under the lock. */
+  /** A function that runs under the lock. */
   @FunctionalInterface
   interface Lookup<T> {
     T in(Namespace namespace) throws PfsException;
   }
 
-  /** Changes something under the lock; the ticket to wait for, or null when nothing was to do. */
+  /** Makes a change under the lock. Returns the ticket to wait for, or null if nothing changed. */
   @FunctionalInterface
   interface Mutation {
     JournalWriter.Ticket in(Namespace namespace) throws PfsException;
   }
 
-  /** One that is added may join two that stand in different objects. */
+  /** Adding an extent may merge two that are stored in different objects. */
   private static final int OBJECTS_OF_AN_EXTENT = 2;
 
   private final Clock clock;
 
-  /** How often the volume was restored, as far as its device has heard. */
+  /** The restore count that the device currently knows. */
   private final IntSupplier restores;
 
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
   private volatile Namespace namespace;
   private volatile Writer writer;
 
-  /** The writer has taken the volume over well; from then on it stays. */
+  /** Set permanently once the writer has taken over the volume. */
   private volatile boolean writable;
 
   private volatile boolean closed;
-  private volatile boolean leftBehind;
+  private volatile boolean isStale;
   private volatile DataImages inJournal = DataImages.NONE;
-  private final MoreHomes moreHomes = new MoreHomes(this);
+  private final SlotGrowth slotGrowth = new SlotGrowth(this);
 
   VolumeMetadata(Namespace namespace, IntSupplier restores, Clock clock) {
     this.namespace = namespace;
@@ -68,13 +68,13 @@ final class VolumeMetadata {
   }
 
   /**
-   * Becomes the writer, and frees what a crash left to be freed: files without a name, and blocks
-   * that a truncation was to take. Nobody changes a file before that is durable. After a failure
-   * this is a reader's again, and has to be loaded.
+   * Becomes the writer, and finishes the frees that a crash interrupted: orphaned files and pending
+   * truncations. No file can change until that is durable. After a failure, the mount is read-only
+   * again and must reload.
    */
   void own(Namespace loaded, Writer becomes) throws IOException {
     try {
-      JournalWriter.Ticket last = freeLeftovers(loaded, becomes);
+      JournalWriter.Ticket last = finishInterruptedFrees(loaded, becomes);
       if (last != null) {
         await(becomes, last.number());
       }
@@ -89,20 +89,21 @@ final class VolumeMetadata {
   private void disown() {
     lock.writeLock().lock();
     try {
-      leaveBehind(); // what stands here may not be durable
+      markStale(); // the in-memory state may not be durable
       writer = null;
     } finally {
       lock.writeLock().unlock();
     }
   }
 
-  private JournalWriter.Ticket freeLeftovers(Namespace loaded, Writer as) throws PfsException {
+  private JournalWriter.Ticket finishInterruptedFrees(Namespace loaded, Writer as)
+      throws PfsException {
     JournalWriter.Ticket last = null;
     lock.writeLock().lock();
     try {
       replace(loaded, as);
       for (InodeState orphan : loaded.orphans()) {
-        boolean stays = orphan.inUse() && !orphan.version().isGoing();
+        boolean stays = orphan.inUse() && !orphan.version().isBeingFreed();
         last = stays ? last : submitRemoval(orphan);
       }
       for (InodeState inode : loaded.truncating()) {
@@ -114,7 +115,7 @@ final class VolumeMetadata {
     }
   }
 
-  /** Files that are open stay open in the state that was loaded anew. */
+  /** Installs reloaded metadata. Open files stay open. */
   void replace(Namespace loaded, Writer becomes) {
     lock.writeLock().lock();
     try {
@@ -124,15 +125,15 @@ final class VolumeMetadata {
       namespace = loaded;
       writer = becomes;
       inJournal = becomes == null ? inJournal : DataImages.NONE;
-      leftBehind = false;
+      isStale = false;
     } finally {
       lock.writeLock().unlock();
     }
   }
 
   /**
-   * Of a read-only mount: what the journal has of files' data that may not be in its place. To be
-   * had after the version of a file that is to be read, and told before it.
+   * On a read-only mount, the file data in the journal that may not be in place. A reader must get
+   * it after the file's version, and the follower must set it before.
    */
   DataImages inJournal() {
     return inJournal;
@@ -142,16 +143,19 @@ final class VolumeMetadata {
     inJournal = newest;
   }
 
-  /** The journal does not lead on from what stands here; only {@link #replace} helps. */
-  void leaveBehind() {
-    leftBehind = true;
+  /**
+   * Marks the metadata as stale, because the journal does not continue from it. Only {@link
+   * #replace} clears the mark.
+   */
+  void markStale() {
+    isStale = true;
   }
 
-  boolean leftBehind() {
-    return leftBehind || !writable && restores() != restores.getAsInt();
+  boolean isStale() {
+    return isStale || !writable && restores() != restores.getAsInt();
   }
 
-  /** How often the volume had been restored when what stands here was loaded. */
+  /** The volume's restore count when this metadata was loaded. */
   int restores() {
     return namespace.restores();
   }
@@ -168,7 +172,7 @@ final class VolumeMetadata {
     return closed;
   }
 
-  /** Nothing works from now on. */
+  /** Makes all later operations fail. */
   void close() {
     closed = true;
   }
@@ -184,7 +188,7 @@ final class VolumeMetadata {
 
   void checkOpen() throws PfsException {
     if (closed) {
-      throw new PfsException(Errno.ENODEV, "the volume is not mounted any more");
+      throw new PfsException(Errno.ENODEV, "the volume is no longer mounted");
     }
   }
 
@@ -198,7 +202,7 @@ final class VolumeMetadata {
     return now;
   }
 
-  <T> T look(Lookup<T> lookup) throws PfsException {
+  <T> T withReadLock(Lookup<T> lookup) throws PfsException {
     lock.readLock().lock();
     try {
       return lookup.in(namespace);
@@ -207,7 +211,10 @@ final class VolumeMetadata {
     }
   }
 
-  /** Takes in something that is no transaction of this mount: handles, what the writer did. */
+  /**
+   * Makes a change that this mount does not journal, such as opening a handle or applying the
+   * writer's transactions.
+   */
   <T> T alter(Lookup<T> alteration) throws PfsException {
     lock.writeLock().lock();
     try {
@@ -218,8 +225,8 @@ final class VolumeMetadata {
   }
 
   /**
-   * Changes metadata and returns when that is durable. {@code what} is named when it fails. Where
-   * the volume has no room for what it adds, the mutation begins again once there is more.
+   * Changes metadata and waits until that is durable. Errors name {@code what}. If there is no free
+   * slot, adds slots and runs the mutation again.
    */
   void mutate(String what, Mutation mutation) throws IOException {
     Writer as = checkWritable(what);
@@ -228,15 +235,12 @@ final class VolumeMetadata {
         enter(as, mutation);
         return;
       } catch (Namespace.OutOfObjectsException e) {
-        moreHomes.add(what, e.objectCount());
+        slotGrowth.add(what, e.objectCount());
       }
     }
   }
 
-  /**
-   * A refusal, and that nothing is to do, tell of what is there. So they wait until that is
-   * durable, too.
-   */
+  /** A failure or a no-op also reveals the current state, so it waits until that is durable. */
   private void enter(Writer as, Mutation mutation) throws IOException {
     PfsException refusal = null;
     long reliedOn;
@@ -256,14 +260,14 @@ final class VolumeMetadata {
     }
   }
 
-  /** Returns when it is durable. */
+  /** Waits until the transaction is durable. */
   void await(JournalWriter.Ticket ticket) throws IOException {
     await(writer, ticket.number());
   }
 
   /**
-   * Returns when a transaction is durable that another thread may have queued and still waits for:
-   * {@link InodeState#changedBy()} of what the caller relies on.
+   * Waits until a transaction that any thread has queued is durable. The argument is the {@link
+   * InodeState#changedBy()} of the state that the caller relies on.
    */
   void awaitChange(long transaction) throws IOException {
     Writer as = writer;
@@ -272,7 +276,7 @@ final class VolumeMetadata {
     }
   }
 
-  /** The same for a thread that must not block. */
+  /** Like {@link #awaitChange}, for a thread that must not block. */
   void whenDurable(long transaction, IoCallback done) {
     Writer as = writer;
     if (as == null || as.journal().isDurable(transaction)) {
@@ -294,7 +298,7 @@ final class VolumeMetadata {
     if (as.journal().isDurable(transaction)) {
       return;
     }
-    as.ownership().check(); // it may have been waiting for storage for long
+    as.ownership().check(); // the lock may have been lost during a long wait for storage
     try {
       as.journal().await(transaction);
     } catch (PfsException e) {
@@ -306,7 +310,7 @@ final class VolumeMetadata {
   }
 
   /**
-   * Applies and queues a change; within {@link #mutate}. {@code freed} may be reused when it is
+   * Applies and queues a change, within {@link #mutate}. {@code freed} is released once it is
    * durable.
    */
   JournalWriter.Ticket submit(Change change, List<Extent> freed) throws PfsException {
@@ -321,13 +325,13 @@ final class VolumeMetadata {
   }
 
   /**
-   * Frees a file that nobody can reach any more; within {@link #mutate}. When that takes several
-   * transactions the file is {@link InodeState.Version#isGoing going} from the first to the last.
+   * Frees an unreachable file, within {@link #mutate}. If that takes several transactions, the file
+   * is {@linkplain InodeState.Version#isBeingFreed being freed} from the first to the last.
    */
   JournalWriter.Ticket submitRemoval(InodeState inode) throws PfsException {
-    while (inode.map().size() > extentObjectsAtOnce()) {
+    while (inode.map().size() > maxExtentObjects()) {
       Change part = new Change(namespace);
-      List<Extent> freed = part.takeBlocks(inode, 0, Integer.MAX_VALUE, extentObjectsAtOnce());
+      List<Extent> freed = part.takeBlocks(inode, 0, Integer.MAX_VALUE, maxExtentObjects());
       part.update(inode, 0, inode.modifiedMillis(), 0);
       part.markTruncating(inode);
       submit(part, freed);
@@ -339,8 +343,8 @@ final class VolumeMetadata {
   }
 
   /**
-   * Makes a file shorter. The size is changed by the first transaction; the blocks beyond it go
-   * with that and as many more as the journal needs for them.
+   * Shrinks a file. The first transaction changes the size, and the blocks beyond it are freed in
+   * as many transactions as the journal requires.
    */
   private JournalWriter.Ticket submitTruncation(InodeState inode, long size, long modifiedMillis)
       throws PfsException {
@@ -348,7 +352,7 @@ final class VolumeMetadata {
     int left = inode.map().between(keep, Integer.MAX_VALUE).size();
     while (true) {
       Change change = new Change(namespace);
-      List<Extent> freed = change.takeBlocks(inode, keep, Integer.MAX_VALUE, extentObjectsAtOnce());
+      List<Extent> freed = change.takeBlocks(inode, keep, Integer.MAX_VALUE, maxExtentObjects());
       left -= freed.size();
       change.update(inode, size, modifiedMillis, inode.links());
       if (left > 0) {
@@ -361,21 +365,21 @@ final class VolumeMetadata {
     }
   }
 
-  /** Beside them a transaction changes the inode. */
-  private int extentObjectsAtOnce() {
-    return writer.journal().objectsAtOnce() - 1;
+  /** One object per transaction is left for the inode. */
+  private int maxExtentObjects() {
+    return writer.journal().maxObjectsPerTransaction() - 1;
   }
 
-  // --- files
+  // ---- files
 
-  /** Makes a file shorter and returns when all of that is durable. */
+  /** Shrinks a file and waits until that is durable. */
   void truncate(InodeState inode, long size) throws IOException {
     mutate("inode " + inode.id(), now -> submitTruncation(inode, size, clock.wallMillis()));
   }
 
   /**
-   * Takes the blocks of [from, to) away and returns when that is durable. Here it is one step; a
-   * crash may leave part of it undone when it takes several transactions.
+   * Frees the blocks [from, to) and waits until that is durable. It is atomic in memory, but a
+   * crash may leave it partly done if it takes several transactions.
    */
   void punch(InodeState inode, int from, int to) throws IOException {
     mutate(
@@ -384,8 +388,8 @@ final class VolumeMetadata {
           JournalWriter.Ticket last;
           do {
             Change change = new Change(now);
-            // what is left at an edge may need one object more
-            List<Extent> freed = change.takeBlocks(inode, from, to, extentObjectsAtOnce() - 1);
+            // splitting an extent at an edge may need one more object
+            List<Extent> freed = change.takeBlocks(inode, from, to, maxExtentObjects() - 1);
             change.update(inode, inode.size(), clock.wallMillis(), inode.links());
             last = submit(change, freed);
           } while (!inode.map().between(from, to).isEmpty());
@@ -394,9 +398,9 @@ final class VolumeMetadata {
   }
 
   /**
-   * Gives a file blocks where it has holes, and a size, and waits until that is durable. Where it
-   * takes several transactions the size comes with the last; of {@code added} some may be the
-   * file's when it fails, or after a crash.
+   * Fills holes of a file with blocks, sets its size, and waits until that is durable. If it takes
+   * several transactions, the last one sets the size. After a failure or a crash, the file may own
+   * some of {@code added}.
    */
   void updateFile(InodeState inode, List<Extent> added, long size) throws IOException {
     mutate("inode " + inode.id(), now -> submitUpdate(now, inode, added, size));
@@ -406,7 +410,7 @@ final class VolumeMetadata {
       Namespace now, InodeState inode, List<Extent> added, long size) throws PfsException {
     List<Extent> left =
         added.stream().filter(extent -> inode.map().volumeBlock(extent.fileBlock()) < 0).toList();
-    int atOnce = Math.max(1, (extentObjectsAtOnce() - 1) / OBJECTS_OF_AN_EXTENT);
+    int atOnce = Math.max(1, (maxExtentObjects() - 1) / OBJECTS_OF_AN_EXTENT);
     while (left.size() > atOnce) {
       Change part = new Change(now);
       part.addBlocks(inode, left.subList(0, atOnce));
@@ -422,8 +426,8 @@ final class VolumeMetadata {
   }
 
   /**
-   * The same for a write at the file's end whose data is on its way to its place, a run of blocks
-   * at most.
+   * Like {@link #updateFile}, for an append whose data write is in flight and that adds at most one
+   * run of blocks.
    */
   void append(InodeState inode, List<Extent> added, long size, NewData data) throws IOException {
     mutate(
@@ -441,8 +445,8 @@ final class VolumeMetadata {
         });
   }
 
-  /** That data did not get to its place: the file ends where it did before. */
-  void takeBack(InodeState inode, long size, NewData data) throws IOException {
+  /** Restores the previous size after an append's data write has failed. */
+  void undoAppend(InodeState inode, long size, NewData data) throws IOException {
     mutate(
         "inode " + inode.id(),
         now -> {
@@ -452,7 +456,7 @@ final class VolumeMetadata {
         });
   }
 
-  /** Whether a crash would bring back what stands there now: the journal's newest batch has it. */
+  /** Whether the newest batch carries data for the range, which recovery would write back. */
   boolean isInJournal(InodeState inode, long offset, long bytes) {
     InodeState.Appended appended = inode.appended();
     return appended != null
@@ -460,7 +464,9 @@ final class VolumeMetadata {
         && writer.journal().hasData(appended.transaction());
   }
 
-  /** To be called by who is going to write there in place, and has the file. */
+  /**
+   * Must precede an overwrite of the range, with the file locked. Forces a newer batch if needed.
+   */
   void supersede(InodeState inode, long offset, long bytes) throws IOException {
     while (isInJournal(inode, offset, bytes)) {
       Writer as = writer;
@@ -468,17 +474,17 @@ final class VolumeMetadata {
     }
   }
 
-  /** The inode that a handle means now: a reload made new objects. Null when the file is gone. */
+  /** The current state of a handle's inode, which a reload replaces. Null if the file is gone. */
   InodeState current(InodeState inode) throws PfsException {
-    return inode.at(namespace) ? inode : look(now -> now.successor(inode));
+    return inode.at(namespace) ? inode : withReadLock(now -> now.successor(inode));
   }
 
-  /** A handle is closed: a file without a name goes with its last one. */
+  /** Closes a handle. An unlinked file is freed with its last one. */
   void closed(InodeState handle) throws IOException {
     awaitUnlessDeposed(close(handle));
   }
 
-  /** The same for one that nobody came to have, for that reason; it is not waited for. */
+  /** Closes a handle that was never returned because of the error. Does not wait. */
   void abandoned(InodeState handle, IOException why) {
     try {
       close(handle);
@@ -491,7 +497,7 @@ final class VolumeMetadata {
     return alter(now -> {
       InodeState inode = now.successor(handle);
       if (inode == null || inode.removed()) {
-        return null; // a former writer removed it: its objects and blocks may be another's
+        return null; // a former writer removed it, so its objects and blocks may have been reused
       }
       inode.closed();
       if (writer == null || closed || inode.opens() > 0) {
@@ -505,16 +511,13 @@ final class VolumeMetadata {
     return inode.inUse() ? null : submitRemoval(inode);
   }
 
-  /**
-   * Those who knew inodes by their ids, that many times each, do not any more: a file without a
-   * name goes with the last of them.
-   */
+  /** Drops references to inodes. An unlinked file is freed with its last reference. */
   void forgotten(Map<Long, Long> timesByInode) throws IOException {
     awaitUnlessDeposed(forget(timesByInode));
   }
 
-  /** The same for one that nobody came to know, for that reason; it is not waited for. */
-  void unknown(InodeState inode, IOException why) {
+  /** Drops a reference that was never returned because of the error. Does not wait. */
+  void dropReference(InodeState inode, IOException why) {
     try {
       forget(Map.of(inode.id(), 1L));
     } catch (PfsException e) {
@@ -540,24 +543,24 @@ final class VolumeMetadata {
     });
   }
 
-  /** Null: nothing to wait for. */
+  /** The ticket may be null. */
   private void awaitUnlessDeposed(JournalWriter.Ticket ticket) throws IOException {
     Writer as = writer;
     if (ticket == null || as == null) {
-      return; // one that did not come to own the volume: who does removes it at mount
+      return; // if this mount did not become the owner, the owner's mount frees the file
     }
     try {
       await(as, ticket.number());
     } catch (PfsException e) {
       if (e.errno() != Errno.ESTALE) {
         throw e;
-      } // the next owner has removed it when it mounted
+      } // The next owner freed the file when it mounted.
     }
   }
 
-  /** The time of writes in place, when the journal does not have it yet. */
+  /** Journals the modification time of in-place writes, if it is not journaled yet. */
   private JournalWriter.Ticket submitTime(InodeState inode) throws PfsException {
-    if (!inode.timeIsBehind()) {
+    if (!inode.hasUnjournaledTime()) {
       return null;
     }
     Change change = new Change(namespace);
@@ -571,7 +574,7 @@ final class VolumeMetadata {
         now -> {
           List<InodeState> behind = new ArrayList<>();
           for (InodeState inode : now.inodes()) {
-            if (inode.timeIsBehind()) {
+            if (inode.hasUnjournaledTime()) {
               behind.add(inode);
             }
           }

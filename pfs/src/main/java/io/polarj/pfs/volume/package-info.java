@@ -1,5 +1,5 @@
 /**
- * A PolarFS volume as a file system: mkfs, mount, files. Built from {@code format} (what stands on
- * the volume), {@code meta} (the same in memory) and {@code journal} (how it changes).
+ * A PolarFS volume as a file system: mkfs, mounts and files. It builds on {@code format} (the
+ * on-disk structures), {@code meta} (their in-memory form) and {@code journal}.
  */
 package io.polarj.pfs.volume;

@@ -14,10 +14,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A volume in memory for tests. It can be told to die at the n-th write: that write takes effect
- * only in part (whole sectors), as the contract allows for writes that were never acknowledged, and
- * all later requests fail. Like the chunks of a volume it refuses writes under an epoch older than
- * the newest one; each handle is its own {@link EpochFence}.
+ * An in-memory volume for tests.
+ *
+ * <p>It can crash at the n-th write. That write is torn at a sector boundary, as the contract
+ * allows for unacknowledged writes, and all later requests fail. Like real chunks, it rejects
+ * writes under a stale epoch. Each handle is its own {@link EpochFence}.
  */
 public final class MemoryVolumeDevice implements VolumeDevice, EpochFence {
   private final MemorySegment bytes;
@@ -35,8 +36,8 @@ public final class MemoryVolumeDevice implements VolumeDevice, EpochFence {
   private volatile int discardUnit;
   private IOException failure;
   private long goodWrites = Long.MAX_VALUE;
-  private boolean doneAllTheSame;
-  private boolean sizeIsHidden;
+  private boolean applyFailedWrite;
+  private boolean sizeRefreshFails;
   private long goodReads = Long.MAX_VALUE;
   private long diedAt = -1;
   private Runnable atDeath = () -> {};
@@ -49,7 +50,7 @@ public final class MemoryVolumeDevice implements VolumeDevice, EpochFence {
     this(size, size);
   }
 
-  /** A volume that is going to grow. */
+  /** Creates a volume that {@link #grow} extends to {@code sizeLater}. */
   public MemoryVolumeDevice(long size, long sizeLater) {
     this(
         Arena.ofAuto().allocate(sizeLater, ALIGNMENT),
@@ -73,14 +74,14 @@ public final class MemoryVolumeDevice implements VolumeDevice, EpochFence {
     this.readOnly = readOnly;
   }
 
-  /** The same bytes through another device, as after a restart or on another host. */
+  /** Opens another handle on the same data, as after a restart or on another host. */
   public MemoryVolumeDevice reopen(boolean asReadOnly) {
     return new MemoryVolumeDevice(bytes, newestEpoch, visible, restores, asReadOnly);
   }
 
   /**
-   * From now on counts writes, but not those of the lock, which come by a clock; the n-th (from 0)
-   * applies only its first {@code sectors} sectors and ends everything.
+   * Resets the write counter and crashes at write {@code n} (from 0), applying only its first
+   * {@code sectors} sectors. Lock renewals are timer-driven and not counted.
    */
   public synchronized void dieAtWrite(long n, int sectors) {
     writes = 0;
@@ -88,38 +89,38 @@ public final class MemoryVolumeDevice implements VolumeDevice, EpochFence {
     sectorsOfLastWrite = sectors;
   }
 
-  /** One write fails and has no effect; the device lives on. Writes of the lock do not count. */
+  /** Fails the next write without applying it. Lock renewals are not counted. */
   public void failNextWrite() {
     failNextWrite(new IOException("this write failed"));
   }
 
-  /** The same with that error. */
+  /** Fails the next write with the given error. */
   public synchronized void failNextWrite(IOException error) {
     failWriteAfter(0, error, false);
   }
 
   /**
-   * After {@code good} more writes one fails, with or without being done; the device lives on.
-   * Writes of the lock do not count.
+   * Fails one write after {@code good} successful ones. If {@code done}, the write is still
+   * applied. Lock renewals are not counted.
    */
   public synchronized void failWriteAfter(long good, IOException error, boolean done) {
     goodWrites = good;
     failure = error;
-    doneAllTheSame = done;
+    applyFailedWrite = done;
   }
 
-  /** After {@code good} more reads one fails; the device lives on. */
+  /** Fails one read after {@code good} successful ones. */
   public synchronized void failReadAfter(long good) {
     goodReads = good;
   }
 
-  /** After {@code more} reads something happens, before the next one. */
+  /** Runs {@code action} after {@code more} further reads. */
   public synchronized void afterReads(long more, Runnable action) {
     interruptedRead = reads + more;
     interruption = action;
   }
 
-  /** The volume is made what a snapshot of it showed, for all who have it open. */
+  /** Restores a snapshot for all handles. */
   public void restore(byte[] snapshot) {
     MemorySegment.copy(MemorySegment.ofArray(snapshot), 0, bytes, 0, snapshot.length);
     restores.incrementAndGet();
@@ -130,7 +131,9 @@ public final class MemoryVolumeDevice implements VolumeDevice, EpochFence {
     return restores.get();
   }
 
-  /** Something that must not block, for those who would wait for the dead by a clock. */
+  /**
+   * Registers a non-blocking action to run at the crash, so that tests need not wait for a lease.
+   */
   public synchronized void atDeath(Runnable action) {
     atDeath = action;
   }
@@ -143,7 +146,7 @@ public final class MemoryVolumeDevice implements VolumeDevice, EpochFence {
     return dead;
   }
 
-  /** Bytes as they stand, for tests that damage them. */
+  /** Returns the raw data, for tests that corrupt it. */
   public MemorySegment memory() {
     return bytes;
   }
@@ -153,24 +156,23 @@ public final class MemoryVolumeDevice implements VolumeDevice, EpochFence {
     return visible.get();
   }
 
-  /** The volume grows to its later size. */
-  public void growUp() {
+  public void grow() {
     visible.set(bytes.byteSize());
   }
 
-  /** Nobody answers from now on who asks whether the volume has grown. */
-  public synchronized void hideSize() {
-    sizeIsHidden = true;
+  /** Makes {@link #refreshSize} fail from now on. */
+  public synchronized void failSizeRefresh() {
+    sizeRefreshFails = true;
   }
 
   @Override
   public synchronized CompletableFuture<Long> refreshSize() {
-    return sizeIsHidden
-        ? CompletableFuture.failedFuture(new IOException("the size is not to be had"))
+    return sizeRefreshFails
+        ? CompletableFuture.failedFuture(new IOException("the size is unavailable"))
         : CompletableFuture.completedFuture(size());
   }
 
-  /** Where the write stood that the device died at. */
+  /** Returns the offset of the write at which the device crashed. */
   public synchronized long diedAt() {
     return diedAt;
   }
@@ -198,7 +200,7 @@ public final class MemoryVolumeDevice implements VolumeDevice, EpochFence {
     return epoch;
   }
 
-  /** The newest epoch becomes this handle's alone. */
+  /** Acquires a new epoch for this handle, fencing all others. */
   public MemoryVolumeDevice withNewEpoch() {
     raise(newestEpoch.get());
     return this;
@@ -255,7 +257,7 @@ public final class MemoryVolumeDevice implements VolumeDevice, EpochFence {
       }
       boolean renewal = offset >= LockArea.OFFSET && offset < LockArea.OFFSET + LockArea.BYTES;
       if (!dead && !renewal && goodWrites-- == 0) {
-        if (doneAllTheSame) {
+        if (applyFailedWrite) {
           bytes.asSlice(offset, source.byteSize()).copyFrom(source);
         }
         done.completed(failure);
@@ -282,7 +284,7 @@ public final class MemoryVolumeDevice implements VolumeDevice, EpochFence {
     return discardUnit;
   }
 
-  /** Promises from now on that discards of such units read as zeros. */
+  /** Sets the unit at which discards are guaranteed to read as zeros. */
   public void discardUnit(int unit) {
     discardUnit = unit;
   }
@@ -292,7 +294,7 @@ public final class MemoryVolumeDevice implements VolumeDevice, EpochFence {
     full = true;
   }
 
-  /** Zeros at once, the whole range. */
+  /** Zeroes the whole range immediately. */
   @Override
   public void discard(long offset, long length, IoCallback done) {
     IOException error = null;

@@ -19,11 +19,13 @@ import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link FileSystem} promises; implementations' tests implement it. */
+/**
+ * The contract of {@link FileSystem}. The test of each implementation implements this interface.
+ */
 public interface FileSystemContract {
   Set<OpenMode> NEW = Set.of(READ, WRITE, CREATE);
 
-  /** An empty read-write file system; the implementing test closes it. */
+  /** Returns an empty read-write file system. The implementing test closes it. */
   FileSystem fileSystem() throws IOException;
 
   @Test
@@ -139,7 +141,7 @@ public interface FileSystemContract {
     assertThat(fs.stat("/f").size()).isEqualTo(3);
     assertThat(fs.stat("/f").links()).isEqualTo(2);
     assertThat(fs.stat("/f").inode()).isEqualTo(fs.stat("/d/g").inode());
-    fs.rename("/f", "/d/g"); // two names of one file: nothing to do
+    fs.rename("/f", "/d/g"); // both names refer to the same file, so this is a no-op
     assertThat(fs.exists("/f")).isTrue();
     fs.unlink("/f");
     assertThat(fs.stat("/d/g").links()).isEqualTo(1);
@@ -173,7 +175,7 @@ public interface FileSystemContract {
   }
 
   @Test
-  default void anOpenFileTellsOfItselfAfterItsNameWentToAnother() throws IOException {
+  default void openFileKeepsItsStatAfterBeingReplaced() throws IOException {
     FileSystem fs = fileSystem();
     fs.open("/other", NEW).close();
     try (PolarFile file = fs.open("/f", NEW)) {
@@ -199,7 +201,7 @@ public interface FileSystemContract {
   }
 
   @Test
-  default void openModesDecideAboutExistingFiles() throws IOException {
+  default void openModesApplyToExistingFiles() throws IOException {
     FileSystem fs = fileSystem();
     fails(Errno.ENOENT, () -> fs.open("/f", Set.of(READ, WRITE)));
     try (PolarFile file = fs.open("/f", NEW)) {
@@ -217,9 +219,9 @@ public interface FileSystemContract {
     }
   }
 
-  /** POSIX leaves it open; Linux truncates, and so does everything here. */
+  /** POSIX leaves this unspecified. PolarFS truncates, as Linux does. */
   @Test
-  default void openingForReadingAloneTruncatesTooWhenToldTo() throws IOException {
+  default void readOnlyOpenWithTruncateTruncates() throws IOException {
     FileSystem fs = fileSystem();
     try (PolarFile file = fs.open("/f", NEW)) {
       file.write(0, MemorySegment.ofArray(new byte[100]));
@@ -252,7 +254,7 @@ public interface FileSystemContract {
   }
 
   @Test
-  default void appendsOfManyThreadsFollowEachOther() throws Exception {
+  default void concurrentAppendsDoNotOverlap() throws Exception {
     try (PolarFile file = fileSystem().open("/f", NEW)) {
       Thread[] threads = new Thread[4];
       Set<Long> offsets = java.util.concurrent.ConcurrentHashMap.newKeySet();
@@ -286,20 +288,20 @@ public interface FileSystemContract {
     }
   }
 
-  /** Parts of a sector are read, changed and written: that must not undo another's write. */
+  /** The read-modify-write of a partial sector must not undo another thread's write. */
   @Test
   default void threadsThatWriteIntoOneSectorLoseNothing() throws Exception {
     neighboursLoseNothing(100, 4_000);
   }
 
-  /** The same where the sectors are not the file's last one, and a write touches two or more. */
+  /** Covers sectors other than the last one, and writes that span several sectors. */
   @Test
   default void threadsThatWriteNeighbouringRangesLoseNothing() throws Exception {
     neighboursLoseNothing(100, 8_192);
     neighboursLoseNothing(5_000, 1 << 20);
   }
 
-  /** Four threads write the first 40 records of a file again and again, each every fourth. */
+  /** Four threads repeatedly write 40 interleaved records. */
   private void neighboursLoseNothing(int record, int size) throws Exception {
     int records = 40;
     int rounds = 100;
@@ -400,7 +402,7 @@ public interface FileSystemContract {
   }
 
   @Test
-  default void everyChangeOfAFileIsAChangeOfItsTime() throws IOException {
+  default void everyFileChangeUpdatesItsModificationTime() throws IOException {
     FileSystem fs = fileSystem();
     try (PolarFile file = fs.open("/f", NEW)) {
       changes("/f", () -> file.allocate(0, 8192));
@@ -412,7 +414,7 @@ public interface FileSystemContract {
   }
 
   @Test
-  default void writeInPlaceEndsATimeThatIsYetToCome() throws IOException {
+  default void overwriteResetsAFutureModificationTime() throws IOException {
     FileSystem fs = fileSystem();
     long tomorrow = System.currentTimeMillis() + 86_400_000;
     try (PolarFile file = fs.open("/f", NEW)) {
@@ -425,7 +427,7 @@ public interface FileSystemContract {
   }
 
   @Test
-  default void everyNameThatComesOrGoesIsAChangeOfItsDirectory() throws IOException {
+  default void namespaceChangesUpdateTheDirectoryTime() throws IOException {
     FileSystem fs = fileSystem();
     fs.mkdir("/d");
     fs.mkdir("/other");
@@ -445,7 +447,6 @@ public interface FileSystemContract {
     assertThat(fileSystem().stat(path).modifiedMillis()).isGreaterThan(1_000);
   }
 
-  /** What a test does to a file system. */
   @FunctionalInterface
   interface Change {
     void run() throws IOException;

@@ -4,7 +4,7 @@ import io.polarj.platform.fuse.FuseDevice;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A program that mounts on its argument and dies. */
+/** Mounts on the given directory and exits without unmounting. */
 final class AbandonedMount {
   private AbandonedMount() {}
 

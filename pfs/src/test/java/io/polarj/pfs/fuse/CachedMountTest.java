@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the kernel keeps of files, and when the volume gets it. The rest is in FuseMountTest. */
+/** Tests page cache use and writeback. {@link FuseMountTest} covers the rest. */
 final class CachedMountTest {
   private static final int PIECE = 100;
   private static final int PIECES = 1_000;
@@ -69,7 +69,7 @@ final class CachedMountTest {
   }
 
   @Test
-  void whatIsOpenWhenTheMountEndsIsWrittenFirst() throws IOException {
+  void unmountWritesBackOpenFiles() throws IOException {
     Path f = directory.resolve("f");
     try (FileChannel channel =
         FileChannel.open(f, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
@@ -81,12 +81,12 @@ final class CachedMountTest {
   }
 
   @Test
-  void readOnlyMountsKeepNothing() throws IOException {
+  void readOnlyMountRejectsCaching() throws IOException {
     MountOptions options = new MountOptions(0, 0, true);
     try (PfsVolume reader = volume.mountReader()) {
       assertThatThrownBy(
               () -> FuseMount.mount(reader, SystemClock.INSTANCE, "test", directory, options))
-          .hasMessageContaining("a read-only mount keeps no pages");
+          .hasMessageContaining("a read-only mount cannot use the page cache");
     }
   }
 

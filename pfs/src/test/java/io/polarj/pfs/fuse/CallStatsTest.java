@@ -14,7 +14,7 @@ final class CallStatsTest {
   }
 
   @Test
-  void callsAreCountedFromTheBeginningHoweverOftenSomebodyLooks() {
+  void countsAreCumulativeAcrossReports() {
     for (int i = 1; i <= 98; i++) {
       stats.ended(Call.WRITE, 10_000, false, 4096);
     }
@@ -25,12 +25,12 @@ final class CallStatsTest {
     stats.ended(Call.WRITE, 3_000_000, true, 0);
     stats.ended(Call.LOOKUP, 1_000, true, 0);
     assertThat(lines().get(1)).startsWith("lookup 1 1 0 1.0");
-    // two digits of a latency are kept
+    // latencies have two significant digits
     assertThat(lines().get(2)).matches("write 100 1 405504 10.0 (199|200|201).\\d 30[01]\\d.\\d");
   }
 
   @Test
-  void nothingIsLostThatThreadsRecordWhileOthersLook() throws InterruptedException {
+  void concurrentReportsLoseNoSamples() throws InterruptedException {
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
       threads.add(

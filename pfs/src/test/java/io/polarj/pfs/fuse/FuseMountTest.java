@@ -48,8 +48,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A volume through the kernel: programs that know nothing of it, and the JDK's own provider; with
- * files in the page cache and without.
+ * Tests a FUSE mount with unmodified programs and the JDK's default provider, with and without the
+ * page cache.
  */
 @ParameterizedClass(name = "cached: {0}")
 @ValueSource(booleans = {false, true})
@@ -75,7 +75,7 @@ final class FuseMountTest {
   }
 
   @Test
-  void filesAreMadeWrittenRenamedAndRemoved() throws IOException {
+  void filesAreCreatedWrittenRenamedAndRemoved() throws IOException {
     Path d = Files.createDirectory(directory.resolve("d"));
     Path f = Files.writeString(d.resolve("f ü"), "hello");
     assertThat(Files.readString(f)).isEqualTo("hello");
@@ -129,11 +129,11 @@ final class FuseMountTest {
         assertThat(lock.isValid()).isTrue();
       }
     }
-    // the kernel tells of the last close when it has time
+    // The kernel sends RELEASE asynchronously.
     Awaitility.await().until(() -> volume.mounted().space().freeBytes() == free);
   }
 
-  /** What a shell does to a file that has no name, through the descriptor on which it is open. */
+  /** A shell script that reopens an unlinked file through its descriptor. */
   private static final String NAMELESS =
       """
       set -e
@@ -153,12 +153,12 @@ final class FuseMountTest {
   void anUnlinkedFileIsOpenedAgainThroughItsDescriptor() throws Exception {
     String said = run("sh", "-c", NAMELESS, "sh", directory.toString());
     assertThat(said.lines()).containsExactly("one", "two", "three", "another");
-    // the root directory and the other file: the kernel tells of the last close when it has time
+    // The root directory and the other file remain. The kernel sends RELEASE asynchronously.
     Awaitility.await().until(() -> volume.mounted().space().files() == 2);
   }
 
   @Test
-  void aFileThatIsReplacedOverAndOverIsAlwaysThereWhole() throws Exception {
+  void repeatedlyReplacedFileIsAlwaysComplete() throws Exception {
     Path conf = Files.writeString(directory.resolve("conf"), "x".repeat(10));
     Path next = directory.resolve("conf.tmp");
     AtomicBoolean ended = new AtomicBoolean();
@@ -189,12 +189,12 @@ final class FuseMountTest {
         assertThat(count.get()).isPositive();
       }
     }
-    // the root directory and the file: the kernel tells what it has forgotten when it has time
+    // The root directory and the file remain. The kernel sends FORGET asynchronously.
     Awaitility.await().until(() -> volume.mounted().space().files() == 2);
   }
 
   @Test
-  void namesOfOneFileShowTheSame() throws IOException {
+  void hardLinksShareContent() throws IOException {
     Path f = Files.writeString(directory.resolve("f"), "hello");
     Path d = Files.createDirectory(directory.resolve("d"));
     Path g = Files.createLink(d.resolve("g"), f);
@@ -212,7 +212,7 @@ final class FuseMountTest {
     assertThat(volume.mounted().readdir("/")).extracting(FileStat::name).containsExactly("d", "i");
   }
 
-  /** System calls that the JDK does not have, and how each ends. */
+  /** Prints the result of system calls that the JDK does not expose. */
   private static final String CALLS =
       """
       import ctypes, errno, fcntl, mmap, os, stat, sys
@@ -301,7 +301,7 @@ final class FuseMountTest {
   }
 
   @Test
-  void symbolicLinksLeadWhereTheySay() throws IOException {
+  void symbolicLinksResolve() throws IOException {
     Path d = Files.createDirectory(directory.resolve("d"));
     Files.writeString(d.resolve("f"), "hello");
     Path link = Files.createSymbolicLink(directory.resolve("l"), Path.of("d/f"));
@@ -338,7 +338,7 @@ final class FuseMountTest {
   }
 
   @Test
-  void whoWritesCutsOrGivesAwayAProgramEndsTheRightsThatItLends() throws Exception {
+  void writeTruncateAndChownClearSetuid() throws Exception {
     Path program = directory.resolve("program");
     String path = program.toString();
     List<List<String>> changes =
@@ -353,7 +353,7 @@ final class FuseMountTest {
       Files.setAttribute(program, "unix:uid", NOBODY);
       Files.setAttribute(program, "unix:mode", 06777);
       List<String> command = new ArrayList<>(change);
-      if (!change.getFirst().equals("chown")) { // which takes root
+      if (!change.getFirst().equals("chown")) { // chown requires root
         command.addAll(0, List.of("setpriv", "--reuid=" + NOBODY, "--clear-groups"));
       }
       run(command.toArray(String[]::new));
@@ -414,7 +414,7 @@ final class FuseMountTest {
   }
 
   @Test
-  void fioFindsItsChecksumsAgain() throws Exception {
+  void fioVerifyPasses() throws Exception {
     run(
         "fio",
         "--name=verify",
@@ -430,7 +430,7 @@ final class FuseMountTest {
   }
 
   @Test
-  void sqliteKeepsItsDatabaseHere() throws Exception {
+  void sqliteWorks() throws Exception {
     run(
         "sqlite3",
         directory.resolve("t.db").toString(),
@@ -445,7 +445,7 @@ final class FuseMountTest {
   }
 
   @Test
-  void whatAnEndedProcessLeftMountedIsToldWithTheWayOut(@TempDir Path abandoned) throws Exception {
+  void staleMountErrorSuggestsUmount(@TempDir Path abandoned) throws Exception {
     Process program =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -459,7 +459,7 @@ final class FuseMountTest {
     try {
       assertThat(program.waitFor()).isZero();
       assertThatThrownBy(() -> FuseDevice.mount(abandoned, "next", false))
-          .hasMessageContaining("has ended; `umount " + abandoned + "`");
+          .hasMessageContaining("has exited; run `umount " + abandoned + "`");
     } finally {
       run("umount", abandoned.toString());
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What another process can ask of a mount, and what stays as it was when that is refused. */
+/** Tests controlling a mount from another process, including refused promotions. */
 final class MountControlTest {
   @TempDir Path directory;
   @TempDir Path other;
@@ -73,26 +73,27 @@ final class MountControlTest {
   }
 
   @Test
-  void refusedPromotionTellsWhyAndLeavesTheMountReadOnly() throws IOException {
+  void refusedPromotionReportsTheReasonAndStaysReadOnly() throws IOException {
     MountControl control = MountControl.of(directory);
     assertThatThrownBy(() -> control.promote(false))
-        .hasMessage("it is the test's; `polarj pfs promote --take-over` takes it off that one");
+        .hasMessage(
+            "it is the test's; use `polarj pfs promote --take-over` to take the volume over");
     assertReadOnly();
     assertThatThrownBy(() -> control.promote(true)).hasMessage("it is the test's");
     assertReadOnly();
     assertThat(asked).containsExactly(false, true);
   }
 
-  /** As the README says; setfattr does what the JDK does here. */
+  /** Follows the documented procedure, with the JDK in place of setfattr. */
   @Test
-  void toolsOfTheHostCanAskToo() throws Exception {
+  void promotionWorksThroughExtendedAttributes() throws Exception {
     assertThat(attribute("polarfs.access")).isEqualTo("ro");
     byte[] wanted = "rw,take-over".getBytes(StandardCharsets.UTF_8);
     assertThatThrownBy(() -> Files.setAttribute(directory, "user:polarfs.access", wanted))
         .hasMessageContaining("Read-only file system");
     run("mount", "-i", "-o", "remount,rw", directory.toString());
     assertThatThrownBy(() -> Files.createFile(directory.resolve("f")))
-        .as("the kernel lets it through, and the file system does not")
+        .as("the kernel allows it, but the file system refuses")
         .hasMessageContaining("Read-only file system");
     Files.setAttribute(directory, "user:polarfs.access", wanted);
     Awaitility.await().until(() -> attribute("polarfs.access").equals("ro"));
@@ -100,7 +101,7 @@ final class MountControlTest {
     assertThat(asked).containsExactly(true);
   }
 
-  /** As containers have them. */
+  /** Containers use bind mounts. */
   @Test
   void bindMountsAreReadOnlyForAsLongAsTheFileSystemIs() throws Exception {
     byte[] wanted = "rw".getBytes(StandardCharsets.UTF_8);
@@ -120,7 +121,7 @@ final class MountControlTest {
   }
 
   @Test
-  void callsOfProgramsAreCounted() throws IOException {
+  void operationsAreCounted() throws IOException {
     Path writable = Files.createDirectory(other.resolve("writable"));
     try (FuseMount writer =
         FuseMount.mount(

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Requests in an order that the kernel comes to by chance, without a kernel. */
+/** Tests request orders that the kernel produces only occasionally, without a kernel. */
 final class OperationsTest {
   private static final int LOOKUP = 1;
   private static final int FORGET = 2;
@@ -49,7 +49,7 @@ final class OperationsTest {
   private static final int ATTRIBUTES_AT = 16;
 
   private final Arena arena = Arena.ofShared();
-  private final Answer answer = new Answer(arena, 1 << 16, MountOptions.DEFAULT);
+  private final Reply answer = new Reply(arena, 1 << 16, MountOptions.DEFAULT);
   private TestVolume volume;
   private Operations operations;
 
@@ -76,7 +76,7 @@ final class OperationsTest {
     }
   }
 
-  /** A request whose fields are ints, longs, names, and names that are no text. */
+  /** Builds a request from ints, longs, names and raw byte names. */
   private static Request request(int opcode, long node, Object... fields) {
     ByteBuffer message = ByteBuffer.allocate(4096).order(ByteOrder.nativeOrder());
     message.putInt(4, opcode).putLong(16, node).position(Request.HEADER_BYTES);
@@ -92,7 +92,7 @@ final class OperationsTest {
     return new Request(MemorySegment.ofArray(message.array()).asSlice(0, message.position()));
   }
 
-  /** The answer's body. */
+  /** Executes a request and returns the reply body. */
   private ByteBuffer ask(int opcode, long node, Object... fields) throws IOException {
     answer.clear();
     assertThat(operations.run(request(opcode, node, fields), answer)).isZero();
@@ -155,7 +155,7 @@ final class OperationsTest {
   }
 
   @Test
-  void aReplacedFileGoesWhenTheKernelHasForgottenIt() throws IOException {
+  void replacedFileIsFreedOnLastForget() throws IOException {
     long old = lookup("f");
     lookup("f");
     long files = volume.mounted().space().files();
@@ -168,7 +168,7 @@ final class OperationsTest {
   }
 
   @Test
-  void aReplacedFileGoesWithTheMountAtTheLatest() throws IOException {
+  void replacedFileIsFreedOnUnmount() throws IOException {
     lookup("f");
     long free = volume.mounted().space().freeBytes();
     ask(RENAME, ROOT, ROOT, "g", "f");
@@ -177,7 +177,7 @@ final class OperationsTest {
   }
 
   @Test
-  void aNodeWhoseFileIsGoneIsStaleAndItsNameIsNotThere() throws IOException {
+  void deletedNodeIsStale() throws IOException {
     long node = lookup("f");
     ask(UNLINK, ROOT, "f");
     assertFails(Errno.ESTALE, () -> open(node));
@@ -186,7 +186,7 @@ final class OperationsTest {
   }
 
   @Test
-  void onAReadOnlyMountAnOpenFileIsThereAMomentAfterItWasReplaced() throws IOException {
+  void replacedOpenFileStaysBrieflyReadableOnAReadOnlyMount() throws IOException {
     SimScheduler time = new SimScheduler(1);
     PfsVolume reader = volume.mountReader(time.newLoop("reader", 0).clock());
     operations = new Operations(reader, SystemClock.INSTANCE, false);
@@ -195,7 +195,7 @@ final class OperationsTest {
     volume.mounted().rename("/g", "/f");
     reader.refresh();
     assertThat(ask(GETATTR, node, 0, 0, 0L).getLong(ATTRIBUTES_AT + 8)).isEqualTo(3);
-    assertThat(read(node, handle)).hasSize(3); // this writer's blocks do not rest
+    assertThat(read(node, handle)).hasSize(3); // This writer has no quarantine.
     time.runUntil(time.nowNanos() + 2_000_000_000L);
     assertFails(Errno.ESTALE, () -> ask(GETATTR, node, 0, 0, 0L));
     assertFails(Errno.ESTALE, () -> read(node, handle));
@@ -210,12 +210,15 @@ final class OperationsTest {
   }
 
   @Test
-  void aDirectoryThatIsReadFromItsBeginningAgainShowsWhatItHasNow() throws IOException {
+  void rewinddirShowsCurrentEntries() throws IOException {
     long handle = ask(OPENDIR, ROOT, 0, 0).getLong(0);
     assertThat(entries(handle, 0)).contains("f", "g").doesNotContain("later");
     volume.mounted().mkdir("/later");
     volume.mounted().unlink("/f");
-    assertThat(entries(handle, 2)).as("read on").contains("f", "g").doesNotContain("later");
+    assertThat(entries(handle, 2))
+        .as("continued listing")
+        .contains("f", "g")
+        .doesNotContain("later");
     assertThat(entries(handle, 0)).as("rewinddir").contains("later", "g").doesNotContain("f");
   }
 
@@ -225,7 +228,7 @@ final class OperationsTest {
   }
 
   @Test
-  void namesThatAreNoTextAreRefusedAndDoNotMeetInOne() throws IOException {
+  void invalidUtf8NamesAreRejected() throws IOException {
     byte[] latin = "caf\u00e9".getBytes(StandardCharsets.ISO_8859_1);
     assertFails(Errno.EILSEQ, () -> ask(LOOKUP, ROOT, (Object) latin));
     assertFails(Errno.EILSEQ, () -> ask(MKDIR, ROOT, 0755, 0, latin));
@@ -236,7 +239,7 @@ final class OperationsTest {
   }
 
   @Test
-  void symbolicLinksMayLeadToNamesThatAreNoText() throws IOException {
+  void linkTargetsMayBeInvalidUtf8() throws IOException {
     byte[] latin = "/caf\u00e9".getBytes(StandardCharsets.ISO_8859_1);
     ask(SYMLINK, ROOT, "link", latin);
     ByteBuffer target = ask(READLINK, lookup("link"));
@@ -244,7 +247,7 @@ final class OperationsTest {
   }
 
   @Test
-  void linkThatIsTooLongForTheKernelIsNotGivenToIt() throws IOException {
+  void overlongLinkTargetFailsWithEnametoolong() throws IOException {
     write("/longest", "a".repeat(4095));
     write("/longer", "a".repeat(4096));
     assertThat(ask(READLINK, lookup("longest")).remaining()).isEqualTo(4095);
@@ -252,7 +255,7 @@ final class OperationsTest {
   }
 
   @Test
-  void whatIsMadeInADirectoryWithTheSetgidBitIsOfItsGroup() throws IOException {
+  void setgidDirectoryPassesOnItsGroup() throws IOException {
     FileSystem files = volume.mounted();
     files.mkdir("/d", new Access(0042775, 5, 77));
     long directory = lookup("d");
@@ -265,7 +268,7 @@ final class OperationsTest {
   }
 
   @Test
-  void aWriteOfSomebodyWithoutRightsEndsThoseThatAProgramLends() throws IOException {
+  void unprivilegedWriteClearsSetuid() throws IOException {
     FileSystem files = volume.mounted();
     files.setAccess("/f", new Access(0106775, 5, 77));
     long handle = ask(OPEN, lookup("f"), O_RDWR, 0).getLong(0);

@@ -8,9 +8,9 @@ import io.polarj.platform.fuse.FuseDevice;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A fresh volume of 128 MiB, mounted for writing. */
+/** A new 128 MiB volume, mounted read-write. */
 record TestMount(TestVolume volume, FuseMount mount) implements AutoCloseable {
-  /** Skips the test, and says why, where nothing can be mounted. */
+  /** Skips the test with a reason if FUSE is unavailable. */
   static TestMount on(Path directory, boolean cached) throws IOException {
     String missing = FuseDevice.missing();
     assumeTrue(missing == null, missing);

@@ -16,7 +16,7 @@ import org.h2.store.fs.FilePath;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** H2 asks the same of files on disk and of those on a volume, and is answered alike. */
+/** Checks that H2 gets the same results from a volume as from a local disk. */
 final class FilePathContractTest {
   @TempDir Path directory;
 
@@ -25,7 +25,7 @@ final class FilePathContractTest {
     Object ask() throws IOException;
   }
 
-  /** What a file system answered: values, and errors by their kind. */
+  /** Records the results of a file system: values and error types. */
   private static final class Answers {
     private final String base;
     private final List<String> given = new ArrayList<>();
@@ -115,7 +115,7 @@ final class FilePathContractTest {
   }
 
   @Test
-  void volumeAnswersAsTheDiskDoes() throws IOException {
+  void volumeBehavesLikeALocalDisk() throws IOException {
     PolarFilePath.register();
     try (TestVolume volume = TestVolume.make(64L << 20);
         FileSystem mounted = PolarFileSystemProvider.mounted("contract", volume.mounted())) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An H2 database on a volume: what it committed survives the death of its host. */
+/** Checks that commits of an H2 database on a volume survive a host crash. */
 final class PolarFilePathTest {
   private static final String OPTIONS = ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0";
   private TestVolume volume;
@@ -89,7 +89,7 @@ final class PolarFilePathTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3, 5, 8, 13, 21, 34, 55})
-  void everyCommitSurvivesTheDeathOfTheHostAtAnyWrite(int writes) throws Exception {
+  void commitsSurviveACrashAtAnyWrite(int writes) throws Exception {
     Connection dying = connect("h2");
     execute(dying, "CREATE TABLE t(id INT PRIMARY KEY, v VARCHAR)");
     int committed = 0;
@@ -118,7 +118,7 @@ final class PolarFilePathTest {
     abandon(dying);
   }
 
-  /** Ends the database that lost its device: it can not close in order any more. */
+  /** Shuts down the database that lost its device and cannot close cleanly. */
   private static void abandon(Connection connection) {
     assertThatThrownBy(
             () -> {

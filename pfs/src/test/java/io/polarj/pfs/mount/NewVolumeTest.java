@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NewVolumeTest {
   @ParameterizedTest
   @ValueSource(longs = {128L << 20, 4L << 30, 1L << 40})
-  void hasRoomForSmallFilesWhateverItsSizeUnlessTold(long bytes) {
+  void usesSmallBlocksByDefault(long bytes) {
     assertThat(new NewVolume(bytes, 64 << 20, 3, 0, 0).format(bytes).blockBytes())
         .isEqualTo(64 << 10);
     assertThat(new NewVolume(bytes, 64 << 20, 3, 1 << 20, 0).format(bytes).blockBytes())

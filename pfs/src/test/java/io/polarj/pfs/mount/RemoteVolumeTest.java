@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A volume mounted by programs that are no nodes of its cluster. */
+/** Tests mounts by programs outside the cluster. */
 final class RemoteVolumeTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -52,7 +52,7 @@ final class RemoteVolumeTest {
   }
 
   @Test
-  void writerTellsTheReadersOfItsVolume() throws Exception {
+  void writerNotifiesReaders() throws Exception {
     try (RemoteVolume writer = readWrite("v", "test");
         RemoteVolume reader =
             RemoteVolume.readOnly("v", cluster.clusterAddress(), cluster::network)) {
@@ -62,7 +62,7 @@ final class RemoteVolumeTest {
           .atMost(LIMIT)
           .pollInterval(Duration.ofMillis(50))
           .until(() -> {
-            writer.fileSystem().mkdir("/d" + System.nanoTime()); // the watch may begin late
+            writer.fileSystem().mkdir("/d" + System.nanoTime()); // the subscription may start late
             return told.getCount() == 0;
           });
       writer.fileSystem().mkdir("/last");
@@ -75,14 +75,16 @@ final class RemoteVolumeTest {
   }
 
   @Test
-  void secondWriterIsRefusedByTheLockOnTheVolumeAndTakesItOverWhenTold() throws Exception {
+  void secondWriterIsRefusedUnlessItTakesOver() throws Exception {
     try (RemoteVolume first = readWrite("v", "first")) {
       long epoch = find("v").epoch();
       assertThatThrownBy(() -> readWrite("v", "second"))
           .hasMessageContaining("EBUSY")
           .hasMessageContaining("volume v: the volume is mounted read-write by 'first' (host id ");
       first.fileSystem().mkdir("/still-mine");
-      assertThat(find("v").epoch()).as("who is refused raises nothing").isEqualTo(epoch);
+      assertThat(find("v").epoch())
+          .as("a refused writer does not raise the epoch")
+          .isEqualTo(epoch);
       try (RemoteVolume second =
           RemoteVolume.readWrite("v", cluster.clusterAddress(), cluster::network, "second", true)) {
         assertThatThrownBy(() -> first.fileSystem().mkdir("/ghost")).hasMessageContaining("ESTALE");
@@ -96,7 +98,7 @@ final class RemoteVolumeTest {
   }
 
   @Test
-  void snapshotThatIsNotThereIsToldWithTheWayToThoseThatAre() {
+  void missingSnapshotErrorSuggestsListing() {
     for (int none : new int[] {-1, 7}) {
       assertThatThrownBy(
               () -> RemoteVolume.snapshot("v", cluster.clusterAddress(), cluster::network, none))
@@ -105,7 +107,7 @@ final class RemoteVolumeTest {
   }
 
   @Test
-  void damagedVolumeThatNobodyWritesIsRepaired() throws Exception {
+  void damagedVolumeWithoutAWriterIsRepaired() throws Exception {
     try (RemoteVolume writer = readWrite("v", "writer")) {
       writer.fileSystem().mkdir("/d");
       assertThatThrownBy(this::repair).hasMessageContaining("mounted read-write by 'writer'");
@@ -123,14 +125,14 @@ final class RemoteVolumeTest {
   }
 
   @Test
-  void roomThatAShortMountFreesIsThereForTheNextOne() throws Exception {
+  void shortMountDrainsItsQuarantine() throws Exception {
     try (RemoteVolume writer = readWrite("v", "tool")) {
       writer.fileSystem().symlink("/gone", new byte[] {1}, Access.UNSET);
       writer.fileSystem().unlink("/gone");
     }
     try (RemoteVolume volume =
         RemoteVolume.device("v", cluster.clusterAddress(), cluster::network, 0)) {
-      assertThat(newestAnchor(new DeviceIo(volume.device())).rested()).isTrue();
+      assertThat(newestAnchor(new DeviceIo(volume.device())).drained()).isTrue();
     }
   }
 
@@ -143,7 +145,7 @@ final class RemoteVolumeTest {
   }
 
   @Test
-  void readerBecomesTheWriterInPlaceWhenTheLockIsItsOwn() throws Exception {
+  void readerIsPromotedOnceTheLockIsFree() throws Exception {
     try (RemoteVolume reader =
         RemoteVolume.readOnly("v", cluster.clusterAddress(), cluster::network)) {
       try (RemoteVolume writer = readWrite("v", "writer")) {
@@ -151,7 +153,9 @@ final class RemoteVolumeTest {
         long epoch = find("v").epoch();
         assertThatThrownBy(() -> reader.promote("reader", false))
             .hasMessageContaining("mounted read-write by 'writer'");
-        assertThat(find("v").epoch()).as("who is refused raises nothing").isEqualTo(epoch);
+        assertThat(find("v").epoch())
+            .as("a refused writer does not raise the epoch")
+            .isEqualTo(epoch);
         assertThat(reader.fileSystem().readOnly()).isTrue();
         writer.fileSystem().mkdir("/still-mine");
       }
@@ -166,7 +170,7 @@ final class RemoteVolumeTest {
   }
 
   @Test
-  void cloneAndItsParentHaveAWriterEachAndNeitherMeetsTheOther() throws Exception {
+  void cloneAndParentHaveIndependentWriters() throws Exception {
     try (RemoteVolume parent = readWrite("v", "parent's")) {
       parent.fileSystem().mkdir("/before");
       cluster.operator(operator -> operator.createSnapshot("v", ""));

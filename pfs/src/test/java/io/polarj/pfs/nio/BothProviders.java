@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Runs the same program on a volume and on a local directory through the JDK's own provider: they
- * must see the same, down to the types of exceptions and the files these name.
+ * Runs the same program on a volume and on a local directory with the JDK's default provider. The
+ * results must match, including exception types and the files they name.
  */
 final class BothProviders implements AutoCloseable {
   private final Path local;

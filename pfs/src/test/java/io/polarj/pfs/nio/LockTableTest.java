@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What only a race between threads comes to; the rest is compared with the JDK's. */
+/** Covers a case that only a race can cause. The rest is compared with the JDK elsewhere. */
 final class LockTableTest {
   private static final long INODE = 7;
   private final LockTable table = new LockTable();
@@ -22,12 +22,11 @@ final class LockTableTest {
   }
 
   @Test
-  void aLockThatComesAfterTheEndOfItsChannelKeepsNobodyOut(@TempDir Path directory)
-      throws IOException {
+  void lockAddedAfterChannelCloseIsIgnored(@TempDir Path directory) throws IOException {
     FileChannel ended = FileChannel.open(directory.resolve("f"), CREATE, WRITE);
     ended.close();
     table.removeAll(INODE, ended);
-    table.add(INODE, lockOf(ended)); // its thread had found the channel open
+    table.add(INODE, lockOf(ended)); // its thread saw the channel open
     try (FileChannel next = FileChannel.open(directory.resolve("f"), WRITE)) {
       table.add(INODE, lockOf(next));
       assertThatThrownBy(() -> table.add(INODE, lockOf(next)))

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files, directories, channels and paths, as {@link BothProviders} compares them. */
+/** Compares files, directories, channels and paths using {@link BothProviders}. */
 final class NioContractTest {
   @TempDir Path local;
   private BothProviders both;
@@ -87,7 +87,7 @@ final class NioContractTest {
   }
 
   @Test
-  void directoriesAreMadeListedAndRemoved() throws Exception {
+  void directoriesAreCreatedListedAndRemoved() throws Exception {
     both.same(out -> {
       Path d = out.path("d");
       out.note("mkdir", () -> Files.createDirectory(d));
@@ -219,7 +219,7 @@ final class NioContractTest {
   }
 
   @Test
-  void openOptionsDecide() throws Exception {
+  void openOptionsMatch() throws Exception {
     both.same(out -> {
       Path f = out.path("f");
       Files.writeString(f, "text");
@@ -302,7 +302,7 @@ final class NioContractTest {
   }
 
   @Test
-  void whatIsAppendedOverwritesNothing() throws Exception {
+  void appendModeIgnoresThePosition() throws Exception {
     both.same(out -> {
       Path f = Files.writeString(out.path("f"), "0123456789");
       try (FileChannel channel = FileChannel.open(f, APPEND)) {
@@ -321,7 +321,7 @@ final class NioContractTest {
   }
 
   @Test
-  void filesThatGoWhenTheyAreClosedGoIfTheyCan() throws Exception {
+  void deleteOnCloseIsBestEffort() throws Exception {
     both.same(out -> {
       Path f = out.path("f");
       FileChannel channel = FileChannel.open(f, CREATE, WRITE, DELETE_ON_CLOSE);
@@ -446,7 +446,7 @@ final class NioContractTest {
   }
 
   @Test
-  void pathsAreTakenApartAlike() throws Exception {
+  void pathOperationsMatch() throws Exception {
     List<String> texts =
         List.of(
             "",

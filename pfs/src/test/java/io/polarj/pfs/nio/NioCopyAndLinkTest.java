@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Copies, moves and links, as {@link BothProviders} compares them. */
+/** Compares copies, moves and links using {@link BothProviders}. */
 final class NioCopyAndLinkTest {
   @TempDir Path local;
   private BothProviders both;
@@ -54,7 +54,7 @@ final class NioCopyAndLinkTest {
                 continue;
               }
               Path base = out.path((move ? "m" : "c") + out.seen().size());
-              furnish(base);
+              populate(base);
               String what = (move ? "move " : "copy ") + from + " " + to + Arrays.toString(options);
               Path source = base.resolve(from);
               Path target = base.resolve(to);
@@ -66,7 +66,7 @@ final class NioCopyAndLinkTest {
     });
   }
 
-  private static void furnish(Path base) throws IOException {
+  private static void populate(Path base) throws IOException {
     Files.createDirectories(base.resolve("empty"));
     Files.createDirectories(base.resolve("empty2"));
     Files.createDirectories(base.resolve("full/in"));
@@ -95,7 +95,7 @@ final class NioCopyAndLinkTest {
   }
 
   @Test
-  void symbolicLinksAreFollowedUnlessToldNotTo() throws Exception {
+  void symbolicLinksAreFollowedByDefault() throws Exception {
     both.same(out -> {
       Path d = Files.createDirectories(out.path("d/deep"));
       Path f = Files.writeString(out.path("d/f"), "hello");
@@ -131,7 +131,7 @@ final class NioCopyAndLinkTest {
               "none",
               "d/f");
       for (String name : names) {
-        look(out, name);
+        probe(out, name);
       }
       out.note("list", () -> names(Files.list(out.path("toRoot/d"))));
       out.note("walk", () -> names(Files.walk(out.root())));
@@ -160,7 +160,7 @@ final class NioCopyAndLinkTest {
     out.note("link " + name, () -> Files.createSymbolicLink(out.path(name), target));
   }
 
-  private static void look(Outcomes out, String name) {
+  private static void probe(Outcomes out, String name) {
     Path path = out.path(name);
     out.note(name + " leads to", () -> Files.readSymbolicLink(path));
     out.note(name + " text", () -> text(path));
@@ -201,7 +201,7 @@ final class NioCopyAndLinkTest {
           for (String to : targets) {
             for (boolean move : new boolean[] {false, true}) {
               Path base = out.path((move ? "m" : "c") + out.seen().size());
-              furnish(base);
+              populate(base);
               for (String target : List.of("file", "full", "nothing", "file2", "full2")) {
                 String name = "to" + Character.toUpperCase(target.charAt(0)) + target.substring(1);
                 Files.createSymbolicLink(base.resolve(name), base.getFileSystem().getPath(target));

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Permissions and owners, as {@link BothProviders} compares them. New files get none that a umask
- * could take from the host's.
+ * Compares permissions and owners using {@link BothProviders}. New files use only permissions that
+ * the host's umask does not affect.
  */
 final class NioPermissionsTest {
   private static final FileAttribute<?> PRIVATE =
@@ -110,7 +110,7 @@ final class NioPermissionsTest {
   }
 
   @Test
-  void viewsTellTheirAttributes() throws Exception {
+  void attributeViewsMatch() throws Exception {
     both.same(out -> {
       Path f = Files.createFile(out.path("f"), PRIVATE);
       for (String names :

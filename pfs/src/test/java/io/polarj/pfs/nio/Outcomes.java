@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 
-/** What a program saw of a file system: results and exceptions, without the name of its root. */
+/** Records a program's results and exceptions, with the root path normalized. */
 final class Outcomes {
   private final Path root;
   private final List<String> seen = new ArrayList<>();
@@ -28,7 +28,7 @@ final class Outcomes {
     return seen;
   }
 
-  /** Runs it and notes what came of it. */
+  /** Runs {@code call} and records the outcome. */
   void note(String what, Callable<?> call) {
     String outcome;
     try {

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the provider does that the JDK's own has no equal of. */
+/** Tests behavior that has no equivalent in the JDK's default provider. */
 final class PolarFileSystemProviderTest {
   private TestVolume volume;
   private FileSystem fileSystem;
@@ -77,7 +77,7 @@ final class PolarFileSystemProviderTest {
   }
 
   @Test
-  void aVolumeThatIsNotMountedIsToldHow() {
+  void unmountedVolumeErrorExplainsHowToMount() {
     assertThatThrownBy(() -> Path.of(URI.create("pfs://other/x")))
         .isInstanceOf(FileSystemNotFoundException.class)
         .hasMessageContaining("newFileSystem");
@@ -118,13 +118,13 @@ final class PolarFileSystemProviderTest {
     assertThatThrownBy(() -> channel.write(ByteBuffer.allocate(1)))
         .isInstanceOf(ClosedChannelException.class);
     assertThatThrownBy(() -> Files.size(path)).isInstanceOf(ClosedFileSystemException.class);
-    assertThat(volume.mounted().exists("/f")).as("the mount is its owner's").isTrue();
+    assertThat(volume.mounted().exists("/f")).as("the underlying mount stays open").isTrue();
     fileSystem = PolarFileSystemProvider.mounted("data", volume.mounted());
     assertThat(Files.size(fileSystem.getPath("/f"))).isZero();
   }
 
   @Test
-  void closingTheFileSystemDeletesWhatGoesWhenItIsClosed() throws IOException {
+  void closingTheFileSystemHonorsDeleteOnClose() throws IOException {
     FileChannel.open(fileSystem.getPath("/temporary"), CREATE, WRITE, DELETE_ON_CLOSE);
     fileSystem.close();
     assertThat(volume.mounted().exists("/temporary")).isFalse();
@@ -177,7 +177,7 @@ final class PolarFileSystemProviderTest {
     return null;
   }
 
-  /** As a program does that has mounted the volume itself. */
+  /** Appends through the file API, bypassing the provider. */
   private Void appendByTheMount(String path, byte value) throws IOException {
     byte[] record = new byte[33];
     java.util.Arrays.fill(record, value);
@@ -224,7 +224,7 @@ final class PolarFileSystemProviderTest {
   }
 
   @Test
-  void whatNobodyHasSetLooksAsOnAFuseMount() throws IOException {
+  void defaultAttributesMatchAFuseMount() throws IOException {
     Path file = Files.createFile(fileSystem.getPath("/f"));
     Path directory = Files.createDirectory(fileSystem.getPath("/d"));
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -234,26 +234,26 @@ final class PolarFileSystemProviderTest {
     assertThat(Files.getOwner(file).getName()).isEqualTo("0");
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
     assertThat(volume.mounted().stat("/f").access().orDefaults(false, 7, 8))
-        .as("whose it is has still not been said: the mount's user's")
+        .as("the owner is still unspecified")
         .isEqualTo(new Access(0100700, 7, 8));
   }
 
   @Test
-  void ownersAreNumbersThatNoHostNeedsToKnow() throws IOException {
+  void ownersAreNumericIds() throws IOException {
     Path program = Files.createFile(fileSystem.getPath("/f"));
     volume.mounted().setAccess("/f", new Access(0104755, (int) 4_000_000_000L, 77));
     assertThat(Files.getOwner(program).getName()).isEqualTo("4000000000");
     Path copy = Files.copy(program, fileSystem.getPath("/copy"));
     assertThat(volume.mounted().stat("/copy").access())
-        .as("a copy does not lend its source's rights")
-        .isEqualTo(new Access(0100755, Access.UNSAID, Access.UNSAID));
+        .as("a copy drops the setuid bit")
+        .isEqualTo(new Access(0100755, Access.UNSPECIFIED, Access.UNSPECIFIED));
     Files.copy(
         program, copy, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
     assertThat(volume.mounted().stat("/copy").access())
         .isEqualTo(volume.mounted().stat("/f").access());
     Files.setOwner(copy, fileSystem.getUserPrincipalLookupService().lookupPrincipalByName("1000"));
     assertThat(volume.mounted().stat("/copy").access())
-        .as("nor does who is given a program")
+        .as("chown drops the setuid bit")
         .isEqualTo(new Access(0100755, 1000, 77));
   }
 
@@ -293,7 +293,7 @@ final class PolarFileSystemProviderTest {
 
   @Test
   void pipesAndSocketsAreNotTakenForEmptyFiles() throws IOException {
-    for (int kind : new int[] {0010000, 0140000}) { // as mknod makes them on a FUSE mount
+    for (int kind : new int[] {0010000, 0140000}) { // as created by mknod on a FUSE mount
       Access access = new Access(kind | 0600, 0, 0);
       volume.mounted().open("/" + kind, Set.of(OpenMode.CREATE), access).close();
       Path special = fileSystem.getPath("/" + kind);
@@ -307,7 +307,7 @@ final class PolarFileSystemProviderTest {
   }
 
   @Test
-  void aFencedWriterIsToldSo() throws IOException {
+  void fencedWriterGetsAStaleHandleError() throws IOException {
     Path path = Files.writeString(fileSystem.getPath("/f"), "old");
     try (TestVolume next = volume.afterCrash()) {
       assertThatThrownBy(() -> Files.writeString(path, "new"))

@@ -27,9 +27,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Three ChunkServers that share one memory, a leader that the test appoints, and the network to
- * them. They keep the protocol's rules: one leader answers, a write takes effect once, what lies
- * below the oldest pending one is refused, and so is an old epoch.
+ * Three fake ChunkServers with shared state and a test-controlled leader, and the network to them.
+ * They follow the protocol: only the leader serves, a write is applied once, and stale sequence
+ * numbers and epochs are rejected.
  */
 public final class FakeChunkServers implements Network {
   public static final int CHUNK_BYTES = 1 << 20;
@@ -51,37 +51,37 @@ public final class FakeChunkServers implements Network {
   final List<Integer> receivers = new ArrayList<>();
   int leader = 1;
 
-  /** What followers say of the leader. */
+  /** The leader hint that followers return. */
   int hint = 1;
 
   public long newestEpoch = 1;
   int writesApplied;
 
-  /** When set, every request is answered with it and not served. */
+  /** If set, every request fails with this status. */
   Status refuseAll;
 
-  /** Likewise for writes at these offsets in their chunk. */
+  /** Fails writes at these chunk offsets. */
   final TreeMap<Long, Status> refuseAt = new TreeMap<>();
 
   public double loss;
   public double duplication;
-  public long mostDelayNanos;
+  public long maxDelayNanos;
 
-  /** The share of messages that take up to twenty times as long. */
+  /** The fraction of messages delayed up to twenty times longer. */
   public double slow;
 
-  int answersToLose;
+  int repliesToDrop;
 
-  /** What every answer says of snapshots. */
+  /** The snapshot number in every reply. */
   int newestSnapshot;
 
-  /** The same of single chunks, by index. */
+  /** Overrides the snapshot number by chunk index. */
   final TreeMap<Integer, Integer> newestOfChunk = new TreeMap<>();
 
   boolean polarCtrlDead;
   int routeRequests;
   private int waiting;
-  int mostWaiting;
+  int maxWaiting;
 
   public FakeChunkServers(EventLoop loop, long seed) {
     this.loop = loop;
@@ -148,10 +148,10 @@ public final class FakeChunkServers implements Network {
   }
 
   private long delay() {
-    if (mostDelayNanos == 0) {
+    if (maxDelayNanos == 0) {
       return 10_000;
     }
-    long most = slow > 0 && random.chance(slow) ? 20 * mostDelayNanos : mostDelayNanos;
+    long most = slow > 0 && random.chance(slow) ? 20 * maxDelayNanos : maxDelayNanos;
     return 10_000 + random.nextLong(most);
   }
 
@@ -162,15 +162,15 @@ public final class FakeChunkServers implements Network {
       return;
     }
     waiting++;
-    mostWaiting = Math.max(mostWaiting, waiting);
+    maxWaiting = Math.max(maxWaiting, waiting);
     Message answer =
         switch (message) {
           case WriteRequest request -> write(node, request);
           case ReadRequest request -> read(node, request);
           default -> throw new AssertionError(message);
         };
-    if (answersToLose > 0) {
-      answersToLose--;
+    if (repliesToDrop > 0) {
+      repliesToDrop--;
       return;
     }
     deliver(() -> {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a volume of replicated chunks owes its users, whichever way they reach it. */
+/** The contract of a replicated volume, for every access path. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class FencedDeviceContract {
   protected static final int CHUNK_BYTES = 2 << 20;
@@ -36,7 +36,7 @@ public abstract class FencedDeviceContract {
 
   protected VolumeCluster cluster;
 
-  /** The way that is tested. */
+  /** Returns the access path under test. */
   protected abstract VolumeOpener opener() throws Exception;
 
   @BeforeAll
@@ -54,7 +54,7 @@ public abstract class FencedDeviceContract {
     return future.get(60, TimeUnit.SECONDS);
   }
 
-  /** A new volume of two chunks. */
+  /** Creates a volume of two chunks. */
   protected final VolumeInfo volume() throws Exception {
     String name = "v" + NUMBER.incrementAndGet();
     return await(cluster.client().createVolume(name, 2 * CHUNK_BYTES, CHUNK_BYTES, 3)).volume();
@@ -88,7 +88,7 @@ public abstract class FencedDeviceContract {
     await(done);
   }
 
-  /** Bytes that differ from page to page and from seed to seed. */
+  /** Returns data that differs by page and by seed. */
   protected static MemorySegment bytes(int length, long seed) {
     MemorySegment memory = Arena.ofAuto().allocate(length, 4096);
     Random random = new Random(seed);
@@ -118,7 +118,7 @@ public abstract class FencedDeviceContract {
   }
 
   @Test
-  void requestsOfEverySizeComeBackWhole() throws Exception {
+  void requestsOfEverySizeRoundTrip() throws Exception {
     try (FencedDevice device = writer()) {
       assertThat(device.size()).isEqualTo(2 * CHUNK_BYTES);
       assertThat(device.readOnly()).isFalse();
@@ -132,7 +132,7 @@ public abstract class FencedDeviceContract {
   }
 
   @Test
-  void manyThreadsDoNotMeetEachOthersBytes() throws Exception {
+  void concurrentThreadsDoNotInterfere() throws Exception {
     try (FencedDevice device = writer()) {
       List<CompletableFuture<Void>> threads = new ArrayList<>();
       for (int thread = 0; thread < 8; thread++) {
@@ -163,7 +163,7 @@ public abstract class FencedDeviceContract {
   }
 
   @Test
-  void whatMakesNoSenseIsRefused() throws Exception {
+  void invalidRequestsAreRejected() throws Exception {
     MemorySegment page = bytes(4096, 1);
     FencedDevice device = writer();
     refused(Errno.EINVAL, done -> device.read(2 * CHUNK_BYTES, page, done));
@@ -196,7 +196,7 @@ public abstract class FencedDeviceContract {
   }
 
   @Test
-  void growthIsTold() throws Exception {
+  void growthIsReported() throws Exception {
     VolumeInfo volume = volume();
     try (FencedDevice device = open(volume, newEpoch(volume, "writer"))) {
       CompletableFuture<Long> told = new CompletableFuture<>();
@@ -211,7 +211,7 @@ public abstract class FencedDeviceContract {
   }
 
   @Test
-  void whoReadsWhatWasRestoredHasHeardOfThat() throws Exception {
+  void restoreCountIsUpdatedBeforeTheReadCompletes() throws Exception {
     VolumeInfo volume = volume();
     long epoch = newEpoch(volume, "writer");
     MemorySegment first = bytes(4096, 1);

@@ -1,6 +1,6 @@
 package io.polarj.pfs.polarswitch;
 
-/** A switch in the process of its user. */
+/** Runs the contract against an in-process switch. */
 final class PolarSwitchContractTest extends FencedDeviceContract {
   @Override
   protected VolumeOpener opener() {

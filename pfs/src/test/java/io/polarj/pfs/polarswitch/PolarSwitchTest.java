@@ -34,13 +34,13 @@ final class PolarSwitchTest {
     return opened.join();
   }
 
-  /** A request's outcome: nothing while it runs. */
+  /** Records the completion of a request. */
   private static final class Outcome {
     boolean done;
     IOException error;
 
     void completed(IOException e) {
-      assertThat(done).as("told once").isFalse();
+      assertThat(done).as("completed once").isFalse();
       done = true;
       error = e;
     }
@@ -81,7 +81,7 @@ final class PolarSwitchTest {
   }
 
   @Test
-  void requestOverChunkEdgesIsCutAndComesBackWhole() {
+  void requestIsSplitAtChunkBoundaries() {
     MemorySegment source = filled(3 * MIB, 0);
     for (long i = 0; i < source.byteSize(); i += 4096) {
       source.set(ValueLayout.JAVA_INT, i, (int) (i / 4096) + 1);
@@ -95,7 +95,7 @@ final class PolarSwitchTest {
   }
 
   @Test
-  void whatIsIssuedWhenAWriteEndsCarriesTheSnapshotNumberOfItsAnswer() {
+  void nextWriteCarriesTheSnapshotNumberOfTheLastReply() {
     servers.newestSnapshot = 7;
     Outcome second = new Outcome();
     device.write(
@@ -104,14 +104,14 @@ final class PolarSwitchTest {
     assertThat(writesReceived()).extracting(WriteRequest::snapshot).containsExactly(0, 7);
     servers.newestSnapshot = 9;
     succeeds(read(0, Arena.ofAuto().allocate(4096, 4096)), 100);
-    servers.newestSnapshot = 0; // a chunk that has not heard of it yet
+    servers.newestSnapshot = 0; // a chunk that has not seen the snapshot yet
     succeeds(write(0, filled(4096, 3)), 100);
     succeeds(write(0, filled(4096, 4)), 100);
     assertThat(writesReceived()).extracting(WriteRequest::snapshot).containsExactly(0, 7, 9, 9);
   }
 
   @Test
-  void chunkThatIsStillToBeRestoredIsReadWhenItHasBeen() {
+  void readWaitsUntilItsChunkIsRestored() {
     int restore = RestoreCount.next(3);
     servers.newestSnapshot = 3;
     succeeds(read(0, filled(4096, 1)), 10);
@@ -124,7 +124,7 @@ final class PolarSwitchTest {
     assertThat(first.done).isFalse();
     servers.newestOfChunk.put(0, restore + 1);
     succeeds(first, 600);
-    servers.newestOfChunk.put(3, 0); // made since
+    servers.newestOfChunk.put(3, 0); // created after the restore
     succeeds(read(3 * MIB, filled(4096, 1)), 10);
     Outcome never = read(2 * MIB, filled(4096, 1));
     loop.run(31_000);
@@ -142,7 +142,7 @@ final class PolarSwitchTest {
   }
 
   @Test
-  void deadLeaderIsLeftAfterAnUnansweredAttempt() {
+  void deadLeaderIsAbandonedAfterATimeout() {
     servers.down.add(1);
     servers.leader = 2;
     servers.hint = 1;
@@ -166,21 +166,21 @@ final class PolarSwitchTest {
   }
 
   @Test
-  void leaderThatOneRequestFindsIsToldToTheOthersAtOnce() {
+  void discoveredLeaderIsUsedByPendingRequests() {
     servers.down.add(1);
     servers.leader = 2;
     servers.hint = 0;
     Outcome first = write(0, filled(4096, 5));
     loop.runUntil(300, () -> first.done);
-    Outcome second = write(4096, filled(4096, 6)); // to the dead one too, 300 ms later
+    Outcome second = write(4096, filled(4096, 6)); // also sent to the dead node, 300 ms later
     succeeds(first, 300);
     succeeds(second, 10);
     assertThat(servers.bytes(4096, 4096)).containsOnly(6);
   }
 
   @Test
-  void writeWhoseAnswerWasLostIsSentAgainUnderItsNumberAndAppliedOnce() {
-    servers.answersToLose = 2;
+  void retriedWriteKeepsItsSequenceAndIsAppliedOnce() {
+    servers.repliesToDrop = 2;
     servers.hint = 1;
     succeeds(write(0, filled(4096, 5)), 5_000);
     assertThat(writesReceived()).hasSizeGreaterThanOrEqualTo(2);
@@ -190,7 +190,7 @@ final class PolarSwitchTest {
   }
 
   @Test
-  void sequencesCountPerChunkAndTellTheOldestPending() {
+  void sequencesArePerChunkAndReportTheOldestPending() {
     succeeds(write(0, filled(4096, 1)), 10);
     succeeds(write(MIB, filled(4096, 1)), 10);
     write(0, filled(4096, 2));
@@ -208,7 +208,7 @@ final class PolarSwitchTest {
     Outcome first = write(0, filled(4096, 5));
     loop.run(50);
     assertThat(first.errno()).isEqualTo(Errno.ESTALE);
-    assertThat(first.error).hasMessageEndingWith("epoch 1 is over");
+    assertThat(first.error).hasMessageEndingWith("epoch 1 is stale");
     int before = servers.received.size();
     Outcome second = write(0, filled(4096, 5));
     loop.run(50);
@@ -219,14 +219,14 @@ final class PolarSwitchTest {
   }
 
   @Test
-  void writesThatARaisedEpochEndsAreToldOnTheLoop() {
+  void writesFailedByARaisedEpochCompleteOnTheLoop() {
     servers.down.addAll(List.of(1, 2, 3));
-    List<Boolean> toldOnLoop = new ArrayList<>();
-    device.write(0, filled(4096, 5), error -> toldOnLoop.add(loop.inLoop()));
+    List<Boolean> completedOnLoop = new ArrayList<>();
+    device.write(0, filled(4096, 5), error -> completedOnLoop.add(loop.inLoop()));
     loop.run(10);
-    loop.hasty = true;
+    loop.runsInline = true;
     assertThat(device.raiseEpoch(2)).isCompleted();
-    assertThat(toldOnLoop).containsExactly(true);
+    assertThat(completedOnLoop).containsExactly(true);
   }
 
   @Test
@@ -244,7 +244,7 @@ final class PolarSwitchTest {
   }
 
   @Test
-  void whoHasPatienceWaitsForStorageButNotForABlockThatNobodyHasWhole() {
+  void waitForStorageStillFailsOnCorruptBlocks() {
     device.waitForStorage();
     servers.down.addAll(List.of(1, 2, 3));
     Outcome outcome = write(0, filled(4096, 5));
@@ -262,7 +262,7 @@ final class PolarSwitchTest {
   }
 
   @Test
-  void whoEndsGetsTheErrorThatItWouldHaveWaitedFor() {
+  void waitNoLongerRestoresTheTimeout() {
     device.waitForStorage();
     servers.down.addAll(List.of(1, 2, 3));
     Outcome outcome = write(0, filled(4096, 5));
@@ -275,7 +275,7 @@ final class PolarSwitchTest {
   }
 
   @Test
-  void writeThatWasGivenUpIsRefusedWhenItArrivesAfterANewerOne() {
+  void abandonedWriteIsRejectedAfterANewerOne() {
     servers.down.addAll(List.of(1, 2, 3));
     Outcome lost = write(0, filled(4096, 5));
     loop.run(31_000);
@@ -290,7 +290,7 @@ final class PolarSwitchTest {
   }
 
   @Test
-  void newWritesWaitWhileOneThatWasGivenUpWouldStillBeTaken() {
+  void newWritesWaitWhileAnAbandonedWriteCouldBeApplied() {
     servers.down.add(1);
     Outcome older = write(0, filled(4096, 1));
     Outcome refused = write(4096, filled(4096, 2));
@@ -314,7 +314,7 @@ final class PolarSwitchTest {
   }
 
   @Test
-  void refusedWriteThatIsNotOnItsWayAnyMoreHoldsNothingUp() {
+  void rejectedWriteWithNothingInFlightBlocksNothing() {
     servers.refuseAt.put(0L, Status.BUSY);
     servers.refuseAt.put(4096L, Status.NO_SPACE);
     Outcome older = write(0, filled(4096, 1));
@@ -326,7 +326,7 @@ final class PolarSwitchTest {
   }
 
   @Test
-  void busyChunkIsAskedAgainWithGrowingPauses() {
+  void busyChunkIsRetriedWithBackoff() {
     servers.refuseAll = Status.BUSY;
     Outcome outcome = write(0, filled(4096, 5));
     loop.run(2_000);
@@ -337,7 +337,7 @@ final class PolarSwitchTest {
   }
 
   @Test
-  void finalRefusalsBecomeTheirErrors() {
+  void permanentFailuresMapToErrnos() {
     servers.refuseAll = Status.NO_SPACE;
     Outcome full = write(0, filled(4096, 5));
     loop.run(10);
@@ -353,7 +353,7 @@ final class PolarSwitchTest {
   }
 
   @Test
-  void everyOtherRefusalIsTriedAgain() {
+  void otherFailuresAreRetried() {
     for (Status status :
         List.of(
             Status.IN_DOUBT,
@@ -373,7 +373,7 @@ final class PolarSwitchTest {
   @Test
   void noMoreThanTheLimitIsInFlight() {
     PolarSwitch narrow = open(new SwitchSettings(4, 400, 3_200, 5, 500, 30_000));
-    servers.mostDelayNanos = 1_000_000;
+    servers.maxDelayNanos = 1_000_000;
     int[] done = {0};
     for (int i = 0; i < 100; i++) {
       narrow.read(
@@ -385,11 +385,11 @@ final class PolarSwitchTest {
           });
     }
     assertThat(loop.runUntil(1_000, () -> done[0] == 100)).isTrue();
-    assertThat(servers.mostWaiting).isLessThanOrEqualTo(4);
+    assertThat(servers.maxWaiting).isLessThanOrEqualTo(4);
   }
 
   @Test
-  void ioGoesOnWithoutPolarCtrl() {
+  void ioContinuesWithoutPolarCtrl() {
     servers.polarCtrlDead = true;
     servers.down.add(1);
     servers.leader = 2;
@@ -400,8 +400,8 @@ final class PolarSwitchTest {
   }
 
   @Test
-  void answerToAReadThatWasGivenUpDoesNotTouchItsMemory() {
-    servers.mostDelayNanos = 1;
+  void lateReplyDoesNotTouchTheBufferOfAnAbandonedRead() {
+    servers.maxDelayNanos = 1;
     MemorySegment target = filled(4096, 7);
     Outcome outcome = read(0, target);
     loop.run(0);
@@ -461,15 +461,15 @@ final class PolarSwitchTest {
   @Test
   void acknowledgedWritesAreReadBackOverABadNetworkAndChangingLeaders() {
     for (long seed = 1; seed <= 8; seed++) {
-      new BadWeather(seed).run();
+      new FaultyNetworkRun(seed).run();
     }
   }
 
   /**
-   * Slots of the volume, each written and read by turns while messages are lost, doubled and
-   * overtaken and the leader changes: a read returns what the last acknowledged write wrote.
+   * Alternately writes and reads slots of the volume while messages are lost, duplicated and
+   * reordered and the leader changes. Each read must return the last acknowledged write.
    */
-  private static final class BadWeather {
+  private static final class FaultyNetworkRun {
     private static final int SLOTS = 24;
     private static final int ROUNDS = 30;
     private final long seed;
@@ -479,7 +479,7 @@ final class PolarSwitchTest {
     private PolarSwitch device;
     private int finished;
 
-    BadWeather(long seed) {
+    FaultyNetworkRun(long seed) {
       this.seed = seed;
       this.servers = new FakeChunkServers(loop, seed);
     }
@@ -498,7 +498,7 @@ final class PolarSwitchTest {
       device = opened.join();
       servers.loss = 0.1;
       servers.duplication = 0.1;
-      servers.mostDelayNanos = 60_000_000;
+      servers.maxDelayNanos = 60_000_000;
       changeLeader();
       for (int slot = 0; slot < SLOTS; slot++) {
         int mine = slot;
@@ -508,7 +508,7 @@ final class PolarSwitchTest {
       assertThat(wrong).as("seed %d", seed).isEmpty();
       assertThat(all).as("seed %d: all slots finished", seed).isTrue();
       assertThat(servers.writesApplied).as("seed %d", seed).isEqualTo(SLOTS * ROUNDS);
-      assertThat(device.retries()).as("seed %d: the weather was bad", seed).isPositive();
+      assertThat(device.retries()).as("seed %d: faults were injected", seed).isPositive();
     }
 
     private void changeLeader() {

@@ -6,7 +6,7 @@ import io.polarj.platform.loop.Timer;
 import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;
 
-/** A loop on virtual time, driven by the test's own thread. */
+/** An event loop in virtual time, driven by the test thread. */
 public final class VirtualLoop implements EventLoop, Clock {
   private static final class Task implements Timer, Comparable<Task> {
     final long atNanos;
@@ -37,10 +37,10 @@ public final class VirtualLoop implements EventLoop, Clock {
   private long number;
   private boolean running;
 
-  /** Whether tasks have ended before {@link #execute} returns, as on a thread that is faster. */
-  public boolean hasty;
+  /** If set, tasks finish before {@link #execute} returns, as on a faster thread. */
+  public boolean runsInline;
 
-  /** Runs what is due until the condition holds; false when the time is over first. */
+  /** Runs tasks until the condition holds. Returns false on timeout. */
   public boolean runUntil(long millis, BooleanSupplier condition) {
     long end = now + millis * 1_000_000;
     while (!condition.getAsBoolean()) {
@@ -76,7 +76,7 @@ public final class VirtualLoop implements EventLoop, Clock {
   @Override
   public void execute(Runnable task) {
     schedule(0, task);
-    if (hasty && !running) {
+    if (runsInline && !running) {
       run(0);
     }
   }

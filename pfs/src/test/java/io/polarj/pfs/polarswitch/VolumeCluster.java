@@ -42,7 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.awaitility.Awaitility;
 
-/** PolarCtrl, ChunkServers with files as disks, and a client's loop, in one JVM. */
+/** PolarCtrl, file-backed ChunkServers and a client loop in one JVM. */
 public final class VolumeCluster implements AutoCloseable {
   public enum Transport {
     IN_PROCESS,
@@ -82,7 +82,7 @@ public final class VolumeCluster implements AutoCloseable {
     return client;
   }
 
-  /** PolarCtrl, and ChunkServers 1 to {@code count}, which it knows on return. */
+  /** Starts PolarCtrl and ChunkServers 1 to {@code count}, and waits until they have registered. */
   public void startWithNodes(int count) throws Exception {
     startPolarCtrl();
     for (int node = 1; node <= count; node++) {
@@ -113,17 +113,17 @@ public final class VolumeCluster implements AutoCloseable {
     ctrl = null;
   }
 
-  /** What an operator asks of PolarCtrl. */
+  /** Runs an operator command on PolarCtrl. */
   public <T> T operator(Function<Operator, T> question) throws Exception {
     return VolumeClusterTest.await(ctrl.server().ask(question));
   }
 
-  /** PolarCtrl's disk is gone; it has to be stopped. */
+  /** Deletes PolarCtrl's database. PolarCtrl must be stopped. */
   void loseDatabase() throws IOException {
     Files.delete(directory.resolve("polarctrl.mv.db"));
   }
 
-  /** With a new disk, or with the one it had when it was killed. */
+  /** Starts a node with its existing disk, or formats a new one. */
   public void startNode(int number) throws Exception {
     ThreadLoop loop = ThreadLoop.start("node-" + number);
     Path disk = directory.resolve("disk-" + number);
@@ -167,7 +167,7 @@ public final class VolumeCluster implements AutoCloseable {
     node.loop().close();
   }
 
-  /** Blocks of the node's disk that its chunks have. */
+  /** Returns the number of blocks allocated to the node's chunks. */
   int allocatedBlocks(int number) throws Exception {
     Node node = nodes.get(number);
     CompletableFuture<Integer> counted = new CompletableFuture<>();
@@ -180,7 +180,7 @@ public final class VolumeCluster implements AutoCloseable {
     return VolumeClusterTest.await(counted);
   }
 
-  /** What the node remembers of the snapshots of all its chunks. */
+  /** Returns the snapshot names stored with the node's chunks. */
   List<SnapshotName> snapshotNames(int number) throws Exception {
     Node node = nodes.get(number);
     CompletableFuture<List<SnapshotName>> names = new CompletableFuture<>();
@@ -229,7 +229,7 @@ public final class VolumeCluster implements AutoCloseable {
     return clientNetwork;
   }
 
-  /** PolarCtrl, asked by another node. */
+  /** Returns a PolarCtrl client for another node. */
   public PolarCtrlClient client(ThreadLoop loop, Network network, long nonce) {
     return new PolarCtrlClient(loop, network, address(0), nonce);
   }
@@ -249,7 +249,7 @@ public final class VolumeCluster implements AutoCloseable {
     return new ClusterAddress(CLUSTER, address(0));
   }
 
-  /** PolarCtrl's is number 0. */
+  /** PolarCtrl is number 0. */
   private Address address(int number) {
     return addresses.computeIfAbsent(
         number,

@@ -149,7 +149,7 @@ final class VolumeClusterTest {
   }
 
   @Test
-  void roomOfARemovedFileComesBackFromEveryChunkServer() throws Exception {
+  void removingAFileFreesSpaceOnEveryChunkServer() throws Exception {
     try (VolumeCluster cluster = new VolumeCluster(directory, VolumeCluster.Transport.IN_PROCESS)) {
       cluster.startWithNodes(3);
       PolarCtrlClient ctrl = cluster.client();
@@ -209,7 +209,7 @@ final class VolumeClusterTest {
     return future.get(60, TimeUnit.SECONDS);
   }
 
-  /** 16 KiB over the edge of two chunks. */
+  /** Writes 16 KiB, across a chunk boundary in these tests. */
   private static void write(PolarSwitch device, long offset, int value) throws Exception {
     MemorySegment source = Arena.ofAuto().allocate(16_384, 4096).fill((byte) value);
     CompletableFuture<Void> done = new CompletableFuture<>();

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A small append writes its data and the journal at the same time (INV-JOURNAL-3): what there is
- * when one of them is late, fails, or never comes.
+ * A small append writes its data and the journal concurrently (INV-JOURNAL-3). Tests the cases
+ * where one of the writes is late, fails or is lost.
  */
 final class AppendTest {
   private static final int JOURNAL_BYTES = 128 << 10;
@@ -49,14 +49,14 @@ final class AppendTest {
     looped = new LoopedDevice(device, JOURNAL_BYTES);
     fs = writer(device, looped, SystemClock.INSTANCE);
     file = fs.open("/f", NEW);
-    file.append(bytes('a', 4096)); // the volume's first blocks
+    file.append(bytes('a', 4096)); // allocates the volume's first blocks
   }
 
   @AfterEach
   void unmount() throws IOException {
     looped.holds = offset -> false;
     if (looped.held != null) {
-      looped.loop.execute(looped.held); // of a test that left it: the mount waits for it
+      looped.loop.execute(looped.held); // unmount would wait for a write that the test left held
     }
     if (!device.dead()) {
       fs.close();
@@ -81,7 +81,7 @@ final class AppendTest {
     assertThat(told.append(found.length)).hasToString(runs);
   }
 
-  /** Appends, while its data is held back and the journal has told of it. */
+  /** Starts an append and returns once its data write is held and its journal write has started. */
   private Background appendHeld(char what, int count) {
     int before = looped.batches.get();
     looped.held = null;
@@ -93,24 +93,24 @@ final class AppendTest {
     return append;
   }
 
-  private void letGo(Background append) throws Exception {
+  private void releaseHeld(Background append) throws Exception {
     looped.loop.execute(looped.held);
     looped.held = null;
     append.join();
   }
 
   @Test
-  void journalIsWrittenWhileTheDataIsOnItsWay() throws Exception {
+  void journalIsWrittenWhileTheDataIsInFlight() throws Exception {
     Background append = appendHeld('b', 5_000);
     Awaitility.await().until(() -> reader(device).stat("/f").size() == 9_096);
     assertThat(append.done()).isFalse();
     assertHas(reader(device), "0a 4096b 9096");
-    letGo(append);
+    releaseHeld(append);
     assertHas(fs, "0a 4096b 9096");
   }
 
   @Test
-  void whoeverTakesOverPutsTheDataInItsPlace() throws Exception {
+  void newWriterAppliesJournaledData() throws Exception {
     Background append = appendHeld('b', 5_000);
     Awaitility.await().until(() -> reader(device).stat("/f").size() == 9_096);
     MemoryVolumeDevice other = device.reopen(false);
@@ -124,7 +124,7 @@ final class AppendTest {
   }
 
   @Test
-  void whatWasWrittenOverItAfterThatSurvivesTheLossOfAnAnchor() throws Exception {
+  void overwriteAfterTakeoverSurvivesALostAnchor() throws Exception {
     Background append = appendHeld('b', 4096);
     MemoryVolumeDevice other = device.reopen(false);
     PolarFile same = writer(other).open("/f", NEW);
@@ -149,7 +149,7 @@ final class AppendTest {
   }
 
   @Test
-  void fsckPutsTheDataInItsPlace() throws Exception {
+  void fsckAppliesJournaledData() throws Exception {
     Background append = appendHeld('b', 4096);
     Awaitility.await().until(() -> reader(device).stat("/f").size() == 8192);
     MemoryVolumeDevice other = device.reopen(false);
@@ -167,7 +167,7 @@ final class AppendTest {
   }
 
   @Test
-  void dataThatIsLateOutlivesTheJournalsTurns() throws Exception {
+  void delayedDataSurvivesJournalWraparound() throws Exception {
     Background append = appendHeld('b', 4096);
     for (int i = 0; i < 100; i++) {
       fs.mkdir("/d" + i); // the ring has 32 sectors
@@ -178,12 +178,12 @@ final class AppendTest {
   }
 
   @Test
-  void dataThatIsLateSurvivesADeathAtAnyWriteAfterIt() throws Exception {
-    for (int death = 0; death < 40; death++) { // the journal begins anew on the way
+  void delayedDataSurvivesACrashAtAnyLaterWrite() throws Exception {
+    for (int death = 0; death < 40; death++) { // the journal wraps around within these writes
       unmount();
       mount();
       Background append = appendHeld('b', 4096);
-      looped.loop.submit(() -> {}).get(); // the batch was behind it
+      looped.loop.submit(() -> {}).get(); // the batch was queued before this task
       device.dieAtWrite(death, 0);
       assertThatThrownBy(
               () -> {
@@ -198,21 +198,21 @@ final class AppendTest {
   }
 
   @Test
-  void whatWasWrittenOverNewDataSurvives() throws Exception {
-    letGo(appendHeld('b', 4096));
+  void overwriteOfAppendedDataSurvives() throws Exception {
+    releaseHeld(appendHeld('b', 4096));
     int batches = looped.batches.get();
     file.write(0, bytes('c', 4096));
     assertThat(looped.batches).as("for other sectors").hasValue(batches);
     PfsVolume reader = reader(device);
     file.write(4096, bytes('d', 4096));
-    assertThat(looped.batches).as("the journal had them").hasValue(batches + 1);
+    assertThat(looped.batches).as("the journal held this data").hasValue(batches + 1);
     assertHas(reader, "0c 4096d 8192");
     assertHas(writer(device.reopen(false)), "0c 4096d 8192");
   }
 
   @Test
-  void whatWasWrittenOverNewDataWithoutWaitingSurvives() throws Exception {
-    letGo(appendHeld('b', 4096));
+  void asyncOverwriteOfAppendedDataSurvives() throws Exception {
+    releaseHeld(appendHeld('b', 4096));
     try (Arena arena = Arena.ofShared()) {
       MemorySegment sector = arena.allocate(4096, 4096).fill((byte) 'd');
       CompletableFuture<IOException> written = new CompletableFuture<>();
@@ -223,21 +223,21 @@ final class AppendTest {
   }
 
   @Test
-  void partsOfTheLastSectorThatWereWrittenOverSurvive() throws Exception {
-    letGo(appendHeld('b', 1_000));
+  void partialOverwriteOfTheLastSectorSurvives() throws Exception {
+    releaseHeld(appendHeld('b', 1_000));
     file.write(4_500, bytes('c', 100));
     assertHas(writer(device.reopen(false)), "0a 4096b 4500c 4600b 5096");
   }
 
   @Test
   void holesPunchedIntoNewDataSurvive() throws Exception {
-    letGo(appendHeld('b', 4096));
+    releaseHeld(appendHeld('b', 4096));
     file.punch(5_000, 100);
     assertHas(writer(device.reopen(false)), "0a 4096b 5000\0 5100b 8192");
   }
 
   @Test
-  void readerReadsWhatIsOnItsWayWithoutWaitingToo() throws Exception {
+  void asyncReadSeesJournaledData() throws Exception {
     Background append = appendHeld('b', 4096);
     Awaitility.await().until(() -> reader(device).stat("/f").size() == 8192);
     try (PolarFile seen = reader(device).open("/f", Set.of());
@@ -248,11 +248,11 @@ final class AppendTest {
       assertThat(done.get()).isNull();
       assertThat(sector.mismatch(bytes('b', 4096))).isEqualTo(-1);
     }
-    letGo(append);
+    releaseHeld(append);
   }
 
   @Test
-  void dataThatCanNotBeWrittenIsTakenBack() throws Exception {
+  void failedDataWriteRollsBackTheAppend() throws Exception {
     device.failNextWrite(new PfsException(Errno.ENOSPC, "a disk is full"));
     assertThatThrownBy(() -> file.append(bytes('b', 4096)))
         .isInstanceOfSatisfying(
@@ -264,19 +264,19 @@ final class AppendTest {
   }
 
   @Test
-  void otherFilesGoOnWhileDataIsHeldUp() throws Exception {
+  void otherFilesProceedWhileDataIsDelayed() throws Exception {
     Background append = appendHeld('b', 4096);
     try (PolarFile other = fs.open("/g", NEW)) {
       other.append(bytes('g', 100));
       other.write(0, bytes('h', 100));
     }
     assertThat(append.done()).isFalse();
-    letGo(append);
+    releaseHeld(append);
     assertThat(read(fs, "/g")).containsOnly('h');
   }
 
   @Test
-  void deviceIsToldWhichThreadWaits() throws IOException {
+  void deviceKnowsWhenTheCallerBlocks() throws IOException {
     MemorySegment sector = bytes('a', 4096);
     looped.waitedFor = false;
     file.write(0, sector);

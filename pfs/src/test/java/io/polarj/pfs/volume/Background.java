@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 
-/** An operation that a test has another thread do. */
+/** Runs an operation on another thread. */
 final class Background {
   @FunctionalInterface
   interface Step {
@@ -38,23 +38,23 @@ final class Background {
     return end.isDone();
   }
 
-  /** Returns at its end; fails as it did. */
+  /** Waits for the operation and rethrows its failure. */
   void join() throws Exception {
     end.get(30, TimeUnit.SECONDS);
   }
 
-  /** Whether it comes to wait for the journal, rather than to its end. */
+  /** Returns whether the operation blocks on the journal instead of completing. */
   boolean waitsForTheJournal() {
     return waitsIn(JournalWriter.class);
   }
 
-  /** Whether it comes to wait there, rather than to its end. */
+  /** Returns whether the operation blocks in the given class instead of completing. */
   boolean waitsIn(Class<?> where) {
     Awaitility.await().until(() -> done() || isWaitingIn(where));
     return !done();
   }
 
-  /** Whether another thread has to do something first. */
+  /** Returns whether the thread is blocked. */
   boolean waits() {
     return thread.getState() == Thread.State.WAITING || thread.getState() == Thread.State.BLOCKED;
   }

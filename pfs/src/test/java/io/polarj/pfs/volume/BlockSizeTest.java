@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A volume is written, read, grown and verified alike whatever its blocks' size. */
+/** Checks writing, reading, growth and fsck for each block size. */
 final class BlockSizeTest {
   private static final int SIZE = 40 << 20;
 
@@ -36,7 +36,7 @@ final class BlockSizeTest {
     write(volume, "/f", 0, 2, blockBytes + 5000);
     write(volume, "/f", 3L * blockBytes - 700, 3, 1000);
     volume.unlink("/small");
-    device.growUp();
+    device.grow();
     volume.grow();
     assertThat(volume.space().totalBytes()).isEqualTo(before + (16 << 20));
     write(volume, "/again", blockBytes / 2, 4, 100);
@@ -53,29 +53,29 @@ final class BlockSizeTest {
 
   @ParameterizedTest
   @ValueSource(ints = {16 << 10, 64 << 10, 4 << 20})
-  void filesReachAsFarAsTheirBlocksCanBeCountedAndNoFurther(int blockBytes) throws IOException {
+  void maximumFileSizeIsEnforced(int blockBytes) throws IOException {
     MemoryVolumeDevice device = new MemoryVolumeDevice(SIZE);
     Mkfs.run(device, MkfsOptions.forVolume(SIZE).withBlocksOf(blockBytes), 7, 1000);
     PfsVolume volume = writer(device);
-    long most = (1L << 31) * blockBytes - blockBytes;
+    long max = (1L << 31) * blockBytes - blockBytes;
     MemorySegment bytes = MemorySegment.ofArray(new byte[] {1, 2, 3});
     try (PolarFile file = volume.open("/f", NEW)) {
-      file.truncate(most);
+      file.truncate(max);
       tooLarge(() -> file.append(bytes));
-      tooLarge(() -> file.write(most - 2, bytes));
-      tooLarge(() -> file.truncate(most + 1));
+      tooLarge(() -> file.write(max - 2, bytes));
+      tooLarge(() -> file.truncate(max + 1));
       tooLarge(() -> file.truncate(Long.MAX_VALUE));
-      tooLarge(() -> file.allocate(most, 1));
-      tooLarge(() -> file.allocateKeepingSize(most, 1));
-      file.write(most - 3, bytes);
+      tooLarge(() -> file.allocate(max, 1));
+      tooLarge(() -> file.allocateKeepingSize(max, 1));
+      file.write(max - 3, bytes);
       byte[] end = new byte[5];
-      assertThat(file.read(most - 4, MemorySegment.ofArray(end))).isEqualTo(4);
+      assertThat(file.read(max - 4, MemorySegment.ofArray(end))).isEqualTo(4);
       assertThat(end).containsExactly(0, 1, 2, 3, 0);
-      assertThat(file.read(most + 1, MemorySegment.ofArray(end))).isZero();
+      assertThat(file.read(max + 1, MemorySegment.ofArray(end))).isZero();
       assertThat(file.stat().allocatedBytes()).isEqualTo(blockBytes);
-      file.punch(most - blockBytes, Long.MAX_VALUE - most);
+      file.punch(max - blockBytes, Long.MAX_VALUE - max);
       assertThat(file.stat().allocatedBytes()).isZero();
-      assertThat(file.size()).isEqualTo(most);
+      assertThat(file.size()).isEqualTo(max);
     }
     volume.close();
     assertThat(Fsck.verify(device.reopen(true), true).findings()).isEmpty();
@@ -85,11 +85,11 @@ final class BlockSizeTest {
     assertThatThrownBy(change)
         .isInstanceOfSatisfying(
             PfsException.class, e -> assertThat(e.errno()).isEqualTo(Errno.EFBIG))
-        .hasMessageContaining("/f can't reach to byte ");
+        .hasMessageContaining("/f cannot extend to byte ");
   }
 
   @Test
-  void whatIsNoSizeOrDoesNotFitIsRefused() {
+  void invalidBlockSizesAreRejected() {
     refused(48 << 10, Errno.EINVAL, "49152 is not a power of two");
     refused(8 << 10, Errno.EINVAL, "at least 16384");
     refused(16 << 20, Errno.ENOSPC, "4 blocks of 16777216");

@@ -21,7 +21,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A file without a name goes when its handle is closed, whatever other threads are about to do. */
+/**
+ * An unlinked file is freed when its handle is closed, even if other threads have pending
+ * operations on it.
+ */
 final class CloseInUseTest {
   private static final MkfsOptions OPTIONS = new MkfsOptions(16384, 64 << 10, 1024, false);
   private static final int BLOCK = 16384;
@@ -49,7 +52,7 @@ final class CloseInUseTest {
 
   @ParameterizedTest
   @MethodSource("changes")
-  void changeThatStillWaitsWhenTheFileGoesIsRefused(Operation change) throws Exception {
+  void pendingChangeFailsOnceTheFileIsFreed(Operation change) throws Exception {
     MemoryVolumeDevice device = formatted(8 << 20, OPTIONS);
     PfsVolume fs = writer(device);
     final var before = fs.space();
@@ -57,13 +60,13 @@ final class CloseInUseTest {
     file.allocate(0, 2 * BLOCK);
     final long id = file.stat().inode();
     fs.unlink("/f");
-    InodeState inode = fs.metadata().look(now -> now.inode(id));
-    inode.growth().lock(); // as another change that is under way
+    InodeState inode = fs.metadata().withReadLock(now -> now.inode(id));
+    inode.growth().lock(); // simulates another change in progress
     Background changes = Background.start(() -> change.on(file));
     try {
       Awaitility.await().until(inode.growth()::hasQueuedThreads);
       file.close();
-      write(fs, "/next", 0, 7, 2 * BLOCK); // has the blocks now
+      write(fs, "/next", 0, 7, 2 * BLOCK); // reuses the blocks
     } finally {
       inode.growth().unlock();
     }

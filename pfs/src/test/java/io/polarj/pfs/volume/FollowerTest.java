@@ -27,13 +27,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A read-only mount shows the writer's files or says what is in the way; it never leaves some out.
+ * A read-only mount shows all of the writer's files or reports an error. It never silently omits
+ * some.
  */
 final class FollowerTest {
   private static final MkfsOptions OPTIONS = new MkfsOptions(16384, 64 << 10, 1024, false);
-  private static final long HOMES = VolumeLayout.of(16384, 64 << 10, 1024).objectsOffset();
+  private static final long SLOTS = VolumeLayout.of(16384, 64 << 10, 1024).objectsOffset();
 
-  /** Of {@code /first}: 0 is the volume's size, 1 the root directory. */
+  /** The inode of {@code /first}. Object 0 is the volume size and object 1 the root directory. */
   private static final int DAMAGED = 2;
 
   private MemoryVolumeDevice device;
@@ -47,7 +48,7 @@ final class FollowerTest {
   }
 
   private void flip() {
-    long at = HOMES + (long) DAMAGED * MetadataObject.BYTES + 30;
+    long at = SLOTS + (long) DAMAGED * MetadataObject.BYTES + 30;
     byte old = device.memory().get(ValueLayout.JAVA_BYTE, at);
     device.memory().set(ValueLayout.JAVA_BYTE, at, (byte) (old ^ 0x40));
   }
@@ -56,7 +57,7 @@ final class FollowerTest {
     return fs.readdir("/").stream().map(FileStat::name).toList();
   }
 
-  private static void saysWhatIsDamaged(
+  private static void assertReportsDamage(
       org.assertj.core.api.ThrowableAssert.ThrowingCallable call) {
     assertThatThrownBy(call)
         .isInstanceOf(PfsException.class)
@@ -65,15 +66,15 @@ final class FollowerTest {
   }
 
   @Test
-  void damagedObjectIsNamedToWhoMounts() throws IOException {
+  void mountReportsTheDamagedObject() throws IOException {
     volume.close();
     flip();
-    saysWhatIsDamaged(() -> reader(device));
-    saysWhatIsDamaged(() -> writer(device.reopen(false)));
+    assertReportsDamage(() -> reader(device));
+    assertReportsDamage(() -> writer(device.reopen(false)));
   }
 
   @Test
-  void damagedVolumeShowsAllButWhatTheDamageTouchesToWhoAsksForThat() throws IOException {
+  void mountDamagedExposesUnaffectedFiles() throws IOException {
     write(volume, "/second", 0, 2, 100);
     volume.mkdir("/directory");
     write(volume, "/directory/third", 0, 3, 100);
@@ -97,21 +98,21 @@ final class FollowerTest {
   }
 
   @Test
-  void mountThatCanNotFollowForDamageSaysSoUntilItIsCured() throws IOException {
+  void followerReportsDamageUntilItIsRepaired() throws IOException {
     PfsVolume reader = reader(device);
     for (int i = 0; i < 100; i++) {
-      write(volume, "/f" + i, 0, i, 100); // the journal is cut several times
+      write(volume, "/f" + i, 0, i, 100); // triggers several checkpoints
     }
     flip();
-    saysWhatIsDamaged(reader::refresh);
-    saysWhatIsDamaged(() -> reader.readdir("/"));
-    saysWhatIsDamaged(() -> reader.stat("/first"));
+    assertReportsDamage(reader::refresh);
+    assertReportsDamage(() -> reader.readdir("/"));
+    assertReportsDamage(() -> reader.stat("/first"));
     flip();
     assertThat(names(reader)).hasSize(101).isEqualTo(names(volume));
   }
 
   @Test
-  void whatWasReadBeforeAFailureOfTheDeviceIsNotLost() throws IOException {
+  void batchesReadBeforeADeviceFailureAreKept() throws IOException {
     MemoryVolumeDevice through = device.reopen(true);
     PfsVolume reader = PfsVolume.mountReadOnly(through, SystemClock.INSTANCE);
     volume.mkdir("/a");
@@ -137,7 +138,7 @@ final class FollowerTest {
   }
 
   @Test
-  void oneLookSeesWhatTheLastWriterLeftAndWhatTheNextOneDid() throws IOException {
+  void onePollSeesChangesOfTheOldAndNewWriter() throws IOException {
     PfsVolume reader = reader(device);
     volume.mkdir("/last");
     writer(device.reopen(false)).mkdir("/next");
@@ -145,7 +146,7 @@ final class FollowerTest {
     assertThat(names(reader)).containsExactly("first", "last", "next");
   }
 
-  /** The volume is made what it was, as the restore of a snapshot does. */
+  /** Simulates a snapshot restore. */
   private void restore(byte[] snapshot) {
     MemorySegment.copy(MemorySegment.ofArray(snapshot), 0, device.memory(), 0, snapshot.length);
   }
@@ -176,9 +177,9 @@ final class FollowerTest {
     assertThat(names(reader)).containsExactly("first");
   }
 
-  /** Both histories have batches of the same numbers at the same places. */
+  /** Both histories have batches with the same numbers at the same offsets. */
   @Test
-  void writerOfARestoredVolumeIsNotTakenForTheOneBeforeWhereverItsJournalEnds() throws IOException {
+  void journalsBeforeAndAfterARestoreAreNotConfused() throws IOException {
     byte[] snapshot = snapshot();
     for (int changes = 0; changes < 12; changes++) {
       PfsVolume reader = readerOfFiveChangesAfter(snapshot);

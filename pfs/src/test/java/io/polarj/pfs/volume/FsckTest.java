@@ -35,15 +35,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every structure of a volume is damaged, one by one: fsck names it, and repairs what it can. */
+/** Corrupts each on-disk structure in turn and checks that fsck reports and repairs it. */
 final class FsckTest {
   private static final MkfsOptions OPTIONS = new MkfsOptions(16384, 128 << 10, 1024, false);
   private static final VolumeLayout LAYOUT = VolumeLayout.of(16384, 128 << 10, 1024);
 
   private MemoryVolumeDevice device;
 
-  /** A way to damage a volume, what is said of it, and what becomes of it. */
-  private record Damage(String name, Action action, String said, Cure cure) {
+  /** A corruption with its expected finding and repair result. */
+  private record Damage(String name, Action action, String expectedText, Cure cure) {
     @Override
     public String toString() {
       return name;
@@ -69,7 +69,7 @@ final class FsckTest {
         sparse.write(i * 32768L, MemorySegment.ofArray(new byte[] {4}));
       }
     }
-    // blocks that two files claim stay with the one that was changed last
+    // Blocks claimed by two files stay with the most recently modified one.
     fs.setModified("/kept", fs.stat("/d/sparse").modifiedMillis() + 1);
     fs.close();
   }
@@ -80,7 +80,7 @@ final class FsckTest {
     memory.set(ValueLayout.JAVA_BYTE, at, (byte) (old ^ 0x40));
   }
 
-  private long home(int objectNo) {
+  private long slotOffset(int objectNo) {
     return LAYOUT.objectsOffset() + (long) objectNo * MetadataObject.BYTES;
   }
 
@@ -88,7 +88,7 @@ final class FsckTest {
     byte[] bytes =
         device
             .memory()
-            .asSlice(home(objectNo), MetadataObject.BYTES)
+            .asSlice(slotOffset(objectNo), MetadataObject.BYTES)
             .toArray(ValueLayout.JAVA_BYTE);
     return MetadataObject.decode(bytes, 0);
   }
@@ -96,7 +96,7 @@ final class FsckTest {
   private void put(int objectNo, MetadataObject object) {
     device
         .memory()
-        .asSlice(home(objectNo), MetadataObject.BYTES)
+        .asSlice(slotOffset(objectNo), MetadataObject.BYTES)
         .copyFrom(MemorySegment.ofArray(object.encode()));
   }
 
@@ -120,7 +120,7 @@ final class FsckTest {
   }
 
   private int freeObject() {
-    return OPTIONS.objects() - 1; // far beyond what the files of the test need
+    return OPTIONS.objects() - 1; // far beyond the objects that the test uses
   }
 
   private void change(String name, java.util.function.UnaryOperator<Inode> how) {
@@ -147,19 +147,24 @@ final class FsckTest {
             },
             "lock block of host id 1",
             Cure.WHOLE),
-        new Damage("inode", t -> t.flip(t.home(t.inodeOf("file")) + 30), "is damaged", Cure.LOSS),
         new Damage(
-            "root inode", t -> t.flip(t.home(1) + 30), "root directory is missing", Cure.WHOLE),
-        new Damage("entry", t -> t.flip(t.home(t.entry("file")) + 30), "has no name", Cure.WHOLE),
+            "inode", t -> t.flip(t.slotOffset(t.inodeOf("file")) + 30), "is damaged", Cure.LOSS),
+        new Damage(
+            "root inode",
+            t -> t.flip(t.slotOffset(1) + 30),
+            "root directory is missing",
+            Cure.WHOLE),
+        new Damage(
+            "entry", t -> t.flip(t.slotOffset(t.entry("file")) + 30), "has no name", Cure.WHOLE),
         new Damage(
             "end of a long name",
-            t -> t.flip(t.home(t.find(NamePart.class::isInstance)) + 10),
-            "lacks its end",
+            t -> t.flip(t.slotOffset(t.find(NamePart.class::isInstance)) + 10),
+            "is incomplete",
             Cure.WHOLE),
         new Damage(
             "extents",
-            t -> t.flip(t.home(t.find(Extents.class::isInstance)) + 10),
-            "has 16 extents, not the 30 that it counts",
+            t -> t.flip(t.slotOffset(t.find(Extents.class::isInstance)) + 10),
+            "has 16 extents, but counts 30",
             Cure.LOSS),
         new Damage(
             "link count",
@@ -182,7 +187,7 @@ final class FsckTest {
         new Damage(
             "blocks outside of the volume",
             t -> t.change("file", i -> with(i, 1, 1, List.of(new Extent(0, 1 << 20, 4)))),
-            "has a wrong extent",
+            "has an invalid extent",
             Cure.LOSS),
         new Damage(
             "extents that overlap",
@@ -192,7 +197,7 @@ final class FsckTest {
                   "file",
                   i -> with(i, 1, 2, List.of(first, new Extent(0, first.volumeBlock(), 1))));
             },
-            "has a wrong extent",
+            "has an invalid extent",
             Cure.LOSS),
         new Damage(
             "extents of no inode",
@@ -202,12 +207,12 @@ final class FsckTest {
         new Damage(
             "end of no name",
             t -> t.put(t.freeObject(), new NamePart(new byte[] {65})),
-            "holds the end of no name",
+            "holds an unreferenced name part",
             Cure.WHOLE),
         new Damage(
             "name of nothing",
             t -> t.put(t.freeObject(), new Entry(1L << 32 | 1, 9L << 32 | 901, new byte[] {65}, 0)),
-            "leads to nothing",
+            "refers to no inode",
             Cure.WHOLE),
         new Damage(
             "name in a file",
@@ -232,7 +237,7 @@ final class FsckTest {
               Entry e = (Entry) t.object(t.entry("e"));
               t.put(t.freeObject(), new Entry(1L << 32 | 1, e.inode(), new byte[] {66}, 0));
             },
-            "is a second one of directory",
+            "is a second link to directory",
             Cure.WHOLE),
         new Damage(
             "name that is there twice",
@@ -241,7 +246,7 @@ final class FsckTest {
               Entry sparse = (Entry) t.object(t.entry("sparse"));
               t.put(t.entry("sparse"), new Entry(file.directory(), sparse.inode(), file.name(), 0));
             },
-            "is there twice",
+            "is a duplicate",
             Cure.WHOLE),
         new Damage(
             "ring of directories",
@@ -267,12 +272,12 @@ final class FsckTest {
     assertThat(found.findings())
         .as(damage.name())
         .anySatisfy(finding -> {
-          assertThat(finding.what()).contains(damage.said());
+          assertThat(finding.what()).contains(damage.expectedText());
           assertThat(finding.cure()).isEqualTo(damage.cure());
         });
     assertThat(found.hopeless()).isFalse();
     MemoryVolumeDevice again = device.reopen(false);
-    // who takes the lock writes its own block anew, whatever stands there
+    // Taking the lock rewrites the host's own lock block, which may fix a finding.
     assertThat(found.findings()).containsAll(Fsck.repair(again, lock(again), true).findings());
     assertThat(Fsck.verify(device, true).findings()).as("after the repair").isEmpty();
     PfsVolume fs = writer(device.reopen(false));
@@ -286,7 +291,7 @@ final class FsckTest {
   }
 
   @Test
-  void soundVolumeHasNoFindingsWhetherItWasUnmountedOrNot() throws IOException {
+  void healthyVolumeHasNoFindingsEvenAfterACrash() throws IOException {
     FsckReport report = Fsck.verify(device, true);
     assertThat(report.findings()).isEmpty();
     assertThat(report.files()).isEqualTo(4);
@@ -295,14 +300,14 @@ final class FsckTest {
     assertThat(report.blocks() - report.usedBlocks())
         .isEqualTo(fs.space().freeBytes() / OPTIONS.blockBytes());
     PolarFile open = fs.open("/kept", TestMounts.NEW);
-    fs.unlink("/kept"); // and dies: an orphan is no damage
+    fs.unlink("/kept"); // simulates a crash: an orphan is not corruption
     write(fs, "/new", 0, 1, 100);
     assertThat(Fsck.verify(device, true).findings()).isEmpty();
     assertThat(open.size()).isEqualTo(50_000);
   }
 
   @Test
-  void volumeWithoutASuperblockIsHopeless() throws IOException {
+  void volumeWithoutASuperblockIsUnrepairable() throws IOException {
     flip(20);
     flip(4096 + 20);
     FsckReport report = Fsck.verify(device, false);
@@ -311,10 +316,10 @@ final class FsckTest {
   }
 
   @Test
-  void newerAnchorThatIsLostCostsNothingAsLongAsTheRingHasItsBatches() throws IOException {
+  void lostNewerAnchorIsRecoveredFromTheRing() throws IOException {
     PfsVolume fs = writer(device.reopen(false));
     for (int i = 0; i < 200; i++) {
-      write(fs, "/f" + i % 40, 0, i, 100); // the ring goes round many times
+      write(fs, "/f" + i % 40, 0, i, 100); // wraps the ring many times
     }
     List<String> before = fs.readdir("/").stream().map(Object::toString).toList();
     long newest = version(8192) > version(12288) ? 8192 : 12288;
@@ -333,26 +338,27 @@ final class FsckTest {
   }
 
   @Test
-  void objectThatTheJournalHasIsWrittenAnew() throws IOException {
+  void damagedObjectIsRestoredFromTheJournal() throws IOException {
     PfsVolume fs = writer(device.reopen(false));
     int inode = inodeOf("file");
-    write(fs, "/d/file", 0, 5, 60_000); // and dies before its home is written
-    flip(home(inode) + 30);
+    write(fs, "/d/file", 0, 5, 60_000); // simulates a crash before the slot is written
+    flip(slotOffset(inode) + 30);
     assertThatThrownBy(() -> reader(device)).hasMessageContaining("polarj pfs fsck");
     MemoryVolumeDevice again = device.reopen(false);
     assertThat(Fsck.repair(again, lock(again), false).findings())
         .containsExactly(
             new Finding(
-                "metadata object " + inode + " is damaged: the journal has it", Cure.WHOLE));
+                "metadata object " + inode + " is damaged: it is restored from the journal",
+                Cure.WHOLE));
     assertThat(read(writer(device.reopen(false)), "/d/file")).hasSize(60_000).containsOnly(5);
   }
 
-  /** Whoever mounts would go on from the last anchor but one, and make that final. */
+  /** A mount would continue from the older anchor and make the loss permanent. */
   @Test
   void volumeWhoseNewerAnchorIsLostIsNotMounted() throws IOException {
     PfsVolume fs = writer(device.reopen(false));
     for (int i = 0; i < 230; i++) {
-      write(fs, "/f" + i, 0, i, 100); // the ring goes round many times
+      write(fs, "/f" + i, 0, i, 100); // wraps the ring many times
     }
     flip((version(8192) > version(12288) ? 8192 : 12288) + 20);
     assertThatThrownBy(() -> writer(device.reopen(false))).hasMessageContaining("polarj pfs fsck");

@@ -11,7 +11,7 @@ import io.polarj.pfs.file.Access;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Files by inode id, where that differs from files by path. */
+/** Tests where access by inode ID differs from access by path. */
 final class InodesTest {
   private static final MkfsOptions OPTIONS = new MkfsOptions(16384, 64 << 10, 1024, false);
   private final MemoryVolumeDevice device = formatted(16 << 20, OPTIONS);
@@ -33,7 +33,7 @@ final class InodesTest {
     assertThatThrownBy(() -> inodes.mkdir(a, "c", Access.UNSET)).hasMessageContaining("ESTALE");
   }
 
-  /** The path that led there when the directory was looked up says nothing any more. */
+  /** The path by which the directory was looked up is no longer valid. */
   @Test
   void directoryIsNotMovedBeneathItself() throws IOException {
     fs.mkdir("/a");
@@ -51,7 +51,7 @@ final class InodesTest {
   }
 
   @Test
-  void replacedFileThatACrashLeftKnownIsFreedByTheNextMount() throws IOException {
+  void replacedFileReferencedAtACrashIsFreedByTheNextMount() throws IOException {
     write(fs, "/f", 0, 1, 16384);
     write(fs, "/g", 0, 2, 16384);
     long f = inodes.lookup(Inodes.ROOT, "f").inode();

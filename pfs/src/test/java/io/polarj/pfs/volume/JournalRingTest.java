@@ -19,11 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The smallest journal, 16 sectors, under groups and transactions that are large for it. */
+/** Tests the smallest journal, 16 sectors, with large batches and transactions. */
 final class JournalRingTest {
   private static final MkfsOptions SMALL = new MkfsOptions(16384, 64 << 10, 2048, false);
 
-  /** How many transactions are queued together, and how many directories each makes. */
+  /** Pairs of: transactions queued together, directories created by each. */
   private static final int[][] STEPS = {
     {3, 1}, {150, 1}, {1, 20}, {40, 1}, {2, 20}, {1, 1}, {7, 20}, {90, 2}, {7, 9}, {12, 20}
   };
@@ -52,12 +52,12 @@ final class JournalRingTest {
   }
 
   @Test
-  void whatWasAcknowledgedIsThereWhereverTheWriterDies() throws IOException {
+  void acknowledgedChangesSurviveACrashAtAnyWrite() throws IOException {
     boolean survived = false;
     for (int death = 0; !survived; death++) {
       MemoryVolumeDevice device = formatted(2 << 20, SMALL);
       PfsVolume fs = writer(device);
-      device.dieAtWrite(death / 2, death % 2); // with nothing of the last write, or a sector
+      device.dieAtWrite(death / 2, death % 2); // tear the last write after zero or one sector
       List<String> acknowledged = new ArrayList<>();
       try {
         for (int step = 0; step < STEPS.length; step++) {
@@ -76,7 +76,7 @@ final class JournalRingTest {
   }
 
   @Test
-  void transactionThatNeverFitsIsRefusedAndHarmsNothing() throws IOException {
+  void oversizedTransactionIsRejectedCleanly() throws IOException {
     MemoryVolumeDevice device = formatted(2 << 20, SMALL);
     PfsVolume fs = writer(device);
     assertThatThrownBy(() -> makeDirectories(fs, 0, 1, 21))

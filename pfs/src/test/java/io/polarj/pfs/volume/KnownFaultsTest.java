@@ -30,18 +30,14 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/**
- * Faults that another implementation of PolarFS has, where no other test would show them here; the
- * README has the whole list.
- */
+/** Regression tests for bugs seen in another PolarFS implementation that no other test covers. */
 final class KnownFaultsTest {
   private static final MkfsOptions OPTIONS = new MkfsOptions(16384, 64 << 10, 1024, false);
   private static final int BLOCK = 16384;
 
-  /** There an error of the journal is logged, and the caller told that all went well. */
+  /** The other implementation logs a journal error and reports success to the caller. */
   @Test
-  void journalWriteThatFailsOnceIsToldAndMadeUpForBeforeAnythingElseIsPromised()
-      throws IOException {
+  void failedJournalWriteIsReportedAndRetriedFirst() throws IOException {
     MemoryVolumeDevice device = formatted(16 << 20, OPTIONS);
     PfsVolume fs = writer(device);
     fs.mkdir("/before");
@@ -57,13 +53,13 @@ final class KnownFaultsTest {
     assertThat(names(writer(same.reopen(false)))).containsExactly("after", "failed");
   }
 
-  /** INV-JOURNAL-2: else a reader that took it in would miss what came into it later. */
+  /** INV-JOURNAL-2: a reader that has applied the batch would miss later additions to it. */
   @Test
-  void batchWhoseWriteFailedButWasDoneStaysAsReadersHaveSeenIt() throws IOException {
+  void failedButAppliedBatchIsRewrittenUnchanged() throws IOException {
     MemoryVolumeDevice device = formatted(16 << 20, OPTIONS);
     PfsVolume fs = writer(device);
     PfsVolume follower = reader(device);
-    device.failWriteAfter(0, new IOException("its answer was lost"), true);
+    device.failWriteAfter(0, new IOException("the reply was lost"), true);
     assertThatThrownBy(() -> fs.mkdir("/a")).isInstanceOf(IOException.class);
     follower.refresh();
     assertThat(names(follower)).containsExactly("a");
@@ -76,9 +72,9 @@ final class KnownFaultsTest {
     return mount.readdir("/").stream().map(FileStat::name).toList();
   }
 
-  /** Programs on a mounted directory see an I/O error alone. */
+  /** Programs using a FUSE mount see only EIO, so the log must explain it. */
   @Test
-  void theLogTellsOnceThatChangesWaitForStorage() throws IOException {
+  void storageOutageIsLoggedOnce() throws IOException {
     Logger logger = (Logger) LoggerFactory.getLogger(JournalWriter.class);
     ListAppender<ILoggingEvent> log = new ListAppender<>();
     log.start();
@@ -100,13 +96,13 @@ final class KnownFaultsTest {
     assertThat(log.list)
         .extracting(ILoggingEvent::getFormattedMessage)
         .satisfiesExactly(
-            away -> assertThat(away).contains("not on the volume yet", "the storage is away"),
-            back -> assertThat(back).isEqualTo("the volume can be written again"));
+            away -> assertThat(away).contains("not durable yet", "the storage is away"),
+            back -> assertThat(back).isEqualTo("the volume is writable again"));
   }
 
-  /** Nor is the volume given up for it. */
+  /** ENOSPC does not end the mount. */
   @Test
-  void mountGoesOnWhenTheDisksHaveRoomAgain() throws IOException {
+  void mountContinuesWhenSpaceIsAvailableAgain() throws IOException {
     MemoryVolumeDevice device = formatted(16 << 20, OPTIONS);
     PfsVolume fs = writer(device);
     device.failNextWrite(new PfsException(Errno.ENOSPC, "the disks are full"));
@@ -125,9 +121,9 @@ final class KnownFaultsTest {
 
   private record Again(Step fails, Step findsItDone, Step check) {}
 
-  /** An answer may rest on what another caller was told had failed. */
+  /** A result may depend on a change that was reported to another caller as failed. */
   @Test
-  void whoFindsDoneWhatFailedBeforeIsToldSoOnceItIsDurable() throws IOException {
+  void retryOfAFailedChangeReturnsOnlyOnceItIsDurable() throws IOException {
     Step allocates = (_, file) -> file.allocate(0, 4 * BLOCK);
     Step punches = (_, file) -> file.punch(0, BLOCK);
     for (Again again :
@@ -164,9 +160,9 @@ final class KnownFaultsTest {
     }
   }
 
-  /** Else its room would be lost until the volume is mounted anew, or another file's as well. */
+  /** Otherwise the space would leak until the next mount, or be allocated twice. */
   @Test
-  void whatACallerWasToldHasFailedHasItsRoomAndGivesItBack() throws IOException {
+  void failedOperationsDoNotLeakSpace() throws IOException {
     MemoryVolumeDevice device = formatted(16 << 20, OPTIONS);
     PfsVolume fs = writer(device);
     long free = fs.space().freeBytes();
@@ -190,9 +186,9 @@ final class KnownFaultsTest {
     assertThat(goesOn.space().freeBytes()).isEqualTo(free);
   }
 
-  /** INV-PFS-3: the anchor says from where on blocks were never used, and could not be moved. */
+  /** INV-PFS-3: the checkpoint failed to advance the high-water mark in the anchor. */
   @Test
-  void blocksThatWereUsedAfterAFailedCheckpointAreNeverTakenForNewOnes() throws IOException {
+  void blocksUsedAfterAFailedCheckpointAreZeroedOnReuse() throws IOException {
     MemoryVolumeDevice device = formatted(16 << 20, OPTIONS);
     PfsVolume fs = PfsVolume.mountReadWrite(device, lock(device), SystemClock.INSTANCE);
     PolarFile secret = fs.open("/secret", NEW);
@@ -207,21 +203,21 @@ final class KnownFaultsTest {
   }
 
   /**
-   * There a large file is cut in steps of their own, and a crash leaves it somewhere in between.
+   * The other implementation truncates a large file in separate steps, which a crash can interrupt.
    */
   @Test
-  void truncationOfAScatteredFileHappensWholeOrNotAtAll() throws IOException {
+  void truncationOfAFragmentedFileIsAtomic() throws IOException {
     boolean survived = false;
     for (int death = 0; !survived; death++) {
       MemoryVolumeDevice device = formatted(16 << 20, OPTIONS);
       PfsVolume fs = writer(device);
-      int blocks = 20; // in turn with another file's: an extent each
+      int blocks = 20; // interleaved with another file, so each block is an extent
       for (int i = 0; i < blocks; i++) {
         write(fs, "/f", (long) i * BLOCK, 1, BLOCK);
         write(fs, "/other", (long) i * BLOCK, 2, BLOCK);
       }
       assertThat(fs.extents("/f")).hasSize(blocks);
-      device.dieAtWrite(death / 2, death % 2); // with nothing of the last write, or a sector
+      device.dieAtWrite(death / 2, death % 2); // tear the last write after zero or one sector
       try (PolarFile file = fs.open("/f", NEW)) {
         file.truncate(100);
         survived = true;
@@ -238,7 +234,7 @@ final class KnownFaultsTest {
     }
   }
 
-  /** There every call of a read-only mount reads the head of the journal first. */
+  /** The other implementation reads the journal head on every call of a read-only mount. */
   @Test
   void readOnlyMountReadsNoMoreThanTheWriter() throws IOException {
     MemoryVolumeDevice device = formatted(16 << 20, OPTIONS);

@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongPredicate;
 
 /**
- * Tells of the end of every transfer on one thread, as the loop of a PolarSwitch does, and can hold
- * one write back.
+ * Completes every transfer on a single thread, like a PolarSwitch loop, and can hold one write
+ * back.
  */
 final class LoopedDevice implements VolumeDevice {
   private static final long JOURNAL = 1 << 20;
@@ -19,15 +19,15 @@ final class LoopedDevice implements VolumeDevice {
   private final int journalBytes;
   final ExecutorService loop = Executors.newSingleThreadExecutor();
 
-  /** The first write to such an offset is held back, until {@link #held} is run. */
+  /** The first write to a matching offset is held until {@link #held} is run. */
   volatile LongPredicate holds = offset -> false;
 
   volatile Runnable held;
 
-  /** How many writes to the journal have begun. */
+  /** The number of journal writes started. */
   final AtomicInteger batches = new AtomicInteger();
 
-  /** Whether the newest transfer was asked for by the thread that waits for it. */
+  /** Whether the latest transfer was issued by a thread that blocks on it. */
   volatile boolean waitedFor;
 
   LoopedDevice(VolumeDevice inner, int journalBytes) {
@@ -47,13 +47,13 @@ final class LoopedDevice implements VolumeDevice {
 
   @Override
   public void read(long offset, MemorySegment target, IoCallback done) {
-    waitedFor = done instanceof IoWait wait && wait.mayLieDown();
+    waitedFor = done instanceof IoWait wait && wait.mayBlockInKernel();
     loop.execute(() -> inner.read(offset, target, done));
   }
 
   @Override
   public void write(long offset, MemorySegment source, IoCallback done) {
-    waitedFor = done instanceof IoWait wait && wait.mayLieDown();
+    waitedFor = done instanceof IoWait wait && wait.mayBlockInKernel();
     if (inJournal(offset)) {
       batches.incrementAndGet();
     }

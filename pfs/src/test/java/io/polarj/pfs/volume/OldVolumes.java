@@ -6,11 +6,11 @@ import io.polarj.pfs.volume.format.SuperBlock;
 import io.polarj.pfs.volume.format.VolumeLayout;
 import java.io.IOException;
 
-/** Makes volumes look as earlier versions left them. */
+/** Converts volumes to older formats. */
 public final class OldVolumes {
   private OldVolumes() {}
 
-  /** Format 1: the same layout, with nothing where the paxos file is. */
+  /** Format 1 has the same layout but no Paxos file. */
   public static void makeFormat1(VolumeDevice device, long volumeId) throws IOException {
     DeviceIo io = new DeviceIo(device);
     SuperBlock now = Mkfs.superBlock(io);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Whom a write of a part of a sector keeps waiting while the device has not ended it. */
+/** Tests which operations wait for a partial-sector write in progress. */
 final class PartialWriteTest {
   private static final int JOURNAL_BYTES = 64 << 10;
   private static final MkfsOptions SMALL = new MkfsOptions(16384, JOURNAL_BYTES, 1024, false);
@@ -31,7 +31,7 @@ final class PartialWriteTest {
   private PfsVolume fs;
   private PolarFile file;
 
-  /** Bytes 100 to 200 of the file's first sector. */
+  /** A write to bytes 100 to 200 of the first sector. */
   private Background part;
 
   @BeforeEach
@@ -48,7 +48,7 @@ final class PartialWriteTest {
 
   @AfterEach
   void unmount() throws Exception {
-    endPart(); // of a test that failed
+    endPart(); // in case the test failed
     file.close();
     fs.close();
     looped.loop.shutdown();
@@ -116,7 +116,7 @@ final class PartialWriteTest {
   }
 
   @Test
-  void asynchronousWriteOfTheSectorComesAfterThePartAndHoldsNobodyUp() throws Exception {
+  void asyncWriteQueuesBehindThePartialWriteWithoutBlocking() throws Exception {
     try (Arena arena = Arena.ofShared()) {
       MemorySegment sector = arena.allocate(SECTOR, VolumeDevice.ALIGNMENT).fill((byte) 2);
       CompletableFuture<IOException> end = new CompletableFuture<>();
@@ -129,7 +129,7 @@ final class PartialWriteTest {
   }
 
   @Test
-  void fileIsNotCutUnderThePart() throws Exception {
+  void truncateWaitsForThePartialWrite() throws Exception {
     Background cut = Background.start(() -> file.truncate(0));
     Awaitility.await().until(() -> cut.done() || cut.waits());
     assertThat(cut.done()).isFalse();

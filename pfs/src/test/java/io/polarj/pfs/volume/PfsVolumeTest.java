@@ -39,8 +39,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A volume against the contract of all file systems, and what only a volume has: crashes, read-only
- * mounts, blocks.
+ * Runs the file system contract on a volume, and tests crashes, read-only mounts and block
+ * management.
  */
 final class PfsVolumeTest implements FileSystemContract {
   private static final long SIZE = 48L << 20;
@@ -63,7 +63,7 @@ final class PfsVolumeTest implements FileSystemContract {
     volume.close();
   }
 
-  /** As a host that was granted a new epoch: everybody before it is fenced. */
+  /** Mounts under a new epoch, fencing all previous writers. */
   private static PfsVolume mountWriter(MemoryVolumeDevice device) throws IOException {
     VolumeLock lock =
         VolumeLocks.acquire(
@@ -85,7 +85,7 @@ final class PfsVolumeTest implements FileSystemContract {
   }
 
   @Test
-  void freedBlocksAreGivenBackOnlyWhenNoDurableStateNamesThem() throws IOException {
+  void blocksAreDiscardedOnlyWhenNoLongerReferenced() throws IOException {
     write(volume, "/gone", 0, 5, 300_000);
     write(volume, "/cut", 0, 6, 300_000);
     long blocks = volume.stat("/gone").allocatedBytes();
@@ -101,7 +101,7 @@ final class PfsVolumeTest implements FileSystemContract {
     write(volume, "/open", 0, 7, 300_000);
     long before = device.discardedBytes();
     try (PolarFile file = volume.open("/open", Set.of(READ))) {
-      volume.unlink("/open"); // it has no name any more, but a reader
+      volume.unlink("/open"); // unlinked, but still open
       assertThat(device.discardedBytes()).isEqualTo(before);
     }
     assertThat(device.discardedBytes()).isGreaterThan(before);
@@ -150,7 +150,7 @@ final class PfsVolumeTest implements FileSystemContract {
       file.allocateKeepingSize(0, 100_000);
     }
     volume.open("/f", Set.of(WRITE, TRUNCATE)).close();
-    assertThat(volume.space().freeBytes()).as("what lay beyond the size").isEqualTo(free);
+    assertThat(volume.space().freeBytes()).as("blocks beyond the size are freed").isEqualTo(free);
     volume.setModified("/f", 1_000);
     try (PolarFile file = volume.open("/f", Set.of(READ, WRITE))) {
       file.truncate(0);
@@ -219,7 +219,7 @@ final class PfsVolumeTest implements FileSystemContract {
         Arena arena = Arena.ofShared()) { // confined memory would go through a copy
       file.allocate(0, 1 << 20);
       MemorySegment page = arena.allocate(16384, 4096);
-      device.dieAtWrite(Long.MAX_VALUE, 0); // only counts
+      device.dieAtWrite(Long.MAX_VALUE, 0); // resets the write counter
       for (int i = 0; i < 64; i++) {
         file.write(i * 16384L, page);
       }
@@ -229,13 +229,13 @@ final class PfsVolumeTest implements FileSystemContract {
   }
 
   @Test
-  void whatTheVolumeHasNoRoomForLeavesNoTrace() throws IOException {
+  void allocationThatFailsWithEnospcWritesNothing() throws IOException {
     try (PolarFile file = volume.open("/f", NEW)) {
-      device.dieAtWrite(Long.MAX_VALUE, 0); // only counts
+      device.dieAtWrite(Long.MAX_VALUE, 0); // resets the write counter
       assertThatThrownBy(() -> file.allocate(0, volume.space().freeBytes() + 1))
           .isInstanceOfSatisfying(
               PfsException.class, e -> assertThat(e.errno()).isEqualTo(Errno.ENOSPC));
-      assertThat(device.writes()).as("the anchor still knows which blocks are virgin").isZero();
+      assertThat(device.writes()).as("the high-water mark has not moved").isZero();
     }
   }
 
@@ -267,7 +267,7 @@ final class PfsVolumeTest implements FileSystemContract {
   }
 
   @Test
-  void mkfsThatIsRunAgainAfterItWasCutShortShowsNothingOfTheFilesBefore() throws IOException {
+  void mkfsAfterAnInterruptedMkfsExposesNoOldData() throws IOException {
     write(volume, "/before", 0, 9, 16 << 20);
     volume.close();
     MemoryVolumeDevice dies = device.reopen(false);
@@ -283,7 +283,7 @@ final class PfsVolumeTest implements FileSystemContract {
   }
 
   @Test
-  void cutAndGrownFileReadsZerosInBetween() throws IOException {
+  void truncatedAndExtendedFileReadsZeros() throws IOException {
     write(volume, "/f", 0, 7, 40_000);
     try (PolarFile file = volume.open("/f", NEW)) {
       file.truncate(10_001);
@@ -332,7 +332,7 @@ final class PfsVolumeTest implements FileSystemContract {
     volume.unlink("/g");
     volume = mountWriter(device.reopen(false));
     assertThat(volume.space().freeBytes()).as("freed by the mount").isEqualTo(free);
-    lost.close(); // of the former owner: nothing happens
+    lost.close(); // a no-op on the former owner's mount
   }
 
   @Test
@@ -342,7 +342,7 @@ final class PfsVolumeTest implements FileSystemContract {
     for (PfsVolume mount : List.of(mountReader(device), volume)) {
       try (PolarFile file = mount.open("/f", Set.of(READ))) {
         mount.close();
-        assertThatThrownBy(() -> file.read(0, memory)).hasMessageContaining("not mounted any more");
+        assertThatThrownBy(() -> file.read(0, memory)).hasMessageContaining("no longer mounted");
       }
     }
   }
@@ -362,9 +362,7 @@ final class PfsVolumeTest implements FileSystemContract {
       }
     }
     lazy.refresh();
-    assertThat(lazy.readdir("/"))
-        .as("after the journal was cut many times")
-        .isEqualTo(volume.readdir("/"));
+    assertThat(lazy.readdir("/")).as("after many checkpoints").isEqualTo(volume.readdir("/"));
     assertThat(read(lazy, "/f2")).isEqualTo(read(volume, "/f2"));
     assertThatThrownBy(() -> lazy.mkdir("/x"))
         .isInstanceOfSatisfying(
@@ -384,10 +382,7 @@ final class PfsVolumeTest implements FileSystemContract {
     }
   }
 
-  /**
-   * F1: whatever the write at which the host dies, the names are those of a point between two
-   * operations.
-   */
+  /** F1: after a crash at any write, the namespace matches a point between two operations. */
   @Test
   void deathAtEveryWriteLeavesAStateBetweenTwoOperations() throws IOException {
     int step = 0;
@@ -402,7 +397,7 @@ final class PfsVolumeTest implements FileSystemContract {
       PfsVolume after = mountWriter(disk.reopen(false));
       TreeSet<String> found = new TreeSet<>();
       after.readdir("/").forEach(stat -> found.add(stat.name()));
-      // the last operation was cut short: either it happened whole or not at all
+      // The interrupted operation must be atomic.
       List<TreeSet<String>> allowed = states.subList(Math.max(0, states.size() - 2), states.size());
       assertThat(allowed).as("death at write %d", n).contains(found);
       for (String name : found) {
@@ -426,8 +421,8 @@ final class PfsVolumeTest implements FileSystemContract {
   }
 
   /**
-   * Returns whether the device outlived it. The state after each operation, and after the one that
-   * failed, is noted.
+   * Returns whether the device survived. Records the expected state after each operation, including
+   * the one that failed.
    */
   private static boolean runWorkload(
       MemoryVolumeDevice disk, TreeMap<String, Integer> model, List<TreeSet<String>> states) {

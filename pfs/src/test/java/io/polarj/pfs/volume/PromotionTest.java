@@ -13,7 +13,7 @@ import java.io.IOException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** A mount for reading becomes the writer, or stays what it was. */
+/** A read-only mount either becomes the writer or remains a working reader. */
 final class PromotionTest {
   private static final MkfsOptions OPTIONS = new MkfsOptions(16384, 64 << 10, 1024, false);
 
@@ -23,7 +23,7 @@ final class PromotionTest {
     device = formatted(8 << 20, OPTIONS);
   }
 
-  /** It fails at the removal of a file that the writer before left open and without a name. */
+  /** The promotion fails while freeing an orphan left by the previous writer. */
   @Test
   void mountWhosePromotionFailsFollowsTheNextWriterAndCanBePromotedLater() throws Exception {
     PfsVolume dies = writer(device);
@@ -51,10 +51,10 @@ final class PromotionTest {
   }
 
   @Test
-  void volumeWhoseSizeIsNotToBeHadGetsItsWriterAllTheSame() throws IOException {
+  void promotionSucceedsWhenTheSizeIsUnavailable() throws IOException {
     MemoryVolumeDevice own = device.reopen(true);
     PfsVolume fs = PfsVolume.mountReadOnly(own, SystemClock.INSTANCE);
-    own.hideSize();
+    own.failSizeRefresh();
     fs.promote(lock(own));
     fs.mkdir("/own");
     assertThat(fs.exists("/own")).isTrue();

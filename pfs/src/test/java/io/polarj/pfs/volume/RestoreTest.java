@@ -22,9 +22,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * A read-only mount shows the volume of before a restore or that of after it, never some of both.
- */
+/** A read-only mount shows the volume from before or after a restore, never a mix. */
 final class RestoreTest {
   private static final MkfsOptions OPTIONS = new MkfsOptions(16384, 64 << 10, 1024, false);
   private static final int FILES = 60;
@@ -33,7 +31,7 @@ final class RestoreTest {
   private byte[] snapshot;
   private List<FileStat> shown;
 
-  /** Afterwards every file stands elsewhere, and the journal has been cut several times. */
+  /** Takes a snapshot, then relocates every file and triggers several checkpoints. */
   @BeforeEach
   void make() throws IOException {
     device = formatted(8 << 20, OPTIONS);
@@ -63,7 +61,7 @@ final class RestoreTest {
   }
 
   @Test
-  void mountLoadsAgainWhereverARestoreFallsIntoIt() throws IOException {
+  void mountReloadsAfterARestoreAtAnyRead() throws IOException {
     byte[] later = device.memory().toArray(ValueLayout.JAVA_BYTE);
     boolean within = true;
     int read = 1;
@@ -90,12 +88,12 @@ final class RestoreTest {
   }
 
   @Test
-  void handleFromBeforeARestoreDoesNotMeanTheFileThatHasItsIdNow() throws IOException {
+  void handleFromBeforeARestoreIsStale() throws IOException {
     device = formatted(8 << 20, OPTIONS);
     PfsVolume before = writer(device);
     write(before, "/shown", 0, 1, 100);
     snapshot = device.memory().toArray(ValueLayout.JAVA_BYTE);
-    before.mkdir("/gone"); // takes the generation that the next mount begins behind
+    before.mkdir("/gone"); // consumes a generation so that the next mount reuses the inode ID
     before.rmdir("/gone");
     write(before, "/before", 0, 2, 100);
     PfsVolume reader = TestMounts.reader(device);
@@ -119,7 +117,7 @@ final class RestoreTest {
         .hasMessageContaining("/before was opened before the volume was restored to a snapshot");
   }
 
-  /** Not up to the file's end: for what lies behind that a reader looks anyway. */
+  /** Reads only a prefix, because a read past the end always polls the journal. */
   private static byte[] begin(PfsVolume reader, String path) throws IOException {
     byte[] bytes = new byte[50];
     try (PolarFile file = reader.open(path, Set.of(OpenMode.READ))) {

@@ -27,7 +27,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A file in more pieces than one transaction of the journal can free. */
+/** Tests a file with more extents than one journal transaction can free. */
 final class ScatteredFileTest {
   private static final int BLOCK = 16384;
   private static final long VOLUME = 64 << 20;
@@ -57,24 +57,26 @@ final class ScatteredFileTest {
     fs.close();
   }
 
-  /** Without the data, which is zeros. */
+  /** Copies only the metadata, because the data is all zeros. */
   private static MemoryVolumeDevice copy() {
     return copy(VOLUME);
   }
 
-  /** One that is going to grow. */
+  /** Returns a copy that can grow to {@code sizeLater}. */
   private static MemoryVolumeDevice copy(long sizeLater) {
     MemoryVolumeDevice copy = new MemoryVolumeDevice(VOLUME, sizeLater);
     long metadata = VolumeLayout.of(BLOCK, JOURNAL, OBJECTS).dataOffset();
     copy.memory().copyFrom(prepared.memory().asSlice(0, metadata));
-    copy.memory().asSlice(LockArea.OFFSET, LockArea.BYTES).fill((byte) 0); // its epochs begin anew
+    copy.memory()
+        .asSlice(LockArea.OFFSET, LockArea.BYTES)
+        .fill((byte) 0); // the copy's epochs start over
     return copy;
   }
 
   @Test
   void fileThatLacksExtentsIsNamedOnADamagedVolume() throws IOException {
     MemoryVolumeDevice device = copy();
-    // of the objects behind the inode the first holds the name, the others extents
+    // The first object after the inode holds the name, and the following ones hold extents.
     long at = VolumeLayout.of(BLOCK, JOURNAL, OBJECTS).objectsOffset() + 9L * MetadataObject.BYTES;
     device.memory().set(ValueLayout.JAVA_BYTE, at + 30, (byte) 0x55);
     List<String> report = new ArrayList<>();
@@ -83,7 +85,7 @@ final class ScatteredFileTest {
     assertThatThrownBy(() -> left.open("/f", Set.of(OpenMode.READ)))
         .hasMessageContaining("/f: a part of its extents is lost")
         .hasMessageContaining("{9}");
-    assertThat(report).hasSize(2).last().asString().startsWith("/f can't be read");
+    assertThat(report).hasSize(2).last().asString().startsWith("/f cannot be read");
   }
 
   private static long sizeIn(PfsVolume fs) throws IOException {
@@ -91,17 +93,17 @@ final class ScatteredFileTest {
   }
 
   /**
-   * Has the writer die at every write of the step. Whoever follows it, or mounts the volume then,
-   * finds the file as it was or as it was to be; the next writer, in this case, also all the room
-   * that it gave back.
+   * Crashes the writer at every write of {@code step}. A follower and a new mount must see the file
+   * in its old or its new state. In the new state, the next writer must also have all freed space.
    */
-  private static void dieEverywhere(Step step, long sizeAfter, long freeAfter) throws IOException {
+  private static void crashAtEveryWrite(Step step, long sizeAfter, long freeAfter)
+      throws IOException {
     boolean survived = false;
     for (int death = 0; !survived; death++) {
       MemoryVolumeDevice device = copy();
       PfsVolume fs = writer(device);
       PfsVolume follower = reader(device);
-      device.dieAtWrite(death, death % 2); // with nothing of the last write, or a sector
+      device.dieAtWrite(death, death % 2); // tear the last write after zero or one sector
       try {
         step.run(fs);
         survived = true;
@@ -149,12 +151,12 @@ final class ScatteredFileTest {
 
   @Test
   void isRemoved() throws IOException {
-    dieEverywhere(fs -> fs.unlink("/f"), GONE, freeWithout);
+    crashAtEveryWrite(fs -> fs.unlink("/f"), GONE, freeWithout);
   }
 
   @Test
   void isRemovedWhenItsLastHandleIsClosed() throws IOException {
-    dieEverywhere(
+    crashAtEveryWrite(
         fs -> {
           PolarFile file = fs.open("/f", NEW);
           fs.unlink("/f");
@@ -165,7 +167,7 @@ final class ScatteredFileTest {
   }
 
   @Test
-  void isReadToItsEndByWhoHasItOpenHoweverFarItsRemovalHasCome() throws IOException {
+  void staysReadableWhileOpenAtEveryStageOfRemoval() throws IOException {
     boolean survived = false;
     for (int death = 0; !survived; death++) {
       SimScheduler time = new SimScheduler(1);
@@ -197,7 +199,7 @@ final class ScatteredFileTest {
   }
 
   @Test
-  void isNotEmptyButGoneForWhoBecomesTheWriterAmidItsRemoval() throws IOException {
+  void isStaleAfterAPromotionDuringItsRemoval() throws IOException {
     MemoryVolumeDevice device = copy();
     PfsVolume fs = writer(device);
     MemoryVolumeDevice own = device.reopen(true);
@@ -215,7 +217,7 @@ final class ScatteredFileTest {
     assertThat(next.space().freeBytes()).isEqualTo(freeWithout);
   }
 
-  /** Its extents fill more objects than the journal takes at once. */
+  /** The file's extents fill more objects than fit in one transaction. */
   @Test
   void isChangedInFrontOfAllItsPieces() throws IOException {
     MemoryVolumeDevice device = copy();
@@ -235,7 +237,7 @@ final class ScatteredFileTest {
   void hasAllItsHolesFilledAndAllItsPiecesPunchedOutInOneCall() throws IOException {
     MemoryVolumeDevice device = copy(2 * VOLUME);
     PfsVolume fs = writer(device);
-    device.growUp();
+    device.grow();
     fs.grow();
     long free = fs.space().freeBytes();
     try (PolarFile file = fs.open("/f", NEW)) {
@@ -251,7 +253,7 @@ final class ScatteredFileTest {
   }
 
   @Test
-  void isWholeWhereverItIsWhenTheWriterDiesWhilePunchingItOut() throws IOException {
+  void staysConsistentAfterACrashDuringPunch() throws IOException {
     boolean survived = false;
     for (int death = 0; !survived; death++) {
       MemoryVolumeDevice device = copy();
@@ -275,9 +277,9 @@ final class ScatteredFileTest {
   }
 
   @Test
-  void isMadeShorter() throws IOException {
+  void isTruncated() throws IOException {
     int left = 100;
-    dieEverywhere(
+    crashAtEveryWrite(
         fs -> {
           try (PolarFile file = fs.open("/f", NEW)) {
             file.truncate(2L * left * BLOCK);

@@ -6,14 +6,14 @@ import io.polarj.pfs.volume.meta.SectorLocks;
 import io.polarj.pfs.volume.meta.SectorLocks.Write;
 import org.junit.jupiter.api.Test;
 
-/** Which writes to a file wait for each other, and for how long. */
+/** Tests which writes to a file block each other. */
 final class SectorLocksTest {
   private static final int SECTOR = 4096;
 
   private final SectorLocks locks = new SectorLocks(SECTOR);
 
   @Test
-  void partOfASectorExcludesWhoTouchesTheSameOne() {
+  void partialWriteExcludesOtherWritesToItsSector() {
     Write part = locks.tryLock(SECTOR + 10, 20);
     assertThat(locks.tryLock(SECTOR + 500, 1)).as("another part").isNull();
     assertThat(locks.tryLock(0, 2 * SECTOR)).as("all of it").isNull();
@@ -26,7 +26,7 @@ final class SectorLocksTest {
   }
 
   @Test
-  void wholeSectorsAreWrittenBesideEachOtherButNotBesideAPart() {
+  void wholeSectorWritesExcludeOnlyPartialWrites() {
     Write one = locks.tryLock(0, 2 * SECTOR);
     Write other = locks.tryLock(SECTOR, 2 * SECTOR);
     assertThat(locks.tryLock(SECTOR, 1)).isNull();
@@ -37,11 +37,11 @@ final class SectorLocksTest {
   }
 
   @Test
-  void whoCameFirstGoesFirst() throws Exception {
+  void waitersAreServedInOrder() throws Exception {
     Write small = locks.tryLock(0, 1);
     Background large = Background.start(() -> locks.lock(0, 10 * SECTOR + 1).close());
     assertThat(large.waitsIn(SectorLocks.class)).isTrue();
-    assertThat(locks.tryLock(5 * SECTOR, 1)).as("it would never have its turn").isNull();
+    assertThat(locks.tryLock(5 * SECTOR, 1)).as("the large write would starve").isNull();
     assertThat(locks.tryLock(11 * SECTOR, 1)).isNotNull();
     small.close();
     large.join();

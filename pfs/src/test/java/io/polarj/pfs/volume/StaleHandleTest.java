@@ -21,15 +21,12 @@ import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/**
- * An inode's id is never given to another file, so a reader's old handle can't show one, nor harm
- * it.
- */
+/** Inode IDs are never reused, so a reader's stale handle cannot read or damage another file. */
 final class StaleHandleTest {
   private static final MkfsOptions OPTIONS = new MkfsOptions(16384, 64 << 10, 1024, false);
 
   @Test
-  void handleOfARemovedFileNeverMeansAnother() throws IOException {
+  void handleOfARemovedFileNeverRefersToAnother() throws IOException {
     MemoryVolumeDevice device = formatted(16 << 20, OPTIONS);
     PfsVolume fs = writer(device);
     Set<Long> given = makeAndRemove(fs, 60);
@@ -43,15 +40,15 @@ final class StaleHandleTest {
       fs.unlink("/x");
       for (int mount = 0; mount < 4; mount++) {
         if (mount % 2 == 0) {
-          fs.close(); // else it dies
+          fs.close(); // otherwise simulate a crash
         }
         device = device.reopen(false);
         fs = writer(device);
-        Set<Long> more = makeAndRemove(fs, 400); // the journal is cut meanwhile
+        Set<Long> more = makeAndRemove(fs, 400); // triggers checkpoints
         assertThat(more).doesNotContainAnyElementsOf(given);
         given.addAll(more);
         reader.refresh();
-        time.runUntil(time.nowNanos() + RestingBlocks.REST_NANOS);
+        time.runUntil(time.nowNanos() + BlockQuarantine.QUARANTINE_NANOS);
         assertThatThrownBy(file::size)
             .isInstanceOfSatisfying(
                 PfsException.class, e -> assertThat(e.errno()).isEqualTo(Errno.ESTALE));
@@ -60,7 +57,7 @@ final class StaleHandleTest {
   }
 
   @Test
-  void closingOneAfterAPromotionLeavesTheFileThatHasItsRoomAlone() throws IOException {
+  void closingAStaleHandleAfterPromotionDoesNotFreeReusedBlocks() throws IOException {
     MemoryVolumeDevice device = formatted(8 << 20, OPTIONS);
     PfsVolume before = writer(device);
     write(before, "/gone", 0, 1, 100);

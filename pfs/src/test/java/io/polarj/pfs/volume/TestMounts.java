@@ -22,16 +22,16 @@ import java.util.ArrayDeque;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Mounts of volumes in memory; one loop for their locks. */
+/** Mounts in-memory volumes, with one shared loop for their locks. */
 final class TestMounts {
   static final Set<OpenMode> NEW = Set.of(OpenMode.READ, OpenMode.WRITE, OpenMode.CREATE);
   private static final ThreadLoop LOOP = ThreadLoop.start("test-locks");
 
   /**
-   * Most tests leave their mounts as a crash would. Nobody uses one any more after so many others,
-   * but its lock would be renewed for ever and keep the volume in memory.
+   * Most tests abandon their mounts to simulate a crash. Older locks are released, because their
+   * renewal would keep the volume in memory forever.
    */
-  private static final int MOST_LOCKS = 16;
+  private static final int MAX_LOCKS = 16;
 
   private static final ArrayDeque<VolumeLock> LOCKS = new ArrayDeque<>();
 
@@ -43,7 +43,7 @@ final class TestMounts {
     return device;
   }
 
-  /** The lock, as a host that was granted a new epoch: everybody before it is fenced. */
+  /** Acquires the lock under a new epoch, fencing all previous writers. */
   static VolumeLock lock(MemoryVolumeDevice device) throws IOException {
     VolumeLock lock =
         VolumeLocks.acquire(
@@ -52,14 +52,14 @@ final class TestMounts {
             device,
             LockRequest.withNewEpoch(new HostIdentity(1, "test"), LockSettings.DEFAULT),
             new RandomStream(device.epoch()));
-    device.atDeath(lock::release); // as below
+    device.atDeath(lock::release); // stops the renewals
     forgetOldest(lock);
     return lock;
   }
 
   private static synchronized void forgetOldest(VolumeLock newest) {
     LOCKS.add(newest);
-    if (LOCKS.size() > MOST_LOCKS) {
+    if (LOCKS.size() > MAX_LOCKS) {
       LOCKS.remove().release();
     }
   }
@@ -68,13 +68,13 @@ final class TestMounts {
     return writer(device, device, SystemClock.INSTANCE);
   }
 
-  /** Blocks that it frees may be had again at once. */
+  /** Mounts without a quarantine, so freed blocks are reusable immediately. */
   static PfsVolume writer(MemoryVolumeDevice device, VolumeDevice through, Clock clock)
       throws IOException {
     return PfsVolume.mountReadWrite(through, lock(device), clock, 0);
   }
 
-  /** With a lock and a clock in virtual time. */
+  /** Mounts with the lock and clock in virtual time. */
   static PfsVolume writer(MemoryVolumeDevice device, SimScheduler scheduler) throws IOException {
     SimLoop loop = scheduler.newLoop("writer", 0);
     LockRequest request =
@@ -83,7 +83,7 @@ final class TestMounts {
     CompletableFuture<VolumeLock> lock =
         VolumeLock.acquire(loop, device, 7, device, request, new RandomStream(device.epoch()));
     while (!lock.isDone() && scheduler.step()) {
-      // until it is this host's
+      // Run until the lock is acquired.
     }
     return PfsVolume.mountReadWrite(device, lock.join(), loop.clock());
   }

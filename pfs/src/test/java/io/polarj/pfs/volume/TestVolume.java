@@ -11,7 +11,7 @@ import io.polarj.platform.random.RandomStream;
 import java.io.IOException;
 import java.lang.foreign.ValueLayout;
 
-/** A formatted volume in memory, mounted for writing; for tests of what stands on the file API. */
+/** A formatted in-memory volume mounted read-write, for tests of layers above the file API. */
 public final class TestVolume implements AutoCloseable {
   private static final MkfsOptions OPTIONS = new MkfsOptions(16384, 256 << 10, 8192, false);
   private final ThreadLoop loop = ThreadLoop.start("lock");
@@ -22,7 +22,7 @@ public final class TestVolume implements AutoCloseable {
     this.device = device;
   }
 
-  /** Makes and mounts one. */
+  /** Formats and mounts a volume. */
   public static TestVolume make(long bytes) throws IOException {
     TestVolume volume = new TestVolume(new MemoryVolumeDevice(bytes));
     Mkfs.run(volume.device, OPTIONS, 7, 1000);
@@ -48,36 +48,33 @@ public final class TestVolume implements AutoCloseable {
     return mounted;
   }
 
-  /** The n-th write from now on, counted from 0, and all later requests fail. */
+  /** Fails write {@code n} (counted from now, starting at 0) and all later requests. */
   public void dieAtWrite(long n) {
     device.dieAtWrite(n, 0);
   }
 
-  /** The same volume, seen by a reader. */
+  /** Mounts the same volume read-only. */
   public PfsVolume mountReader() throws IOException {
     return mountReader(SystemClock.INSTANCE);
   }
 
-  /** The same with a clock of its own. */
+  /** Mounts the same volume read-only with the given clock. */
   public PfsVolume mountReader(Clock clock) throws IOException {
     return PfsVolume.mountReadOnly(device.reopen(true), clock);
   }
 
-  /** Its bytes, which {@link #restore} brings back. */
+  /** Returns a copy of the data for {@link #restore}. */
   public byte[] snapshot() {
     return device.memory().toArray(ValueLayout.JAVA_BYTE);
   }
 
-  /** The volume is what it was then, and has another writer. */
+  /** Restores a snapshot and mounts it with a new writer. */
   public TestVolume restore(byte[] snapshot) throws IOException {
     device.restore(snapshot);
     return afterCrash();
   }
 
-  /**
-   * The volume as another host finds it when this one has vanished without a word: nothing was
-   * unmounted, and this one's writes are refused from now on.
-   */
+  /** Mounts the volume as another host would after this one crashed. This mount is fenced. */
   public TestVolume afterCrash() throws IOException {
     TestVolume next = new TestVolume(device.reopen(false));
     next.mount();

@@ -32,12 +32,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The bytes of a small volume with a fixed history, by a fixed clock, against those that were
- * checked in for its format: {@code volume-format-N.txt} in the resources. Each line is a place on
- * the volume and what stands there, in pieces of the size of a metadata object, without the zeros
- * at the end. The history leaves every structure: superblocks, anchors, lock blocks, batches of the
- * journal with data and without, inodes with few extents and many, names short and long, and object
- * 0.
+ * Compares a small volume, built from a fixed history and clock, with the golden file {@code
+ * volume-format-N.txt}.
+ *
+ * <p>Each line has an offset and the bytes of one 256-byte piece without trailing zeros. The
+ * history produces every structure: superblocks, anchors, lock blocks, journal batches with and
+ * without data, inodes with few and many extents, short and long names, and object 0.
  */
 final class VolumeFormatTest {
   private static final int OLDEST_CHECKED_IN = 4;
@@ -50,7 +50,7 @@ final class VolumeFormatTest {
   private final SimScheduler scheduler = new SimScheduler(1);
 
   @Test
-  void whatIsWrittenIsWhatTheFormatSays() throws Exception {
+  void writtenBytesMatchTheGoldenFile() throws Exception {
     String file = "volume-format-" + SuperBlock.FORMAT + ".txt";
     List<String> written = describe(history());
     Path made = Files.write(Path.of("target", file), written);
@@ -58,11 +58,11 @@ final class VolumeFormatTest {
     assertThat(written)
         .as(
             """
-            The bytes on a volume are not those of format %d any more.
-            If that was not meant: undo it, or volumes that exist can not be read.
-            If it was: raise SuperBlock.FORMAT, keep reading the older formats, describe the new one
+            The bytes on a volume no longer match format %d.
+            If this is unintended, revert it: existing volumes would become unreadable.
+            Otherwise raise SuperBlock.FORMAT, keep reading the older formats, describe the new one
             in docs/DATA_ON_DISK.md, and add %s, written just now, to src/test/resources.
-            Only where older programs do right by the new bytes, the format may keep its number.
+            The format may keep its number only if older releases handle the new bytes correctly.
             """,
             SuperBlock.FORMAT, made)
         .isEqualTo(known);
@@ -82,7 +82,7 @@ final class VolumeFormatTest {
   }
 
   @Test
-  void volumeOfALaterFormatIsRefusedAndNotMadeAnew() throws Exception {
+  void newerFormatIsNeitherMountedNorReformatted() throws Exception {
     MemoryVolumeDevice device = new MemoryVolumeDevice(SIZE);
     Mkfs.run(device, OPTIONS, 7, 1000);
     int later = SuperBlock.FORMAT + 1;
@@ -113,19 +113,19 @@ final class VolumeFormatTest {
     }
   }
 
-  /** Two mounts: the second one brings the homes up to date, and goes on in the journal. */
+  /** Uses two mounts. The second one checkpoints the slots and adds journal batches. */
   private MemoryVolumeDevice history() throws IOException {
     MemoryVolumeDevice device = new MemoryVolumeDevice(FIRST_SIZE, SIZE);
     Mkfs.run(device, OPTIONS, 7, 1000);
     PfsVolume first = writer(device, scheduler);
-    device.growUp();
+    device.grow();
     first.grow();
     first.mkdir("/directory", new Access(040750, 1, 2));
     write(first, "/directory/" + LONG_NAME, 0, 0x11, 5000);
-    for (int i = 0; i < 16; i++) { // more than an inode has room for
+    for (int i = 0; i < 16; i++) { // more extents than fit in an inode
       write(first, "/scattered", 2L * i * BLOCK, 0x20 + i, 10);
     }
-    for (int i = 0; i < 20; i++) { // more than there were homes for
+    for (int i = 0; i < 20; i++) { // more files than the initial slots can hold
       first.open("/many" + i, NEW).close();
     }
     first.symlink("/link", "directory".getBytes(StandardCharsets.UTF_8), Access.ofLink(3, 4));
@@ -136,7 +136,7 @@ final class VolumeFormatTest {
     second.rename("/many1", "/directory/moved");
     try (PolarFile file = second.open("/directory/moved", NEW)) {
       file.allocate(0, 3 * BLOCK);
-      later.failNextWrite(); // so the journal has the data, and then that nothing became of it
+      later.failNextWrite(); // the journal gets the data and then the rollback
       assertThatThrownBy(() -> file.append(MemorySegment.ofArray(new byte[] {0x33})))
           .isInstanceOf(IOException.class);
     }

@@ -17,7 +17,7 @@ import java.lang.foreign.ValueLayout;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What threads that wait for a volume's lock are promised beyond the lock itself. */
+/** Tests the blocking helpers around the volume lock. */
 final class VolumeLocksTest {
   private static final long VOLUME = 7;
   private final MemoryVolumeDevice volume = new MemoryVolumeDevice(8 << 20);
@@ -30,17 +30,17 @@ final class VolumeLocksTest {
   }
 
   @Test
-  void lockIsGivenBackWhenTheVolumeCanNotBeMountedWithIt() throws IOException {
+  void lockIsReleasedWhenTheMountFails() throws IOException {
     Mkfs.run(volume, new MkfsOptions(16384, 64 << 10, 256, false), VOLUME, 0);
     try (ThreadLoop loop = ThreadLoop.start("lock")) {
-      HostIdentity me = VolumeLocks.newcomer(volume, "me", random);
+      HostIdentity me = VolumeLocks.unusedIdentity(volume, "me", random);
       assertThat(me.id()).isNotEqualTo(VolumeLocks.CLUSTER_HOST);
       VolumeLocks.Use<PfsVolume> failing =
           lock -> {
             assertThat(freeSlots()).doesNotContain(me.id()).hasSize(LockArea.SLOTS - 1);
             throw new PfsException(Errno.EIO, "damaged");
           };
-      LockRequest request = LockRequest.polite(me, LockSettings.DEFAULT);
+      LockRequest request = LockRequest.nonPreemptive(me, LockSettings.DEFAULT);
       assertThatThrownBy(
               () -> VolumeLocks.acquireFor(failing, volume, loop, volume, request, random))
           .hasMessageContaining("damaged");

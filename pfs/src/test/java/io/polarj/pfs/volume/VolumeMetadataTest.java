@@ -30,12 +30,12 @@ import java.util.concurrent.CountDownLatch;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** What the metadata of a volume promises beyond the contract: batches, space, growth, bounds. */
+/** Tests metadata behavior beyond the contract: batching, space, growth and cost bounds. */
 final class VolumeMetadataTest {
   private static final MkfsOptions SMALL = new MkfsOptions(16384, 64 << 10, 1024, false);
   private static final long RING = 1 << 20;
 
-  /** Holds the first write into the journal back until it is let go. */
+  /** Blocks journal writes until opened. */
   private static final class Gate implements VolumeDevice {
     private final VolumeDevice inner;
     final CountDownLatch open = new CountDownLatch(1);
@@ -64,7 +64,7 @@ final class VolumeMetadataTest {
     @Override
     public void write(long offset, MemorySegment source, IoCallback done) {
       if (armed && offset >= RING && offset < RING + SMALL.journalBytes()) {
-        journalWrites++; // by one thread at a time
+        journalWrites++; // only one thread writes at a time
         try {
           open.await();
         } catch (InterruptedException e) {
@@ -81,7 +81,7 @@ final class VolumeMetadataTest {
   }
 
   @Test
-  void whatThreadsCreateWhileABatchIsWrittenIsOneBatch() throws Exception {
+  void concurrentTransactionsShareOneBatch() throws Exception {
     MemoryVolumeDevice device = formatted(16 << 20, SMALL);
     Gate gate = new Gate(device);
     PfsVolume fs = writer(device, gate, io.polarj.platform.clock.SystemClock.INSTANCE);
@@ -102,7 +102,7 @@ final class VolumeMetadataTest {
     }
     Awaitility.await()
         .until(() -> threads.stream().allMatch(t -> t.getState() == Thread.State.WAITING));
-    assertThat(reader(device).readdir("/")).as("not durable: nobody else sees it").isEmpty();
+    assertThat(reader(device).readdir("/")).as("not visible before it is durable").isEmpty();
     gate.open.countDown();
     for (Thread thread : threads) {
       thread.join();
@@ -119,7 +119,7 @@ final class VolumeMetadataTest {
     MemoryVolumeDevice device =
         formatted(256 << 20, new MkfsOptions(16384, 8 << 20, 220_000, false));
     PfsVolume fs = writer(device);
-    device.dieAtWrite(Long.MAX_VALUE, 0); // only counts
+    device.dieAtWrite(Long.MAX_VALUE, 0); // resets the write counter
     long readsBefore = device.reads();
     for (int i = 0; i < files; i++) {
       fs.open("/f" + i, NEW).close();
@@ -148,8 +148,8 @@ final class VolumeMetadataTest {
     MemoryVolumeDevice after = device.reopen(true);
     PfsVolume mounted =
         PfsVolume.mountReadOnly(after, io.polarj.platform.clock.SystemClock.INSTANCE);
-    long homes = SMALL.objects() * 256L;
-    assertThat(after.bytesRead()).isLessThan(2 * SMALL.journalBytes() + homes + (1 << 20));
+    long slots = SMALL.objects() * 256L;
+    assertThat(after.bytesRead()).isLessThan(2 * SMALL.journalBytes() + slots + (1 << 20));
     assertThat(mounted.readdir("/")).isEqualTo(fs.readdir("/"));
   }
 
@@ -282,7 +282,7 @@ final class VolumeMetadataTest {
     assertThatThrownBy(() -> write(fs, "/b", 0, 2, 1 << 20))
         .isInstanceOfSatisfying(
             PfsException.class, e -> assertThat(e.errno()).isEqualTo(Errno.ENOSPC));
-    device.growUp();
+    device.grow();
     assertThat(fs.grow()).isEqualTo(12 << 20);
     assertThat(fs.space().totalBytes()).isEqualTo(total + (8 << 20));
     write(fs, "/b", 0, 2, 5 << 20);
@@ -296,18 +296,20 @@ final class VolumeMetadataTest {
   }
 
   @Test
-  void writerThatFindsNoSpaceLooksWhetherTheVolumeHasGrown() throws IOException {
+  void writerOutOfSpaceChecksForGrowth() throws IOException {
     MemoryVolumeDevice device = new MemoryVolumeDevice(4 << 20, 12 << 20);
     Mkfs.run(device, SMALL, 7, 1000);
     PfsVolume fs = writer(device);
-    device.growUp();
+    device.grow();
     write(fs, "/a", 0, 1, 6 << 20);
     assertThat(read(fs, "/a")).hasSize(6 << 20);
   }
 
-  /** Room that it has freed, for instance, is there for whoever was told. */
+  /**
+   * For example, the space that a transaction freed must be available when it is reported durable.
+   */
   @Test
-  void transactionIsToldToBeDurableOnceWhatFollowsFromItHasHappened() throws IOException {
+  void completionActionRunsBeforeATransactionIsReportedDurable() throws IOException {
     VolumeMetadata metadata = writer(formatted(2 << 20, SMALL)).metadata();
     List<Boolean> toldBefore = new ArrayList<>();
     JournalWriter.Ticket[] ticket = new JournalWriter.Ticket[1];
@@ -325,7 +327,7 @@ final class VolumeMetadataTest {
   }
 
   @Test
-  void whoFindsNoSpaceWaitsForAGrowthThatAnotherThreadIsAboutToTakeIn() throws Exception {
+  void allocationWaitsForAConcurrentGrow() throws Exception {
     MemoryVolumeDevice device = new MemoryVolumeDevice(2 << 20, 8 << 20);
     Mkfs.run(device, SMALL, 7, 1000);
     LoopedDevice looped = new LoopedDevice(device, (int) SMALL.journalBytes());
@@ -333,7 +335,7 @@ final class VolumeMetadataTest {
     try (PolarFile file = fs.open("/f", NEW)) {
       long free = fs.space().freeBytes();
       file.allocate(0, free);
-      device.growUp();
+      device.grow();
       looped.holds = looped::inJournal;
       Background grows = Background.start(fs::grow);
       Awaitility.await().until(() -> looped.held != null);

@@ -25,16 +25,16 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random operations against a model in memory, with writes that fail, deaths of the host at any
- * write, remounts and a read-only mount that follows. {@code -Dpfs.seeds=N -Dpfs.seed=FIRST} runs
- * others.
+ * Compares random operations with an in-memory model, under write failures, crashes at any write,
+ * remounts and a following read-only mount. Use {@code -Dpfs.seeds=N -Dpfs.seed=FIRST} for other
+ * seeds.
  */
 final class VolumeModelTest {
   private static final MkfsOptions SMALL = new MkfsOptions(16384, 64 << 10, 512, false);
   private static final int OPERATIONS = 400;
   private static final int FILE_BYTES = 120_000;
 
-  /** Path to content; null is a directory. Names of one file have the same array. */
+  /** Maps paths to contents, or to null for a directory. Hard links share one array. */
   private TreeMap<String, byte[]> model = new TreeMap<>();
 
   private RandomStream random;
@@ -43,22 +43,20 @@ final class VolumeModelTest {
   private String tag;
   private boolean withLinks;
 
-  /** An operation: what it does to the volume, and to the model. */
   private interface Operation {
     void run() throws IOException;
   }
 
   @Test
-  void volumeIsWhatTheModelSaysThroughDeathsAndRemounts() throws IOException {
+  void volumeMatchesTheModelAcrossCrashesAndRemounts() throws IOException {
     long first = Long.getLong("pfs.seed", 1);
     long count = Long.getLong("pfs.seeds", 12);
-    int deaths =
-        run(1009); // it once showed what a write cut off by a death had left beyond the size
+    int deaths = run(1009); // regression: an interrupted write exposed data beyond the file size
     withLinks = true;
     for (long seed = first; seed < first + count; seed++) {
       deaths += run(seed);
     }
-    assertThat(deaths).as("deaths in the midst of an operation").isGreaterThan((int) count);
+    assertThat(deaths).as("crashes during an operation").isGreaterThan((int) count);
   }
 
   private int run(long seed) throws IOException {
@@ -68,7 +66,7 @@ final class VolumeModelTest {
     fs = writer(device);
     PfsVolume follower = reader(device);
     int deaths = 0;
-    dieSometime();
+    scheduleCrash();
     for (int i = 0; i < OPERATIONS; i++) {
       tag = "seed " + seed + " operation " + i;
       TreeMap<String, byte[]> before = new TreeMap<>(model);
@@ -89,12 +87,12 @@ final class VolumeModelTest {
           settle(before, after, target);
         } else if (e.errno() == Errno.EIO) {
           tag += " failed";
-          device.dieAtWrite(Long.MAX_VALUE, 0); // who looks has it written again
+          device.dieAtWrite(Long.MAX_VALUE, 0); // reading retries the failed journal write
           settle(before, model, target);
-          dieSometime();
+          scheduleCrash();
         } else {
           tag += " refused with " + e.errno();
-          model = before; // refused: nothing may have changed
+          model = before; // a refused operation must change nothing
           assertThat(e.errno())
               .as(tag + " " + e.getMessage())
               .isIn(
@@ -125,10 +123,10 @@ final class VolumeModelTest {
     device = device.reopen(false);
     assertThat(Fsck.verify(device, false).findings()).as(tag + " after death").isEmpty();
     fs = writer(device);
-    dieSometime();
+    scheduleCrash();
   }
 
-  private void dieSometime() {
+  private void scheduleCrash() {
     device.dieAtWrite(random.nextInt(150), random.nextInt(4));
   }
 
@@ -137,7 +135,7 @@ final class VolumeModelTest {
     return directories[random.nextInt(directories.length)] + "/" + (char) ('a' + random.nextInt(8));
   }
 
-  /** The model is changed first, so that a death leaves both states to compare with. */
+  /** Updates the model first, so that both states are available after a crash. */
   private void operate(String target) throws IOException {
     byte[] old = model.get(target);
     boolean file = old != null;
@@ -200,7 +198,7 @@ final class VolumeModelTest {
         fs.link(target, to);
         return;
       }
-      if (model.get(to) != old) { // between names of one file nothing happens
+      if (model.get(to) != old) { // renaming between links of one file is a no-op
         model.remove(target);
         model.put(to, old);
       }
@@ -253,8 +251,8 @@ final class VolumeModelTest {
   }
 
   /**
-   * After a death: names are those before or after the operation; the bytes of its file are old or
-   * new ones, or zeros where a hole was made; everything else is as it was.
+   * Checks the state after a failure. The names must be those before or after the operation, each
+   * byte of the target must be old or new, and all other files must be unchanged.
    */
   private void settle(TreeMap<String, byte[]> before, TreeMap<String, byte[]> after, String target)
       throws IOException {

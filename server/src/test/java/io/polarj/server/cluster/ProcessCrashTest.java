@@ -41,7 +41,7 @@ final class ProcessCrashTest {
     for (String server : majority) {
       cluster.stop(server);
     }
-    assertThat(cluster.fail("pfs", "ls")).contains("see whether a majority");
+    assertThat(cluster.fail("pfs", "ls")).contains("check that a majority");
     for (String server : majority) {
       cluster.goOn(server);
     }

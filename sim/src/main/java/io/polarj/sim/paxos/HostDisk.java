@@ -151,7 +151,7 @@ final class HostDisk implements VolumeDevice, EpochFence {
     boolean ownThread = thread != null && thread.isCurrent();
     Answer answer = null;
     if (ownThread && done instanceof IoWait wait) {
-      wait.lieDown(thread);
+      wait.parkIn(thread);
       begin(effect, wait);
     } else if (ownThread) { // a part of something that can't be told where its thread waits
       answer = new Answer();

@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
  * that only one of them ever runs and the same seed gives the same run. Both are virtual threads: a
  * turn costs microseconds, however busy the machine is.
  */
-final class HostThread implements IoWait.Bed {
+final class HostThread implements IoWait.Parker {
   /** Thrown out of blocking calls of a host that was killed. */
   static final class Killed extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -130,7 +130,7 @@ final class PaxosHost {
     LockRequest request =
         random.chance(0.4)
             ? LockRequest.takingOver(identity, SETTINGS)
-            : LockRequest.polite(identity, SETTINGS);
+            : LockRequest.nonPreemptive(identity, SETTINGS);
     VolumeLock.acquire(
             loop, disk, PaxosScenario.VOLUME_ID, disk, request, new RandomStream(random.nextLong()))
         .whenComplete((lock, error) -> {

@@ -1,4 +1,3 @@
-// Write-back is throttled unless it is urgent, because clients wait for the WAL on the same disk.
 package io.polarj.storage.block;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +10,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Write-back is throttled unless it is urgent, because clients wait for the WAL on the same disk.
+ */
 class DirtySectorsTest {
   private static final int SECTOR = DiskGeometry.SECTOR_BYTES;
   private static final int GATHERED = 64;

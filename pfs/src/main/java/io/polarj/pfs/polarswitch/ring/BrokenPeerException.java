@@ -1,6 +1,6 @@
 package io.polarj.pfs.polarswitch.ring;
 
-/** The other side of a ring did what no sound one does; the session with it ends. */
+/** The peer violated the ring protocol. The session is terminated. */
 final class BrokenPeerException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -3,36 +3,36 @@ package io.polarj.pfs.polarswitch.ring;
 import io.polarj.platform.disk.IoCallback;
 import java.lang.foreign.MemorySegment;
 
-/** A request as its client keeps it until it has ended. Belongs to a {@link RingClient}. */
+/** The client-side state of a pending request. Owned by a {@link RingClient}. */
 final class ClientRequest {
   final int kind;
   final long offset;
   final long bytes;
 
-  /** The caller's; null for a discard. */
+  /** The caller's buffer, or null for a discard. */
   final MemorySegment memory;
 
   final long deadlineNanos;
   final IoCallback done;
 
-  /** Whom the daemon wakes when it has answered; 0: the loop. */
+  /** The sleeper that the daemon wakes on completion, or 0 for the loop. */
   final int sleeper;
 
-  /** 0 until it is sent for the first time. */
+  /** 0 until first sent. */
   long number;
 
-  /** Of a write. */
+  /** Set for writes only. */
   long epoch;
 
-  /** In whose shared memory it has a place for its data; null while it has none. */
+  /** The session in whose shared memory a buffer is allocated, or null. */
   RingClient.Daemon session;
 
   long place;
 
-  /** The memory at its place. */
+  /** The buffer in shared memory. */
   MemorySegment shared;
 
-  /** A read whose data is at its place, and not yet in the caller's memory. */
+  /** Whether read data is in shared memory but not yet copied to the caller. */
   boolean arrived;
 
   ClientRequest(
@@ -56,12 +56,12 @@ final class ClientRequest {
     return kind != RingRequest.READ;
   }
 
-  /** A write's data; see {@link RingClient#reserve}. */
+  /** Copies write data to shared memory. See {@link RingClient#reserve}. */
   void copyIn() {
     MemorySegment.copy(memory, 0, shared, 0, bytes);
   }
 
-  /** A read's data; see {@link RingClient#fetched}. */
+  /** Copies read data from shared memory. See {@link RingClient#fetched}. */
   void copyOut() {
     MemorySegment.copy(shared, 0, memory, 0, bytes);
   }

@@ -17,35 +17,37 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /**
- * The threads around a {@link RingClient}: callers put their requests into the ring themselves, one
- * at a time; a thread that waits for its request is woken by the daemon and takes the answers out,
- * for all others the process's loop does. Threads copy what is large without holding each other up.
+ * Makes a {@link RingClient} thread-safe.
+ *
+ * <p>Callers enqueue their own requests under a lock. The daemon directly wakes a thread that
+ * blocks on its request, and that thread drains the replies. Otherwise the process's event loop
+ * does. Large copies happen outside the lock.
  */
 final class ClientRing implements DoorbellPoller.Source {
-  /** To copy that much takes no longer than another turn with the core. */
-  private static final int COPIED_IN_TURN_BYTES = 16 << 10;
+  /** Copies up to this size happen under the lock, which is cheaper than acquiring it twice. */
+  private static final int MAX_LOCKED_COPY_BYTES = 16 << 10;
 
   private final ThreadLoop loop;
   private final DoorbellPoller poller;
   private final Path socket;
   private final long timeoutNanos;
 
-  /** Used under its own lock. */
+  /** Guarded by its own monitor. */
   private final RingClient core;
 
-  // Under the core's lock.
+  // Guarded by core.
   private final List<CompletableFuture<Long>> refreshes = new ArrayList<>();
-  private DaemonLink.Way way;
+  private DaemonLink.Endpoint endpoint;
   private boolean ticking;
   private int taken;
 
   private volatile long size;
   private volatile int restores;
   private volatile boolean readOnly;
-  private volatile boolean patient;
+  private volatile boolean waitIndefinitely;
   private volatile Runnable whenGrown = () -> {};
 
-  /** The loop is to be given the ring as a source of {@code poller}. */
+  /** The caller must register the new ring with {@code poller}. */
   ClientRing(
       ThreadLoop loop, DoorbellPoller poller, Path socket, long timeoutNanos, RingClient core) {
     this.loop = loop;
@@ -78,17 +80,17 @@ final class ClientRing implements DoorbellPoller.Source {
   }
 
   /**
-   * Does something with the core under its lock; then, without the lock, rings the daemon if there
-   * is something for it, and tells of requests that ended.
+   * Runs {@code step} under the core's lock. Then, outside the lock, rings the daemon's doorbell if
+   * necessary and runs the completion callbacks.
    */
   private void locked(Runnable step) {
-    List<RingClient.News> news;
+    List<RingClient.Completion> completions;
     Doorbell ring;
     boolean grown;
     synchronized (core) {
       step.run();
-      news = core.takeNews();
-      ring = way == null ? null : way.takeRing();
+      completions = core.takeCompletions();
+      ring = endpoint == null ? null : endpoint.takeRing();
       readOnly = core.epoch() == 0;
       grown = core.volumeBytes() > size;
       size = core.volumeBytes();
@@ -100,22 +102,22 @@ final class ClientRing implements DoorbellPoller.Source {
     if (grown) {
       loop.execute(() -> whenGrown.run());
     }
-    tell(news);
+    dispatch(completions);
   }
 
-  /** Who waits for a request first: it has only to be woken. */
-  private void tell(List<RingClient.News> news) {
+  /** Notifies blocked threads first, because they only need a wakeup. */
+  private void dispatch(List<RingClient.Completion> completions) {
     List<ClientRequest> reads = new ArrayList<>(0);
     List<Runnable> forLoop = new ArrayList<>(0);
-    for (RingClient.News one : news) {
-      if (one.anyThread()) {
-        one.tell().run();
+    for (RingClient.Completion completion : completions) {
+      if (completion.anyThread()) {
+        completion.callback().run();
         continue;
       }
-      if (one.read() != null) {
-        reads.add(one.read());
+      if (completion.read() != null) {
+        reads.add(completion.read());
       }
-      forLoop.add(one.tell());
+      forLoop.add(completion.callback());
     }
     fetch(reads);
     if (loop.inLoop() || loop.ended()) {
@@ -125,15 +127,13 @@ final class ClientRing implements DoorbellPoller.Source {
     }
   }
 
-  // Requests.
-
-  /** {@link FencedDevice#waitForStorage}, or no longer. */
+  /** Enables or disables {@link FencedDevice#waitForStorage}. */
   void waitForStorage(boolean now) {
-    patient = now;
+    waitIndefinitely = now;
   }
 
   private long limitNanos() {
-    return patient ? FencedDevice.PATIENCE_NANOS : timeoutNanos;
+    return waitIndefinitely ? FencedDevice.INFINITE_TIMEOUT_NANOS : timeoutNanos;
   }
 
   void submit(int kind, long offset, long bytes, MemorySegment memory, IoCallback done) {
@@ -143,9 +143,9 @@ final class ClientRing implements DoorbellPoller.Source {
     ClientRequest made =
         new ClientRequest(kind, offset, bytes, memory, now + limitNanos(), done, number);
     if (sleeper != null) {
-      ((IoWait) done).lieDown(new AnswerBed(sleeper, made));
+      ((IoWait) done).parkIn(new ReplyParker(sleeper, made));
     }
-    if (kind == RingRequest.WRITE && bytes > COPIED_IN_TURN_BYTES && reserve(made)) {
+    if (kind == RingRequest.WRITE && bytes > MAX_LOCKED_COPY_BYTES && reserve(made)) {
       made.copyIn();
     }
     locked(() -> {
@@ -167,26 +167,26 @@ final class ClientRing implements DoorbellPoller.Source {
     }
   }
 
-  /** Whom the daemon is to wake: the thread that asks, if it waits itself; null: the loop. */
+  /** Returns the sleeper of the calling thread if it will block, or null to wake the loop. */
   private Sleeper sleeperFor(IoCallback done) {
-    return done instanceof IoWait wait && wait.mayLieDown() ? poller.sleeper() : null;
+    return done instanceof IoWait wait && wait.mayBlockInKernel() ? poller.sleeper() : null;
   }
 
-  /** Whoever is woken takes all answers that are there, and tells whom they are for. */
-  private final class AnswerBed implements IoWait.Bed {
+  /** Parks a thread until its reply arrives. The woken thread drains and dispatches all replies. */
+  private final class ReplyParker implements IoWait.Parker {
     private final Sleeper sleeper;
     private final ClientRequest request;
 
-    AnswerBed(Sleeper sleeper, ClientRequest request) {
+    ReplyParker(Sleeper sleeper, ClientRequest request) {
       this.sleeper = sleeper;
       this.request = request;
     }
 
     @Override
-    public void sleepUntil(BooleanSupplier over) {
-      while (!over.getAsBoolean()) {
-        sleeper.sleepUnless(() -> over.getAsBoolean() || pending());
-        if (!over.getAsBoolean()) {
+    public void sleepUntil(BooleanSupplier completed) {
+      while (!completed.getAsBoolean()) {
+        sleeper.sleepUnless(() -> completed.getAsBoolean() || pending());
+        if (!completed.getAsBoolean()) {
           locked(() -> core.poll(now()));
         }
       }
@@ -202,7 +202,7 @@ final class ClientRing implements DoorbellPoller.Source {
     }
   }
 
-  /** Under the core's lock. */
+  /** Requires the core's lock. */
   private void startTicking() {
     if (!ticking) {
       ticking = true;
@@ -233,13 +233,13 @@ final class ClientRing implements DoorbellPoller.Source {
     }
   }
 
-  /** Fails while there is no daemon, and when PolarCtrl does not tell it the size. */
+  /** Fails if no daemon is connected or the daemon cannot get the size from PolarCtrl. */
   CompletableFuture<Long> refreshSize() {
     CompletableFuture<Long> result = new CompletableFuture<>();
     locked(() -> {
       if (core.connected()) {
         refreshes.add(result);
-        way.refresh();
+        endpoint.refresh();
         startTicking();
       } else {
         result.completeExceptionally(DaemonLink.gone(socket, "reconnecting"));
@@ -257,29 +257,29 @@ final class ClientRing implements DoorbellPoller.Source {
     return result.get();
   }
 
-  /** The epoch that the next session is to be opened with. */
+  /** Returns the epoch with which to open the next session. */
   long wantedEpoch() {
     synchronized (core) {
       return core.wantedEpoch();
     }
   }
 
-  /** A session is on, under the epoch that was wanted when it was asked for. */
-  void opened(DaemonLink.Way made, RingArea area, long epoch) {
+  /** Called when a session has been opened under {@code epoch}. */
+  void opened(DaemonLink.Endpoint made, RingArea area, long epoch) {
     locked(() -> {
-      way = made;
+      endpoint = made;
       core.opened(made, area, epoch, now());
     });
   }
 
-  /** The session, or the attempt at one, is over. */
+  /** Called when the session has ended or could not be opened. */
   void lost(String why) {
     locked(() -> {
       core.lost(why);
-      if (way != null) {
-        way.release();
+      if (endpoint != null) {
+        endpoint.release();
       }
-      way = null;
+      endpoint = null;
     });
     refreshed(DaemonLink.gone(socket, why));
   }
@@ -295,13 +295,13 @@ final class ClientRing implements DoorbellPoller.Source {
   }
 
   void refreshed(PfsException error) {
-    List<CompletableFuture<Long>> over = new ArrayList<>();
+    List<CompletableFuture<Long>> completed = new ArrayList<>();
     locked(() -> {
       core.poll(now());
-      over.addAll(refreshes);
+      completed.addAll(refreshes);
       refreshes.clear();
     });
-    for (CompletableFuture<Long> waiting : over) {
+    for (CompletableFuture<Long> waiting : completed) {
       if (error == null) {
         waiting.complete(size);
       } else {

@@ -17,13 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The socket between a client and the daemon: messages behind an int length, little-endian. Any
- * thread may send, one receives.
+ * The control socket between a client and the daemon. Each message has a little-endian int length
+ * prefix. Any thread may send, but only one may receive.
  */
 final class ControlChannel implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ControlChannel.class);
-  private static final int MOST_BYTES = 4096;
-  private static final int GREETING_SECONDS = 3;
+  private static final int MAX_BYTES = 4096;
+  private static final int HANDSHAKE_TIMEOUT_SECONDS = 3;
   private final SocketChannel socket;
 
   ControlChannel(SocketChannel socket) {
@@ -31,41 +31,46 @@ final class ControlChannel implements AutoCloseable {
   }
 
   /**
-   * Ends when the daemon's loop has answered: the kernel takes connections for a stopped process
-   * too.
+   * Connects and waits for a handshake with the daemon's loop, because the kernel also accepts
+   * connections for a stopped process.
    */
   static ControlChannel connect(Path path) throws IOException {
-    ControlChannel made = new ControlChannel(SocketChannel.open(UnixDomainSocketAddress.of(path)));
+    ControlChannel channel =
+        new ControlChannel(SocketChannel.open(UnixDomainSocketAddress.of(path)));
     AtomicBoolean greeted = new AtomicBoolean();
-    CompletableFuture.delayedExecutor(GREETING_SECONDS, TimeUnit.SECONDS)
+    CompletableFuture.delayedExecutor(HANDSHAKE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .execute(() -> {
           if (!greeted.get()) {
-            made.hangUp();
+            channel.hangUp();
           }
         });
     try {
-      made.send(new ControlMessage.Hello());
-      ControlMessage answer = made.receive();
+      channel.send(new ControlMessage.Hello());
+      ControlMessage answer = channel.receive();
       greeted.set(true);
       if (answer instanceof ControlMessage.Hello) {
-        return made;
+        return channel;
       }
-      throw new IOException(answer == null ? "it hung up" : "it answered " + answer);
+      throw new IOException(
+          answer == null
+              ? "the daemon closed the connection"
+              : "unexpected handshake reply " + answer);
     } catch (IOException e) {
-      try (made) {
+      try (channel) {
         throw e instanceof AsynchronousCloseException
-            ? new IOException("it has not answered for " + GREETING_SECONDS + " s", e)
+            ? new IOException(
+                "the daemon did not respond within " + HANDSHAKE_TIMEOUT_SECONDS + " s", e)
             : e;
       }
     }
   }
 
-  /** Ends whatever waits for the other side, from any thread. */
+  /** Closes the socket, which unblocks pending calls. Thread-safe. */
   void hangUp() {
     try {
       socket.close();
     } catch (IOException e) {
-      LOG.warn("closing a socket of PolarSwitch", e);
+      LOG.warn("Could not close a PolarSwitch socket", e);
     }
   }
 
@@ -80,15 +85,15 @@ final class ControlChannel implements AutoCloseable {
     }
   }
 
-  /** Waits for the next message; null when the other side has gone. */
+  /** Blocks for the next message. Returns null if the peer has disconnected. */
   ControlMessage receive() throws IOException {
     ByteBuffer length = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
     if (!fill(length)) {
       return null;
     }
     int count = length.getInt(0);
-    if (count < 1 || count > MOST_BYTES) {
-      throw new IOException("a control message of " + count + " bytes");
+    if (count < 1 || count > MAX_BYTES) {
+      throw new IOException("invalid control message length of " + count + " bytes");
     }
     ByteBuffer body = ByteBuffer.allocate(count);
     if (!fill(body)) {

@@ -6,20 +6,22 @@ import io.polarj.platform.net.MessageWriter;
 import io.polarj.platform.shm.SharedMemory;
 
 /**
- * What client and daemon say over their socket: the client asks, one question at a time as far as
- * the daemon is concerned, and every one is answered. A session begins with {@link Open} and ends
- * with the socket, which the kernel closes for whoever dies.
+ * The control protocol between client and daemon. The daemon handles one request at a time and
+ * replies to each. A session starts with {@link Open} and ends when the socket closes, which the
+ * kernel guarantees if a process dies.
  */
 sealed interface ControlMessage {
   int VERSION = 4;
 
-  /** Whoever connects says it first, and gets it back from the daemon's loop. */
+  /** The handshake: sent by the client and echoed by the daemon's loop. */
   record Hello() implements ControlMessage {}
 
   /**
-   * @param bell the doorbell of the client's loop and of its threads that wait
-   * @param rings how many the client has already; 0: as many as the daemon has for it
-   * @param owner who asks, for people
+   * Opens a volume.
+   *
+   * @param bell the doorbell of the client's loop and blocked threads
+   * @param rings the number of rings the client already has, or 0 to let the daemon choose
+   * @param owner the client's display name
    */
   record Open(
       int version,
@@ -38,22 +40,26 @@ sealed interface ControlMessage {
   record Raise(long epoch) implements ControlMessage {}
 
   /**
-   * @param error "" when it was done, else as in {@link Refused}
+   * The reply to {@link Raise}.
+   *
+   * @param error empty on success, otherwise as in {@link Refused}
    */
   record Raised(long epoch, String error) implements ControlMessage {}
 
-  /** Ask PolarCtrl for the volume's size; it stands in the memory when this is answered. */
+  /** Fetches the volume size from PolarCtrl. Shared memory is updated before the reply. */
   record Refresh() implements ControlMessage {}
 
   /**
+   * The reply to {@link Refresh}.
+   *
    * @param error as in {@link Raised}
    */
   record Refreshed(String error) implements ControlMessage {}
 
   /**
-   * The volume is not opened.
+   * The volume could not be opened.
    *
-   * @param error an errno's name, a blank and the reason
+   * @param error the errno name, a space and the reason
    */
   record Refused(String error) implements ControlMessage {}
 
@@ -86,7 +92,10 @@ sealed interface ControlMessage {
         int version = in.getInt();
         if (version != VERSION) {
           throw new MalformedMessageException(
-              "the other side speaks version " + version + ", this one " + VERSION);
+              "the peer uses protocol version "
+                  + version
+                  + ", but this process uses version "
+                  + VERSION);
         }
         yield new Open(
             version,
@@ -106,7 +115,7 @@ sealed interface ControlMessage {
       case 6 -> new Refreshed(in.getString());
       case 7 -> new Refused(in.getString());
       case 8 -> new Hello();
-      default -> throw new MalformedMessageException("a control message of type " + type);
+      default -> throw new MalformedMessageException("unknown control message type " + type);
     };
   }
 

@@ -15,13 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A process's session with the daemon, and its rings: as many as the first daemon had for it. The
- * first ring carries everything that writes (S7 wants one count of numbers, in order), and reads
- * like the others. Which ring a thread reads through depends on the thread alone, so that groups of
- * threads do not meet at a lock. Behind all rings is one PolarSwitch, so what one has told of
- * snapshots and restores goes for all of them (S8).
+ * A process's session with the daemon, and its rings. The first daemon determines the ring count.
  *
- * <p>A thread per connection reads the socket, whose end sets off the search for the next daemon.
+ * <p>All writes use the first ring, because S7 requires one ordered sequence of numbers. Reads are
+ * spread over all rings by thread to reduce lock contention. All rings share one PolarSwitch, so a
+ * snapshot or restore seen on one ring applies to all (S8).
+ *
+ * <p>One thread per connection reads the socket and starts reconnecting when it closes.
  */
 final class DaemonClient {
   private static final Logger LOG = LoggerFactory.getLogger(DaemonClient.class);
@@ -40,11 +40,11 @@ final class DaemonClient {
   /** Empty until a daemon has opened the volume. */
   private volatile List<ClientRing> rings = List.of();
 
-  // Under the lock of this.
+  // Guarded by this.
   private DaemonLink link;
   private boolean closed;
 
-  /** On the loop. */
+  /** Must be called on the loop. */
   DaemonClient(
       ThreadLoop loop, Path socket, VolumeOpener.Request request, String owner, long timeoutNanos)
       throws IOException {
@@ -58,8 +58,8 @@ final class DaemonClient {
   }
 
   /**
-   * Ends when a daemon has opened the volume; one that is not there is waited for. Nothing else may
-   * be called before.
+   * Completes when a daemon has opened the volume, waiting for one to start if necessary. No other
+   * method may be called before that.
    */
   CompletableFuture<Void> open() {
     connect();
@@ -76,13 +76,13 @@ final class DaemonClient {
     return all.get(groupOf(thread.threadId(), all.size()));
   }
 
-  /** Neighbours, and threads that were started with others in between, go to different groups. */
+  /** Spreads thread IDs over the groups, whether they are consecutive or evenly spaced. */
   static int groupOf(long threadId, int groups) {
     long spread = threadId * 0x9E3779B97F4A7C15L >>> 32; // Fibonacci hashing
     return (int) (spread * groups >>> 32);
   }
 
-  /** The ring that knows of the epoch and of the volume's size. */
+  /** Returns the ring that tracks the epoch and the volume size. */
   ClientRing first() {
     return rings.getFirst();
   }
@@ -91,13 +91,13 @@ final class DaemonClient {
     rings.forEach(ring -> ring.waitForStorage(now));
   }
 
-  /** Whichever ring was told. */
+  /** Returns the highest restore count seen on any ring. */
   int restores() {
-    int most = 0;
+    int max = 0;
     for (ClientRing ring : rings) {
-      most = Math.max(most, ring.restores());
+      max = Math.max(max, ring.restores());
     }
-    return most;
+    return max;
   }
 
   void close() {
@@ -114,31 +114,29 @@ final class DaemonClient {
     loop.execute(() -> all.forEach(poller::remove));
   }
 
-  // Connections.
-
   private void connect() {
     Thread.ofVirtual().name("polarswitch-" + owner).start(this::runConnection);
   }
 
-  /** From one connection's beginning to its end, which sets the next one off. */
+  /** Runs one connection until it ends, then schedules the next attempt. */
   private void runConnection() {
-    DaemonLink made = null;
+    DaemonLink connection = null;
     String why;
     try {
-      made = DaemonLink.connect(socket);
-      why = made.run(question(made), answers);
+      connection = DaemonLink.connect(socket);
+      why = connection.run(openMessage(connection), answers);
     } catch (IOException e) {
       why = e.getMessage();
     } catch (RuntimeException e) {
-      LOG.error("the connection to the PolarSwitch daemon at {} failed", socket, e);
+      LOG.error("Connection to the PolarSwitch daemon at {} failed", socket, e);
       why = e.toString();
     }
-    boolean served = made != null && made.served();
-    if (ended(made, why)) {
+    boolean served = connection != null && connection.served();
+    if (ended(connection, why)) {
       return;
     }
     if (served) {
-      LOG.warn("no PolarSwitch daemon at {} ({}); reconnecting", socket, why);
+      LOG.warn("Lost the PolarSwitch daemon at {} ({}); reconnecting", socket, why);
     }
     if (!opened.isDone() && loop.clock().nanoTime() - openDeadlineNanos >= 0) {
       opened.completeExceptionally(DaemonLink.gone(socket, why));
@@ -150,10 +148,10 @@ final class DaemonClient {
     }
   }
 
-  private synchronized ControlMessage.Open question(DaemonLink made) {
-    link = made;
+  private synchronized ControlMessage.Open openMessage(DaemonLink connection) {
+    link = connection;
     if (closed) {
-      made.hangUp(); // while the next daemon was looked for
+      connection.hangUp(); // closed while reconnecting
     }
     answers.epoch = rings.isEmpty() ? request.epoch() : first().wantedEpoch();
     return new ControlMessage.Open(
@@ -168,11 +166,11 @@ final class DaemonClient {
         owner);
   }
 
-  /** Whether no other connection is wanted. */
-  private boolean ended(DaemonLink made, String why) {
+  /** Returns true if the client is closed and must not reconnect. */
+  private boolean ended(DaemonLink connection, String why) {
     rings.forEach(ring -> ring.lost(why));
-    if (made != null) {
-      made.release();
+    if (connection != null) {
+      connection.release();
     }
     synchronized (this) {
       link = null;
@@ -180,13 +178,13 @@ final class DaemonClient {
     }
   }
 
-  /** On the thread of the connection. */
+  /** Runs on the connection's thread. */
   private final class Answers implements DaemonLink.Listener {
-    /** That the session was asked for with. */
+    /** The epoch with which the session was requested. */
     private long epoch;
 
     @Override
-    public void opened(DaemonLink made, List<RingArea> areas) throws IOException {
+    public void opened(DaemonLink connection, List<RingArea> areas) throws IOException {
       if (rings.isEmpty()) {
         List<ClientRing> first = IntStream.range(0, areas.size()).mapToObj(this::newRing).toList();
         rings = first;
@@ -196,7 +194,7 @@ final class DaemonClient {
         throw new IOException("the daemon has " + areas.size() + " rings, not " + rings.size());
       }
       for (int i = 0; i < areas.size(); i++) {
-        rings.get(i).opened(made.newWay(), areas.get(i), i == 0 ? epoch : 0);
+        rings.get(i).opened(connection.newEndpoint(), areas.get(i), i == 0 ? epoch : 0);
       }
       opened.complete(null);
     }
@@ -213,7 +211,7 @@ final class DaemonClient {
 
     @Override
     public void refused(PfsException why) {
-      opened.completeExceptionally(why); // does nothing when it was open before
+      opened.completeExceptionally(why); // no effect if the volume was opened before
     }
 
     @Override

@@ -14,9 +14,10 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A volume that the host's PolarSwitch daemon serves, as a device of this process. Any thread may
- * call; callbacks run on the loop. When the daemon dies the next one is looked for until it is
- * there, and what was under way is repeated through it, as long as its time lasts.
+ * A device for a volume served by the host's PolarSwitch daemon.
+ *
+ * <p>Thread-safe. Callbacks run on the loop. If the daemon dies, the device keeps reconnecting and
+ * retries pending requests through the next daemon until they time out.
  */
 public final class DaemonDevice implements FencedDevice {
   private final ThreadLoop loop;
@@ -30,8 +31,9 @@ public final class DaemonDevice implements FencedDevice {
   }
 
   /**
-   * Opens volumes through the daemon that serves at that socket. {@code owner}: who this process
-   * is, for people.
+   * Returns an opener that uses the daemon at {@code socket}.
+   *
+   * @param owner the display name of this process
    */
   public static VolumeOpener opener(
       ThreadLoop loop, Path socket, String owner, SwitchSettings settings) {
@@ -39,8 +41,8 @@ public final class DaemonDevice implements FencedDevice {
   }
 
   /**
-   * Ends when the daemon has opened the volume. One that is not there is waited for as long as for
-   * a request. Nothing but a doorbell may have changed what the loop sleeps on.
+   * Completes when the daemon has opened the volume. Waits up to the I/O timeout for a daemon to
+   * start. The loop must not have a custom idle strategy other than a doorbell.
    */
   public static CompletableFuture<DaemonDevice> open(
       ThreadLoop loop,
@@ -70,7 +72,7 @@ public final class DaemonDevice implements FencedDevice {
     return result;
   }
 
-  /** In parts that fit into the shared memory. */
+  /** Splits a transfer into parts that fit in shared memory. */
   private void transfer(int kind, long offset, MemorySegment memory, IoCallback done) {
     long bytes = memory.byteSize();
     check(offset, bytes);
@@ -80,11 +82,11 @@ public final class DaemonDevice implements FencedDevice {
     if (!admitted(kind != RingRequest.READ, offset, bytes, done)) {
       return;
     }
-    long most = RingArea.MOST_TRANSFER_BYTES;
-    int parts = (int) Math.ceilDiv(bytes, most);
+    long max = RingArea.MAX_TRANSFER_BYTES;
+    int parts = (int) Math.ceilDiv(bytes, max);
     IoCallback each = parts == 1 ? done : new JoinedIo(parts, done);
-    for (long at = 0; at < bytes; at += most) {
-      long length = Math.min(most, bytes - at);
+    for (long at = 0; at < bytes; at += max) {
+      long length = Math.min(max, bytes - at);
       client.submit(
           kind, offset + at, length, parts == 1 ? memory : memory.asSlice(at, length), each);
     }
@@ -96,7 +98,7 @@ public final class DaemonDevice implements FencedDevice {
     if (write && client.first().readOnly()) {
       refusal =
           new PfsException(
-              Errno.EROFS, "volume '" + request.volume().name() + "' is open for reading alone");
+              Errno.EROFS, "volume '" + request.volume().name() + "' is open read-only");
     } else if (offset > size - bytes) {
       refusal =
           new PfsException(
@@ -107,14 +109,14 @@ public final class DaemonDevice implements FencedDevice {
                   + bytes
                   + " of volume '"
                   + request.volume().name()
-                  + "', which has "
+                  + "' exceed its size of "
                   + size);
     }
     if (refusal == null) {
       return true;
     }
-    PfsException told = refusal;
-    loop.execute(() -> done.completed(told));
+    PfsException error = refusal;
+    loop.execute(() -> done.completed(error));
     return false;
   }
 
@@ -127,7 +129,7 @@ public final class DaemonDevice implements FencedDevice {
               + bytes
               + " must be multiples of "
               + ALIGNMENT
-              + ", the length above 0");
+              + ", and the length must be positive");
     }
   }
 
@@ -147,11 +149,11 @@ public final class DaemonDevice implements FencedDevice {
     if (!admitted(true, offset, bytes, done)) {
       return;
     }
-    long most = RingRequest.MOST_DISCARD_BYTES;
+    long max = RingRequest.MAX_DISCARD_BYTES;
     long end = offset + bytes;
-    IoCallback each = new JoinedIo((int) ((end - 1) / most - offset / most) + 1, done);
+    IoCallback each = new JoinedIo((int) ((end - 1) / max - offset / max) + 1, done);
     for (long at = offset, next; at < end; at = next) {
-      next = Math.min(end, (at / most + 1) * most);
+      next = Math.min(end, (at / max + 1) * max);
       client.submit(RingRequest.DISCARD, at, next - at, null, each);
     }
   }
@@ -200,7 +202,7 @@ public final class DaemonDevice implements FencedDevice {
     client.waitForStorage(false);
   }
 
-  /** What is still under way fails with EBADF, on the loop. */
+  /** Fails the requests in flight with EBADF, on the loop. */
   @Override
   public void close() {
     client.close();

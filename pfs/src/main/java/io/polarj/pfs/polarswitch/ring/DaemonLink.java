@@ -12,25 +12,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection of a client to the daemon: its socket, and the doorbell and shared memory that
- * come with it, for all of the client's rings. {@link #run} reads the socket to its end on a thread
- * of its own; any thread may ask.
+ * One client connection to the daemon: the socket, doorbell and shared memory used by all of the
+ * client's rings. {@link #run} reads the socket on a dedicated thread. Any thread may send.
  */
 final class DaemonLink {
   private static final Logger LOG = LoggerFactory.getLogger(DaemonLink.class);
 
-  /** Told on the thread of {@link #run}. */
+  /** Called on the thread that executes {@link #run}. */
   interface Listener {
-    /** {@code areas}: one for each ring. */
+    /** {@code areas} has one element per ring. */
     void opened(DaemonLink link, List<RingArea> areas) throws IOException;
 
-    /** The daemon does not open the volume; the connection ends. */
+    /** The daemon refused to open the volume, and the connection ends. */
     void refused(PfsException why);
 
-    /** {@code error}: null when it was done. */
+    /** {@code error} is null on success. */
     void raised(long epoch, PfsException error);
 
-    /** The volume's size stands in the memory, unless there is an error. */
+    /** Unless there is an error, the volume size in shared memory is up to date. */
     void refreshed(PfsException error);
   }
 
@@ -40,7 +39,7 @@ final class DaemonLink {
   private volatile Doorbell bell;
   private volatile String abandoned;
 
-  /** Who has the memory: this connection until it is over, and the ways of its rings. */
+  /** The reference count of the shared memory: one for the connection and one per endpoint. */
   private final AtomicInteger users = new AtomicInteger(1);
 
   private DaemonLink(Path socket, ControlChannel channel) {
@@ -52,12 +51,14 @@ final class DaemonLink {
     return new DaemonLink(socket, ControlChannel.connect(socket));
   }
 
-  /** Returns when the connection is over, with the reason. */
-  String run(ControlMessage.Open question, Listener listener) {
+  /** Runs until the connection ends and returns the reason. */
+  String run(ControlMessage.Open request, Listener listener) {
     try (channel) {
-      channel.send(question);
-      for (ControlMessage said = channel.receive(); said != null; said = channel.receive()) {
-        switch (said) {
+      channel.send(request);
+      for (ControlMessage message = channel.receive();
+          message != null;
+          message = channel.receive()) {
+        switch (message) {
           case ControlMessage.Opened yes -> {
             memory = SharedMemory.open(yes.memory());
             bell = Doorbell.open(yes.bell());
@@ -67,11 +68,11 @@ final class DaemonLink {
               listener.raised(raised.epoch(), errorOf(raised.error()));
           case ControlMessage.Refreshed refreshed -> listener.refreshed(errorOf(refreshed.error()));
           case ControlMessage.Refused no -> {
-            PfsException why = RingAnswer.error(no.error());
+            PfsException why = RingReply.error(no.error());
             listener.refused(why);
             return why.getMessage();
           }
-          default -> throw new IOException("the daemon said " + said);
+          default -> throw new IOException("unexpected message from the daemon: " + message);
         }
       }
       return "its process ended";
@@ -81,15 +82,15 @@ final class DaemonLink {
   }
 
   private static PfsException errorOf(String text) {
-    return text.isEmpty() ? null : RingAnswer.error(text);
+    return text.isEmpty() ? null : RingReply.error(text);
   }
 
-  /** Whether the daemon has opened the volume. */
+  /** Returns whether the daemon has opened the volume. */
   boolean served() {
     return bell != null;
   }
 
-  /** The connection is over; the memory goes with the last of its ways. */
+  /** Drops a reference. The last one unmaps the shared memory. */
   void release() {
     if (users.decrementAndGet() > 0) {
       return;
@@ -102,16 +103,16 @@ final class DaemonLink {
     }
   }
 
-  private void ask(ControlMessage question) {
+  private void ask(ControlMessage request) {
     try {
-      channel.send(question);
+      channel.send(request);
     } catch (IOException e) {
       abandon(e.getMessage());
     }
   }
 
   private void abandon(String why) {
-    LOG.warn("the PolarSwitch daemon at {} is left: {}", socket, why);
+    LOG.warn("Disconnecting from the PolarSwitch daemon at {}: {}", socket, why);
     abandoned = why;
     hangUp();
   }
@@ -123,32 +124,31 @@ final class DaemonLink {
   static PfsException gone(Path socket, String why) {
     return new PfsException(
         Errno.EIO,
-        "no PolarSwitch daemon serves at "
+        "no PolarSwitch daemon is running at "
             + socket
             + " ("
             + why
-            + "); `polarj role polarswitch` starts one");
+            + "); start one with `polarj role polarswitch`");
   }
 
-  /** For one ring. */
-  Way newWay() {
+  Endpoint newEndpoint() {
     users.incrementAndGet();
-    return new Way();
+    return new Endpoint();
   }
 
-  /** One ring's share in the connection. Under that ring's lock. */
-  final class Way implements RingClient.Daemon {
-    /** Something was put into the ring, and the bell not rung yet. */
+  /** One ring's handle on the connection. Guarded by that ring's lock. */
+  final class Endpoint implements RingClient.Daemon {
+    /** Whether a request was enqueued and the doorbell has not been rung yet. */
     private boolean toRing;
 
-    /** Who copies from or into the memory, without the lock. */
+    /** The number of copies in progress outside the lock. */
     private int copies;
 
-    private boolean over;
+    private boolean ended;
 
-    /** The ring does not use the memory any more, but for copies that are under way. */
+    /** Releases the shared memory once the copies in progress have finished. */
     void release() {
-      over = true;
+      ended = true;
       if (copies == 0) {
         DaemonLink.this.release();
       }
@@ -162,7 +162,7 @@ final class DaemonLink {
     @Override
     public void copied() {
       copies--;
-      if (over) {
+      if (ended) {
         release();
       }
     }
@@ -172,7 +172,7 @@ final class DaemonLink {
       toRing = true;
     }
 
-    /** The bell that is to be rung once the ring's lock is free, or null. */
+    /** Returns the doorbell to ring after releasing the ring's lock, or null. */
     Doorbell takeRing() {
       boolean due = toRing;
       toRing = false;
@@ -188,7 +188,7 @@ final class DaemonLink {
       ask(new ControlMessage.Refresh());
     }
 
-    /** Ends the connection, and with it the sessions of the other rings. */
+    /** Closes the connection, which also ends the sessions of the other rings. */
     @Override
     public void abandon(String why) {
       DaemonLink.this.abandon(why);

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A client's socket at the daemon, and what it holds there: a switch, shared memory, a {@link
- * ServedClient} for each of its rings. All of it goes when the socket does. One thread reads the
- * socket and answers; what it holds lives on the daemon's loop.
+ * The daemon's side of a client connection. Owns a switch, shared memory and one {@link
+ * ServedClient} per ring, and releases them when the socket closes. A dedicated thread serves the
+ * socket; the resources are confined to the daemon's loop.
  */
 final class DaemonSession {
   private static final Logger LOG = LoggerFactory.getLogger(DaemonSession.class);
@@ -29,16 +29,16 @@ final class DaemonSession {
   private String owner = "a client";
   private volatile String volume;
 
-  /** Whether it counts as a client; who only says hello does not. */
-  private volatile boolean seated;
+  /** Whether the session holds a client permit. A connection that only handshakes does not. */
+  private volatile boolean hasPermit;
 
-  // On the loop.
-  private boolean over;
+  // Confined to the loop.
+  private boolean ended;
   private PolarSwitch device;
   private SharedMemory memory;
   private Doorbell bell;
 
-  /** The first one carries what writes. */
+  /** The first ring carries all writes. */
   private final List<ServedClient> rings = new ArrayList<>();
 
   DaemonSession(SwitchDaemon.Common common, ControlChannel channel) {
@@ -46,42 +46,44 @@ final class DaemonSession {
     this.channel = channel;
   }
 
-  /** The volume's name once it is open, else null. */
+  /** Returns the volume name, or null until the volume is open. */
   String volume() {
     return volume;
   }
 
-  /** How much shared memory it has for data. On the loop. */
+  /** Returns the size of the shared data buffers. Must be called on the loop. */
   long dataBytes() {
     return rings.size() * common.settings().bytesPerRing();
   }
 
-  /** Serves the socket until it ends. */
+  /** Serves the socket until it closes. */
   void run() {
     try (channel) {
-      for (ControlMessage asked = channel.receive(); asked != null; asked = channel.receive()) {
-        channel.send(answer(asked));
+      for (ControlMessage request = channel.receive();
+          request != null;
+          request = channel.receive()) {
+        channel.send(answer(request));
       }
     } catch (IOException e) {
-      LOG.debug("the socket of {}: {}", owner, e.toString());
+      LOG.debug("Connection to {} failed: {}", owner, e.toString());
     } finally {
       common.loop().execute(this::end);
     }
   }
 
-  /** Ends the session from any thread. */
+  /** Ends the session. Thread-safe. */
   void hangUp() {
     channel.hangUp();
   }
 
-  private ControlMessage answer(ControlMessage asked) throws IOException {
-    return switch (asked) {
+  private ControlMessage answer(ControlMessage request) throws IOException {
+    return switch (request) {
       case ControlMessage.Hello hello ->
           CompletableFuture.supplyAsync(() -> hello, common.loop()::execute).join();
       case ControlMessage.Open open -> {
         try {
-          seated = seated || common.seats().tryAcquire();
-          yield (seated ? open(open) : refuseFull()).join();
+          hasPermit = hasPermit || common.permits().tryAcquire();
+          yield (hasPermit ? open(open) : refuseFull()).join();
         } catch (CompletionException e) {
           yield new ControlMessage.Refused(text(e.getCause()));
         }
@@ -91,7 +93,7 @@ final class DaemonSession {
               raise.epoch(), outcome(() -> rings.getFirst().raiseEpoch(raise.epoch())));
       case ControlMessage.Refresh refresh ->
           new ControlMessage.Refreshed(outcome(() -> rings.getFirst().refreshSize()));
-      default -> throw new IOException("it sent " + asked);
+      default -> throw new IOException("unexpected message from the client: " + request);
     };
   }
 
@@ -100,8 +102,8 @@ final class DaemonSession {
         new PfsException(
             Errno.EMFILE,
             "the PolarSwitch daemon has "
-                + common.settings().mostClients()
-                + " clients already; close some, or raise polarswitch.clients"));
+                + common.settings().maxClients()
+                + " clients, which is the limit; close some or raise polarswitch.clients"));
   }
 
   private static String text(Throwable why) {
@@ -110,12 +112,12 @@ final class DaemonSession {
         : Errno.EIO + " " + why.getMessage();
   }
 
-  /** What became of a step with the client's volume, on the loop: nothing, or an error's text. */
+  /** Runs {@code step} on the loop and returns its error text, or an empty string on success. */
   private String outcome(Supplier<CompletableFuture<Void>> step) {
     try {
       CompletableFuture.supplyAsync(
               () -> {
-                if (rings.isEmpty() || over) {
+                if (rings.isEmpty() || ended) {
                   throw new CompletionException(new PfsException(Errno.EBADF, "no volume is open"));
                 }
                 return step.get();
@@ -137,7 +139,7 @@ final class DaemonSession {
         .thenCompose(info -> {
           if (info.id() != open.volumeId()) {
             throw new CompletionException(
-                new PfsException(Errno.ESTALE, "volume " + open.volume() + " was rebuilt"));
+                new PfsException(Errno.ESTALE, "volume " + open.volume() + " was recreated"));
           }
           return PolarSwitch.open(
               common.loop(),
@@ -146,24 +148,25 @@ final class DaemonSession {
               new VolumeOpener.Request(info, open.epoch(), open.snapshot(), open.clientId()),
               common.settings().io());
         })
-        .thenApplyAsync(made -> opened(open, made), common.loop()::execute);
+        .thenApplyAsync(opened -> opened(open, opened), common.loop()::execute);
   }
 
-  private ControlMessage opened(ControlMessage.Open open, PolarSwitch made) {
-    if (over || device != null || open.rings() < 0 || open.rings() > DaemonSettings.MOST_RINGS) {
-      made.close();
-      throw new BrokenPeerException("a session that is over, has its volume, or too many rings");
+  private ControlMessage opened(ControlMessage.Open open, PolarSwitch opened) {
+    if (ended || device != null || open.rings() < 0 || open.rings() > DaemonSettings.MAX_RINGS) {
+      opened.close();
+      throw new BrokenPeerException(
+          "the session is closed, already has a volume, or requested too many rings");
     }
-    device = made;
+    device = opened;
     try {
       bell = Doorbell.open(open.bell());
       int count = open.rings() == 0 ? common.settings().ringsPerClient() : open.rings();
       long each = RingArea.bytesFor(common.settings().bytesPerRing());
       memory = SharedMemory.create("switch", count * each);
       for (int i = 0; i < count; i++) {
-        RingArea area = RingArea.create(memory.segment().asSlice(i * each, each), made.size());
-        long epoch = i == 0 ? open.epoch() : ServedClient.READS_ALONE;
-        rings.add(new ServedClient(made, epoch, area, bell::ring, this::broken));
+        RingArea area = RingArea.create(memory.segment().asSlice(i * each, each), opened.size());
+        long epoch = i == 0 ? open.epoch() : ServedClient.READ_ONLY_RING;
+        rings.add(new ServedClient(opened, epoch, area, bell::ring, this::broken));
       }
       rings.forEach(common.poller()::add);
       volume = open.volume();
@@ -175,28 +178,28 @@ final class DaemonSession {
   }
 
   private void broken(String why) {
-    LOG.warn("the session of {} is ended: {}", owner, why);
+    LOG.warn("Terminating the session of {}: {}", owner, why);
     common.loop().execute(this::end);
     hangUp();
   }
 
   private void end() {
-    if (over) {
+    if (ended) {
       return;
     }
-    over = true;
+    ended = true;
     if (!rings.isEmpty()) {
       int open = rings.stream().mapToInt(ServedClient::open).sum();
-      LOG.info("{} left volume {} with {} requests in progress", owner, volume, open);
+      LOG.info("{} closed volume {} with {} requests in progress", owner, volume, open);
       rings.forEach(common.poller()::remove);
-      rings.forEach(ServedClient::close); // all, before the device ends their requests
+      rings.forEach(ServedClient::close); // before the device fails their requests
     }
     if (device != null) {
       device.close();
     }
     volume = null;
-    if (seated) {
-      common.seats().release();
+    if (hasPermit) {
+      common.permits().release();
     }
     if (memory != null) {
       memory.close();

@@ -3,38 +3,38 @@ package io.polarj.pfs.polarswitch.ring;
 import io.polarj.pfs.polarswitch.SwitchSettings;
 
 /**
- * How a {@link SwitchDaemon} behaves.
+ * Settings of a {@link SwitchDaemon}.
  *
- * @param mostClients sessions at once; one more is refused
- * @param ringsPerClient for groups of its threads; 0: one for every four processors
- * @param bytesPerRing shared memory for the data of each
+ * @param maxClients the maximum number of concurrent sessions
+ * @param ringsPerClient the number of rings per client, or 0 for one per four processors
+ * @param bytesPerRing the size of each ring's shared data buffer
  */
 public record DaemonSettings(
-    int mostClients, int ringsPerClient, long bytesPerRing, SwitchSettings io) {
-  static final int MOST_RINGS = 16;
+    int maxClients, int ringsPerClient, long bytesPerRing, SwitchSettings io) {
+  static final int MAX_RINGS = 16;
 
   public static final DaemonSettings DEFAULT =
       new DaemonSettings(64, 0, 8 << 20, SwitchSettings.DEFAULT);
 
   public DaemonSettings {
-    if (mostClients <= 0
+    if (maxClients <= 0
         || ringsPerClient < 0
-        || ringsPerClient > MOST_RINGS
-        || bytesPerRing < RingArea.MOST_TRANSFER_BYTES
+        || ringsPerClient > MAX_RINGS
+        || bytesPerRing < RingArea.MAX_TRANSFER_BYTES
         || bytesPerRing > 1 << 30
         || bytesPerRing % RingArea.UNIT != 0) {
       throw new IllegalArgumentException(
-          mostClients
+          maxClients
               + " clients with "
               + ringsPerClient
               + " rings of "
               + bytesPerRing
-              + " bytes each; up to "
-              + MOST_RINGS
-              + " rings of 1M to 1G are possible");
+              + " bytes each; the limit is "
+              + MAX_RINGS
+              + " rings of 1M to 1G");
     }
     if (ringsPerClient == 0) {
-      ringsPerClient = Math.clamp(Runtime.getRuntime().availableProcessors() / 4, 1, MOST_RINGS);
+      ringsPerClient = Math.clamp(Runtime.getRuntime().availableProcessors() / 4, 1, MAX_RINGS);
     }
   }
 }

@@ -3,8 +3,8 @@ package io.polarj.pfs.polarswitch.ring;
 import java.util.BitSet;
 
 /**
- * Which of an area's data units are given out. Ranges are contiguous, the lowest free one first: so
- * few requests keep to memory that the processors have at hand. One thread at a time.
+ * Allocates contiguous ranges of a ring's data buffer. First fit keeps a small working set in the
+ * CPU caches. Not thread-safe.
  */
 final class DataSpace {
   private final BitSet used = new BitSet();
@@ -14,7 +14,7 @@ final class DataSpace {
     this.units = (int) (bytes / RingArea.UNIT);
   }
 
-  /** Where so many bytes are free, or -1. */
+  /** Allocates a range and returns its offset, or -1 if there is not enough space. */
   long take(long bytes) {
     int count = (int) Math.ceilDiv(bytes, (long) RingArea.UNIT);
     int at = used.nextClearBit(0);
@@ -30,7 +30,7 @@ final class DataSpace {
     return (long) at * RingArea.UNIT;
   }
 
-  void giveBack(long place, long bytes) {
+  void release(long place, long bytes) {
     int at = (int) (place / RingArea.UNIT);
     used.clear(at, at + (int) Math.ceilDiv(bytes, (long) RingArea.UNIT));
   }

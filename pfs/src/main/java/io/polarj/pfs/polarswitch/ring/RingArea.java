@@ -11,44 +11,43 @@ import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
 /**
- * The memory that one ring of a client and the daemon share, little-endian; a client with several
- * has them one behind the other:
+ * The memory shared by one client ring and the daemon, little-endian. The areas of a client's rings
+ * are contiguous.
  *
  * <pre>
  *         0  magic int "PSWR" | layout version int | data bytes long
  *        64  size of the volume in bytes, long; the daemon writes it
- *        72  how often the volume was restored, long; the daemon writes it before the answers
- *       128  number of the client's last question whether the daemon still looks here, long
- *       192  number of the last such question that the daemon has seen, long
+ *        72  restore count, long; the daemon writes it before the replies
+ *       128  number of the client's last ping, long
+ *       192  number of the last ping that the daemon acknowledged, long
  *      4096  requests: Agrona's one-to-one ring of 64 KiB and its trailer; see {@link RingRequest}
- *     73728  answers: the same of 256 KiB; see {@link RingAnswer}
- *    339968  data, in units of 4096 bytes that the client gives out; a request names its range
+ *     73728  replies: the same with 256 KiB; see {@link RingReply}
+ *    339968  data, in units of 4096 bytes that the client allocates; a request names its range
  * </pre>
  *
- * <p>Each ring has one writer and one reader at a time. Its positions lie in the memory too, so a
- * broken peer can make either side read anything from the rings, but nothing outside of them. Who
- * closes the memory has to be the only one who still touches the rings: their accesses are not
- * checked for that.
+ * <p>Each ring has one writer and one reader at a time. The ring positions are in shared memory
+ * too, so a faulty peer can cause arbitrary reads within the rings, but not outside them. Ring
+ * accesses do not check that the memory is still mapped, so only the last user may close it.
  */
 final class RingArea {
   static final int UNIT = 4096;
 
-  /** The most requests that are not answered yet; the rings have room for all of them. */
-  static final int MOST_REQUESTS = 512;
+  /** The maximum number of outstanding requests. The rings are sized to hold all of them. */
+  static final int MAX_REQUESTS = 512;
 
-  static final int MOST_TRANSFER_BYTES = 1 << 20;
+  static final int MAX_TRANSFER_BYTES = 1 << 20;
 
   private static final int MAGIC = 'P' | 'S' << 8 | 'W' << 16 | 'R' << 24;
   private static final int VERSION = 4;
   private static final int REQUEST_BYTES = 64 << 10;
-  private static final int ANSWER_BYTES = 256 << 10;
+  private static final int REPLY_BYTES = 256 << 10;
   private static final long SIZE_AT = 64;
   private static final long RESTORES_AT = 72;
-  private static final long QUESTION_AT = 128;
-  private static final long SEEN_AT = 192;
+  private static final long PING_AT = 128;
+  private static final long PING_ACK_AT = 192;
   private static final long REQUESTS_AT = UNIT;
-  private static final long ANSWERS_AT = REQUESTS_AT + room(REQUEST_BYTES);
-  private static final long DATA_AT = ANSWERS_AT + room(ANSWER_BYTES);
+  private static final long REPLIES_AT = REQUESTS_AT + ringBytes(REQUEST_BYTES);
+  private static final long DATA_AT = REPLIES_AT + ringBytes(REPLY_BYTES);
   private static final VarHandle LONG = ValueLayout.JAVA_LONG.varHandle();
 
   private final MemorySegment memory;
@@ -60,10 +59,10 @@ final class RingArea {
     this.memory = memory;
     this.data = memory.asSlice(DATA_AT);
     this.requests = ring(REQUESTS_AT, REQUEST_BYTES);
-    this.answers = ring(ANSWERS_AT, ANSWER_BYTES);
+    this.answers = ring(REPLIES_AT, REPLY_BYTES);
   }
 
-  private static long room(int capacity) {
+  private static long ringBytes(int capacity) {
     return Math.ceilDiv(capacity + RingBufferDescriptor.TRAILER_LENGTH, UNIT) * (long) UNIT;
   }
 
@@ -72,22 +71,22 @@ final class RingArea {
     return new OneToOneRingBuffer(new UnsafeBuffer(part.address(), (int) part.byteSize()));
   }
 
-  /** How much memory an area with so many bytes for data takes. */
+  /** Returns the total size of an area with a data buffer of the given size. */
   static long bytesFor(long dataBytes) {
     return DATA_AT + dataBytes;
   }
 
-  /** Lays out zeroed memory. */
+  /** Initializes an area in zeroed memory. */
   static RingArea create(MemorySegment memory, long volumeBytes) {
     RingArea area = new RingArea(memory);
     memory.set(ValueLayout.JAVA_INT, 0, MAGIC);
     memory.set(ValueLayout.JAVA_INT, 4, VERSION);
     memory.set(ValueLayout.JAVA_LONG, 8, area.dataBytes());
-    area.tellVolumeBytes(volumeBytes);
+    area.publishVolumeBytes(volumeBytes);
     return area;
   }
 
-  /** The areas that the other side has laid out one behind the other, all of one size. */
+  /** Splits memory initialized by the peer into its contiguous, equally sized areas. */
   static List<RingArea> split(MemorySegment memory) throws IOException {
     long dataBytes = memory.byteSize() < DATA_AT ? 0 : memory.get(ValueLayout.JAVA_LONG, 8);
     long each = bytesFor(Math.clamp(dataBytes, 0, memory.byteSize()));
@@ -98,21 +97,20 @@ final class RingArea {
     return areas;
   }
 
-  /** What the other side has laid out. */
+  /** Attaches to an area initialized by the peer. */
   static RingArea of(MemorySegment memory) throws IOException {
-    if (memory.byteSize() < DATA_AT + MOST_TRANSFER_BYTES
+    if (memory.byteSize() < DATA_AT + MAX_TRANSFER_BYTES
         || memory.get(ValueLayout.JAVA_INT, 0) != MAGIC
         || memory.get(ValueLayout.JAVA_INT, 4) != VERSION
         || memory.get(ValueLayout.JAVA_LONG, 8) != memory.byteSize() - DATA_AT) {
-      throw new IOException(
-          "the shared memory is laid out in another way: the daemon is of another version");
+      throw new IOException("unexpected shared memory layout: the daemon runs a different version");
     }
     return new RingArea(memory);
   }
 
   /**
-   * Whether there is something to read: a record that its writer has finished. One that stopped in
-   * the middle of writing, for ever perhaps, does not keep the reader awake.
+   * Returns whether the ring has a committed record. A writer that stalls in the middle of a record
+   * must not keep the reader spinning.
    */
   static boolean holds(OneToOneRingBuffer ring) {
     int at = (int) ring.consumerPosition() & (ring.capacity() - 1);
@@ -139,7 +137,7 @@ final class RingArea {
     return (long) LONG.getVolatile(memory, SIZE_AT);
   }
 
-  void tellVolumeBytes(long bytes) {
+  void publishVolumeBytes(long bytes) {
     LONG.setVolatile(memory, SIZE_AT, bytes);
   }
 
@@ -147,25 +145,25 @@ final class RingArea {
     return (int) (long) LONG.getVolatile(memory, RESTORES_AT);
   }
 
-  void tellRestores(int count) {
+  void publishRestores(int count) {
     LONG.setVolatile(memory, RESTORES_AT, (long) count);
   }
 
-  /** The client: whether the daemon still looks; answered by {@link #seen} when it has. */
-  void ask(long question) {
-    LONG.setVolatile(memory, QUESTION_AT, question);
+  /** Client side: sends a ping, which the daemon acknowledges in {@link #lastAckedPing}. */
+  void ping(long number) {
+    LONG.setVolatile(memory, PING_AT, number);
   }
 
-  long seen() {
-    return (long) LONG.getVolatile(memory, SEEN_AT);
+  long lastAckedPing() {
+    return (long) LONG.getVolatile(memory, PING_ACK_AT);
   }
 
-  /** The daemon: whether there is a question that it has not seen. */
-  boolean asked() {
-    return (long) LONG.getVolatile(memory, QUESTION_AT) != seen();
+  /** Daemon side: returns whether a ping is unacknowledged. */
+  boolean pingPending() {
+    return (long) LONG.getVolatile(memory, PING_AT) != lastAckedPing();
   }
 
-  void see() {
-    LONG.setVolatile(memory, SEEN_AT, (long) LONG.getVolatile(memory, QUESTION_AT));
+  void ackPing() {
+    LONG.setVolatile(memory, PING_ACK_AT, (long) LONG.getVolatile(memory, PING_AT));
   }
 }

@@ -10,51 +10,56 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The client's side of the protocol, sans-I/O: it survives the daemon. Requests wait while there is
- * no session or no room; what was sent and not answered when a session ends is sent again in the
- * next one, in order of numbers and before anything newer. Nothing is given up while a living
- * session has it (INV-RING-2): the daemon ends every request in time, and looks into the memory all
- * the time; a session in which it does not is abandoned. One thread at a time. Who is to be told of
- * something is handed out, to be told without a lock; pages are copied without one too, between
- * {@link #reserve} and {@link #submit}, and between an answer and {@link #fetched}.
+ * The sans-I/O client side of the ring protocol. It survives daemon restarts.
+ *
+ * <p>Requests are queued while there is no session or no buffer space. Requests that are unanswered
+ * when a session ends are resent in the next one, in order and before any newer request. A request
+ * is never abandoned while a live session has it (INV-RING-2). Instead, the daemon must complete
+ * every request by its deadline and acknowledge pings, or the whole session is abandoned.
+ *
+ * <p>Not thread-safe. Completions are returned to the caller to be run outside the lock. Data is
+ * also copied outside the lock: between {@link #reserve} and {@link #submit}, and between a reply
+ * and {@link #fetched}.
  */
 final class RingClient {
-  /** What the daemon gets beyond a request's own time before it counts as hung. */
+  /** How long past a request's deadline the daemon may take before it is considered hung. */
   private static final long GRACE_NANOS = 2_000_000_000L;
 
   static final long TICK_NANOS = 250_000_000L;
 
   /**
-   * How many ticks a daemon may leave a question unseen before it counts as hung. Ticks and not
-   * time, because none pass while this process stands still itself.
+   * The number of ticks a ping may go unacknowledged before the daemon is considered hung. Ticks
+   * are counted instead of time so that a pause of this process does not count.
    */
-  static final int MOST_SILENT_TICKS = 12;
+  static final int MAX_SILENT_TICKS = 12;
 
   private static final int BATCH = 256;
 
-  /** The way to the daemon while a session is on. */
+  /** The connection to the daemon during a session. */
   interface Daemon {
-    /** Something was put into the ring. */
+    /** Signals that requests were enqueued. */
     void ring();
 
-    /** Answered by {@link #raised}, or by the session's end. */
+    /** Completed by {@link #raised} or by the end of the session. */
     void raise(long epoch);
 
-    /** Ends the session; {@link #lost} was called before. */
+    /** Ends the session. The client has already detached from it, as in {@link #lost}. */
     void abandon(String why);
 
-    /** The memory has to stay until {@link #copied}, also when the session ends. */
+    /** Pins the shared memory until {@link #copied}, even if the session ends. */
     void copying();
 
     void copied();
   }
 
   /**
-   * Somebody to be told of something, on the process's loop unless it may be any thread. {@code
-   * read}: whose data is to be copied before that, or null. A thread that waits for it is told at
-   * once and copies itself.
+   * A callback to run outside the lock.
+   *
+   * @param anyThread whether it may run on any thread instead of the loop. This is the case for a
+   *     blocked caller, which is woken at once and copies its own data.
+   * @param read the request whose data must be copied first, or null
    */
-  record News(boolean anyThread, ClientRequest read, Runnable tell) {}
+  record Completion(boolean anyThread, ClientRequest read, Runnable callback) {}
 
   private record Raise(long epoch, long deadlineNanos, CompletableFuture<Void> done) {}
 
@@ -63,20 +68,20 @@ final class RingClient {
   private final TreeMap<Long, ClientRequest> sent = new TreeMap<>();
   private final ArrayDeque<ClientRequest> waiting = new ArrayDeque<>();
   private final List<Raise> raises = new ArrayList<>();
-  private List<News> news = new ArrayList<>();
+  private List<Completion> completions = new ArrayList<>();
   private long epoch;
   private long nextNumber = 1;
-  private String trouble = "it was not reached yet";
+  private String disconnectReason = "it has not been reached yet";
   private boolean closed;
   private long volumeBytes;
   private int restores;
   private Daemon daemon;
   private RingArea area;
   private DataSpace space;
-  private long question;
+  private long lastPing;
   private int silentTicks;
 
-  /** {@code name}: of the daemon, for errors. */
+  /** {@code name} identifies the daemon in error messages. */
   RingClient(String name, long clientId, long epoch, long volumeBytes) {
     this.name = name;
     this.clientId = clientId;
@@ -84,25 +89,27 @@ final class RingClient {
     this.volumeBytes = volumeBytes;
   }
 
-  /** The most that a daemon has told: volumes do not shrink. */
+  /** Returns the largest size reported by any daemon. Volumes never shrink. */
   long volumeBytes() {
     return volumeBytes;
   }
 
-  /** The most that a daemon has told, before anybody hears of an answer that it came with. */
+  /**
+   * Returns the highest restore count reported. Updated before the accompanying reply is delivered.
+   */
   int restores() {
     return restores;
   }
 
   /**
-   * The same for all sessions, like the count of numbers: what a daemon has sent before it died,
-   * and what arrives late, is then older than what the next one sends, and refused behind it (S7).
+   * The client ID and the request numbers carry over between sessions. A delayed write from a dead
+   * daemon is therefore older than the next daemon's writes and is rejected after them (S7).
    */
   long clientId() {
     return clientId;
   }
 
-  /** The epoch that the next session is to be opened with. */
+  /** Returns the epoch with which to open the next session. */
   long wantedEpoch() {
     return raises.isEmpty() ? epoch : Math.max(epoch, raises.getLast().epoch());
   }
@@ -111,19 +118,20 @@ final class RingClient {
     return area != null;
   }
 
-  /** 0 while it may only read. */
+  /** Returns the epoch, or 0 if read-only. */
   long epoch() {
     return epoch;
   }
 
-  /** Whether nobody waits for the daemon. */
+  /** Returns whether no request is pending. */
   boolean idle() {
     return sent.isEmpty() && waiting.isEmpty() && raises.isEmpty();
   }
 
   /**
-   * Whether a write has a place for its data now: then the caller copies it there, and submits it
-   * in any case. False: there is no need to, {@link #submit} does it when there is room.
+   * Tries to allocate a shared buffer for a write. On success the caller copies the data into it
+   * and must then submit the request. Otherwise {@link #submit} copies the data once there is
+   * space.
    */
   boolean reserve(ClientRequest request) {
     boolean free = request.kind == RingRequest.WRITE && area != null && waiting.isEmpty();
@@ -144,7 +152,8 @@ final class RingClient {
       return;
     }
     if (request.session != null && request.session == daemon) {
-      waiting.addFirst(request); // who waits for room must not wait for what this one has
+      waiting.addFirst(
+          request); // it holds a buffer, so it must not queue behind requests that need one
     } else {
       request.session = null;
       waiting.add(request);
@@ -152,41 +161,39 @@ final class RingClient {
     pump(now);
   }
 
-  /** A session is on, under the epoch that was wanted when it was asked for. */
-  void opened(Daemon way, RingArea memory, long sessionEpoch, long now) {
+  /** Called when a session has been opened under {@code sessionEpoch}. */
+  void opened(Daemon connection, RingArea memory, long sessionEpoch, long now) {
     if (closed) {
       return; // the session is about to end
     }
-    daemon = way;
+    daemon = connection;
     area = memory;
-    question = 0;
+    lastPing = 0;
     silentTicks = 0;
     space = new DataSpace(memory.dataBytes());
     volumeBytes = Math.max(volumeBytes, memory.volumeBytes());
     restores = Math.max(restores, memory.restores());
     raised(sessionEpoch);
     for (Raise raise : raises) {
-      daemon.raise(raise.epoch()); // asked for since
+      daemon.raise(raise.epoch()); // requested after the session was
     }
     pump(now);
   }
 
-  /**
-   * The session is over; its memory is not touched any more. Answers that are in it still count.
-   */
+  /** Called when the session has ended. Drains the remaining replies and stops using its memory. */
   void lost(String why) {
     if (area == null) {
-      trouble = why;
+      disconnectReason = why;
       return;
     }
-    while (area != null && takeAnswers(Integer.MAX_VALUE) > 0) {
-      trouble = why; // the ring is read up to its edge, then from its start
+    while (area != null && takeReplies(Integer.MAX_VALUE) > 0) {
+      disconnectReason = why; // a read stops at the wrap-around, so repeat
     }
     forget(why);
   }
 
   private void forget(String why) {
-    trouble = why;
+    disconnectReason = why;
     area = null;
     space = null;
     daemon = null;
@@ -195,7 +202,7 @@ final class RingClient {
     waiting.forEach(request -> request.session = null);
   }
 
-  /** Ends when writes carry the epoch; older ones that have not ended by then fail with ESTALE. */
+  /** Completes when the epoch is in effect. Older writes still pending then fail with ESTALE. */
   CompletableFuture<Void> raiseEpoch(long to, long deadlineNanos) {
     if (closed) {
       return CompletableFuture.failedFuture(
@@ -213,78 +220,79 @@ final class RingClient {
     return done;
   }
 
-  /** The daemon's switch works under that epoch now. */
+  /** Called when the daemon's switch uses the new epoch. */
   void raised(long to) {
     epoch = Math.max(epoch, to);
-    List<Raise> over = raises.stream().filter(raise -> raise.epoch() <= epoch).toList();
-    raises.removeAll(over);
-    over.forEach(raise -> tell(() -> raise.done().complete(null)));
+    List<Raise> completed = raises.stream().filter(raise -> raise.epoch() <= epoch).toList();
+    raises.removeAll(completed);
+    completed.forEach(raise -> addCompletion(() -> raise.done().complete(null)));
   }
 
-  /** It does not; writes keep the epoch they have. */
+  /** Called when raising the epoch failed. Writes keep the current epoch. */
   void notRaised(long to, PfsException why) {
-    List<Raise> over = raises.stream().filter(raise -> raise.epoch() == to).toList();
-    raises.removeAll(over);
-    over.forEach(raise -> tell(() -> raise.done().completeExceptionally(why)));
+    List<Raise> completed = raises.stream().filter(raise -> raise.epoch() == to).toList();
+    raises.removeAll(completed);
+    completed.forEach(raise -> addCompletion(() -> raise.done().completeExceptionally(why)));
   }
 
-  /** Whether {@link #poll} has something to do. */
+  /** Returns whether {@link #poll} has work to do. */
   boolean pending() {
     return area != null && (RingArea.holds(area.answers()) || area.volumeBytes() > volumeBytes);
   }
 
-  /** Takes answers out of the ring; returns how many there were. */
+  /** Drains replies from the ring and returns their number. */
   int poll(long now) {
     if (area == null) {
       return 0;
     }
     volumeBytes = Math.max(volumeBytes, area.volumeBytes());
-    int taken = takeAnswers(BATCH);
+    int taken = takeReplies(BATCH);
     if (taken > 0) {
       pump(now);
     }
     return taken;
   }
 
-  private int takeAnswers(int most) {
+  private int takeReplies(int limit) {
     try {
       return area.answers()
           .read(
-              (type, buffer, at, length) -> answered(RingAnswer.take(type, buffer, at, length)),
-              most);
+              (type, buffer, at, length) -> answered(RingReply.take(type, buffer, at, length)),
+              limit);
     } catch (BrokenPeerException | IndexOutOfBoundsException | IllegalArgumentException e) {
-      abandon("it broke the protocol: " + e.getMessage());
+      abandon("it violated the protocol: " + e.getMessage());
       return 1;
     }
   }
 
-  private void answered(RingAnswer answer) {
+  private void answered(RingReply answer) {
     ClientRequest request = sent.remove(answer.number());
     if (request == null) {
-      throw new BrokenPeerException("an answer to request " + answer.number());
+      throw new BrokenPeerException("unexpected reply to request " + answer.number());
     }
     restores = Math.max(restores, area.restores());
     if (answer.error() == null && request.kind == RingRequest.READ) {
       request.arrived = true;
       daemon.copying();
-      news.add(new News(request.sleeper != 0, request, () -> request.done.completed(null)));
+      completions.add(
+          new Completion(request.sleeper != 0, request, () -> request.done.completed(null)));
     } else {
       end(request, answer.error());
     }
   }
 
-  /** Their data was copied out of the shared memory. */
+  /** Called after the data of these reads has been copied out of shared memory. */
   void fetched(List<ClientRequest> reads, long now) {
     for (ClientRequest read : reads) {
       read.session.copied();
-      giveBack(read);
+      release(read);
     }
     pump(now);
   }
 
-  private void giveBack(ClientRequest request) {
+  private void release(ClientRequest request) {
     if (request.session != null && request.session == daemon) {
-      space.giveBack(request.place, request.bytes);
+      space.release(request.place, request.bytes);
     }
     request.session = null;
   }
@@ -296,11 +304,11 @@ final class RingClient {
   }
 
   /**
-   * Looks for what is too old, and whether the daemon is awake. Every {@link #TICK_NANOS} unless it
-   * is idle.
+   * Expires requests and checks that the daemon is responsive. Called every {@link #TICK_NANOS}
+   * unless idle.
    */
   void tick(long now) {
-    askWhetherItLooks();
+    pingDaemon();
     for (ClientRequest request : sent.values()) {
       if (now - request.deadlineNanos > GRACE_NANOS) {
         abandon("it does not respond");
@@ -318,50 +326,52 @@ final class RingClient {
       boolean late = now - raise.deadlineNanos >= 0;
       if (late) {
         PfsException error = tooLate(raise);
-        tell(() -> raise.done().completeExceptionally(error));
+        addCompletion(() -> raise.done().completeExceptionally(error));
       }
       return late;
     });
     pump(now);
   }
 
-  private void askWhetherItLooks() {
+  private void pingDaemon() {
     if (area == null) {
       return;
     }
-    if (area.seen() == question) {
+    if (area.lastAckedPing() == lastPing) {
       silentTicks = 0;
-      question++;
-      area.ask(question);
+      lastPing++;
+      area.ping(lastPing);
       daemon.ring();
-    } else if (++silentTicks == MOST_SILENT_TICKS) {
+    } else if (++silentTicks == MAX_SILENT_TICKS) {
       abandon(
           "it has not read its requests for "
-              + MOST_SILENT_TICKS * TICK_NANOS / 1_000_000_000
+              + MAX_SILENT_TICKS * TICK_NANOS / 1_000_000_000
               + " s");
     }
   }
 
   private String late() {
     return area == null
-        ? nobody()
+        ? noDaemonMessage()
         : "the memory shared with the PolarSwitch daemon at "
             + name
-            + " was full all the time; setting polarswitch.memory makes it larger";
+            + " stayed full until the timeout; increase polarswitch.memory";
   }
 
   private PfsException tooLate(Raise raise) {
     String why =
-        area == null ? nobody() : "the PolarSwitch daemon at " + name + " has not done it in time";
+        area == null
+            ? noDaemonMessage()
+            : "the PolarSwitch daemon at " + name + " did not respond in time";
     return new PfsException(Errno.EIO, "raising the epoch to " + raise.epoch() + ": " + why);
   }
 
-  private String nobody() {
+  private String noDaemonMessage() {
     return "the PolarSwitch daemon at "
         + name
-        + " did not take it in time, for "
-        + trouble
-        + "; see whether it runs (`polarj status`), `polarj role polarswitch` starts one";
+        + " did not accept the request in time because "
+        + disconnectReason
+        + "; check `polarj status`, or start one with `polarj role polarswitch`";
   }
 
   void close() {
@@ -375,33 +385,34 @@ final class RingClient {
     for (ClientRequest request : all) {
       end(request, new PfsException(Errno.EBADF, request.describe() + ": the volume was closed"));
     }
-    PfsException over = new PfsException(Errno.EBADF, "the volume was closed");
-    raises.forEach(raise -> tell(() -> raise.done().completeExceptionally(over)));
+    PfsException completed = new PfsException(Errno.EBADF, "the volume was closed");
+    raises.forEach(raise -> addCompletion(() -> raise.done().completeExceptionally(completed)));
     raises.clear();
   }
 
-  /** Whom to tell of what has ended since the last call. */
-  List<News> takeNews() {
-    if (news.isEmpty()) {
+  /** Returns the completions since the last call. */
+  List<Completion> takeCompletions() {
+    if (completions.isEmpty()) {
       return List.of();
     }
-    List<News> now = news;
-    news = new ArrayList<>();
+    List<Completion> now = completions;
+    completions = new ArrayList<>();
     return now;
   }
 
-  private void tell(Runnable listener) {
-    news.add(new News(false, null, listener));
+  private void addCompletion(Runnable listener) {
+    completions.add(new Completion(false, null, listener));
   }
 
   private void end(ClientRequest request, IOException error) {
-    giveBack(request);
-    news.add(new News(request.sleeper != 0, null, () -> request.done.completed(error)));
+    release(request);
+    completions.add(
+        new Completion(request.sleeper != 0, null, () -> request.done.completed(error)));
   }
 
   private void pump(long now) {
     boolean put = false;
-    while (area != null && sent.size() < RingArea.MOST_REQUESTS && !waiting.isEmpty()) {
+    while (area != null && sent.size() < RingArea.MAX_REQUESTS && !waiting.isEmpty()) {
       ClientRequest next = waiting.peek();
       if (next.writes() && next.epoch < epoch) {
         waiting.poll();
@@ -420,7 +431,11 @@ final class RingClient {
 
   private PfsException stale(ClientRequest request) {
     return new PfsException(
-        Errno.ESTALE, request.describe() + ": the epoch was raised to " + epoch + " since");
+        Errno.ESTALE,
+        request.describe()
+            + ": the epoch was raised to "
+            + epoch
+            + " after the write was submitted");
   }
 
   private boolean send(ClientRequest request, long now) {
@@ -429,13 +444,13 @@ final class RingClient {
         return false;
       }
       if (request.kind == RingRequest.WRITE) {
-        request.copyIn(); // it is small, or had to wait: for a daemon, or for room
+        request.copyIn(); // the write is small, or had to wait for a daemon or for space
       }
     }
     if (request.number == 0) {
       request.number = nextNumber++;
     }
-    RingRequest made =
+    RingRequest encoded =
         new RingRequest(
             request.kind,
             request.number,
@@ -445,15 +460,15 @@ final class RingClient {
             request.epoch,
             Math.max(0, request.deadlineNanos - now),
             request.sleeper);
-    if (!made.put(area.requests())) {
-      abandon("it broke the protocol: it does not read the requests it answers");
+    if (!encoded.put(area.requests())) {
+      abandon("it violated the protocol: it replied to requests without consuming them");
       return false;
     }
     sent.put(request.number, request);
     return true;
   }
 
-  /** Whether there was room for its data. */
+  /** Allocates a shared buffer. Returns false if there is no space. */
   private boolean place(ClientRequest request) {
     long place = space.take(request.bytes);
     if (place < 0) {

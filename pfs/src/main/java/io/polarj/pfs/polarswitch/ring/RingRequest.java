@@ -6,14 +6,14 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 
 /**
- * A request in the ring: the kind is the record's type, and then number, offset in the volume,
- * bytes, place of the data, epoch, time limit and sleeper, seven longs.
+ * A request in the ring. The record type is the kind, and the payload is the other seven components
+ * as longs.
  *
- * @param number rises from request to request, whatever their kinds; a repeated one keeps its own
- * @param place in the area's data; 0 for a discard
- * @param epoch a write's, as its client knew it; 0 for a read
- * @param timeoutNanos after which the daemon is to give it up
- * @param sleeper whom of the client's doorbell the answer is to wake; 0: its loop
+ * @param number increases across requests of all kinds; a retry keeps its number
+ * @param place the offset in the data buffer, or 0 for a discard
+ * @param epoch the client's epoch for a write, or 0 for a read
+ * @param timeoutNanos the time after which the daemon must fail the request
+ * @param sleeper the sleeper on the client's doorbell to wake, or 0 for its loop
  */
 record RingRequest(
     int kind,
@@ -28,11 +28,11 @@ record RingRequest(
   static final int WRITE = 2;
   static final int DISCARD = 3;
 
-  static final long MOST_DISCARD_BYTES = 1L << 30;
+  static final long MAX_DISCARD_BYTES = 1L << 30;
   private static final int LENGTH = 7 * Long.BYTES;
-  private static final long MOST_TIMEOUT_NANOS = TimeUnit.DAYS.toNanos(30);
+  private static final long MAX_TIMEOUT_NANOS = TimeUnit.DAYS.toNanos(30);
 
-  /** False when the ring is full. */
+  /** Returns false if the ring is full. */
   boolean put(OneToOneRingBuffer ring) {
     int at = ring.tryClaim(kind, LENGTH);
     if (at < 0) {
@@ -49,10 +49,10 @@ record RingRequest(
     return true;
   }
 
-  /** Copies it out of the ring and refuses what no sound client sends. */
+  /** Copies a request out of the ring and validates it. */
   static RingRequest take(int kind, DirectBuffer ring, int at, int length, long dataBytes) {
     if (length != LENGTH) {
-      throw new BrokenPeerException("a request of " + length + " bytes");
+      throw new BrokenPeerException("invalid request of " + length + " bytes");
     }
     RingRequest request =
         new RingRequest(
@@ -64,17 +64,17 @@ record RingRequest(
             ring.getLong(at + 32),
             ring.getLong(at + 40),
             ring.getLong(at + 48));
-    if (!request.sound(dataBytes)) {
-      throw new BrokenPeerException("it sent " + request);
+    if (!request.isValid(dataBytes)) {
+      throw new BrokenPeerException("invalid request " + request);
     }
     return request;
   }
 
-  private boolean sound(long dataBytes) {
-    long most =
+  private boolean isValid(long dataBytes) {
+    long max =
         switch (kind) {
-          case READ, WRITE -> RingArea.MOST_TRANSFER_BYTES;
-          case DISCARD -> MOST_DISCARD_BYTES;
+          case READ, WRITE -> RingArea.MAX_TRANSFER_BYTES;
+          case DISCARD -> MAX_DISCARD_BYTES;
           default -> 0;
         };
     boolean inData =
@@ -87,13 +87,13 @@ record RingRequest(
         && offset >= 0
         && offset % RingArea.UNIT == 0
         && bytes > 0
-        && bytes <= most
+        && bytes <= max
         && bytes % RingArea.UNIT == 0
         && offset <= Long.MAX_VALUE - bytes
         && inData
         && epoch >= 0
         && timeoutNanos >= 0
-        && timeoutNanos <= MOST_TIMEOUT_NANOS
+        && timeoutNanos <= MAX_TIMEOUT_NANOS
         && sleeper >= 0
         && sleeper <= Doorbell.MAX_SLEEPERS;
   }

@@ -12,13 +12,13 @@ import java.util.function.IntConsumer;
 import org.agrona.DirectBuffer;
 
 /**
- * One ring of a client at the daemon, sans-I/O: takes the requests out of it, has the switch do
- * them in the shared memory itself, and puts the answers back. What a sound client never does ends
- * its session, and harms no other. On the daemon's loop.
+ * The sans-I/O daemon side of one ring. Dequeues requests, executes them on the switch directly in
+ * shared memory, and enqueues the replies. A protocol violation ends only the offending client's
+ * session. Confined to the daemon's loop.
  */
 final class ServedClient implements DoorbellPoller.Source {
-  /** Instead of an epoch: the ring carries reads alone, and is not told the volume's size. */
-  static final long READS_ALONE = -1;
+  /** The epoch value of a ring that carries only reads and receives no volume size updates. */
+  static final long READ_ONLY_RING = -1;
 
   private static final int BATCH = 64;
 
@@ -31,15 +31,19 @@ final class ServedClient implements DoorbellPoller.Source {
   private int open;
   private long served;
 
-  /** Sleepers with an answer that were not rung for yet, a bit each. */
+  /** A bit set of the sleepers that have a reply and have not been woken yet. */
   private long toWake;
 
   private boolean polling;
   private boolean closed;
 
   /**
-   * {@code device}: of all rings of the client. {@code bell}: wakes that sleeper of the client's, 0
-   * its loop. {@code onBroken}: the session has to be ended soon, but not within the call, and why.
+   * Creates the daemon side of a ring.
+   *
+   * @param device shared by all rings of the client
+   * @param bell wakes the given sleeper of the client, or its loop for 0
+   * @param onBroken receives the reason for a protocol violation; must end the session soon, but
+   *     not within the call
    */
   ServedClient(
       PolarSwitch device, long epoch, RingArea area, IntConsumer bell, Consumer<String> onBroken) {
@@ -48,32 +52,32 @@ final class ServedClient implements DoorbellPoller.Source {
     this.area = area;
     this.bell = bell;
     this.onBroken = onBroken;
-    area.tellRestores(device.restores());
-    if (epoch != READS_ALONE) {
-      device.whenGrown(this::tellSize);
+    area.publishRestores(device.restores());
+    if (epoch != READ_ONLY_RING) {
+      device.whenGrown(this::publishSize);
     }
   }
 
-  private void tellSize() {
+  private void publishSize() {
     if (!closed) {
-      area.tellVolumeBytes(device.size());
+      area.publishVolumeBytes(device.size());
       bell.accept(0);
     }
   }
 
-  /** Requests that are under way. */
+  /** Returns the number of requests in flight. */
   int open() {
     return open;
   }
 
-  /** Requests that have ended. */
+  /** Returns the number of completed requests. */
   long served() {
     return served;
   }
 
   @Override
   public boolean pending() {
-    return !closed && (area.asked() || RingArea.holds(area.requests()));
+    return !closed && (area.pingPending() || RingArea.holds(area.requests()));
   }
 
   @Override
@@ -82,8 +86,8 @@ final class ServedClient implements DoorbellPoller.Source {
       return 0;
     }
     polling = true;
-    if (area.asked()) {
-      area.see();
+    if (area.pingPending()) {
+      area.ackPing();
     }
     try {
       return area.requests().read(this::take, BATCH);
@@ -92,7 +96,7 @@ final class ServedClient implements DoorbellPoller.Source {
       return 1;
     } finally {
       polling = false;
-      tellAnswered();
+      wakeSleepers();
     }
   }
 
@@ -101,8 +105,8 @@ final class ServedClient implements DoorbellPoller.Source {
     if (request.number() <= lastNumber) {
       throw new BrokenPeerException("number " + request.number() + " after " + lastNumber);
     }
-    if (open >= RingArea.MOST_REQUESTS) {
-      throw new BrokenPeerException("more requests than " + RingArea.MOST_REQUESTS);
+    if (open >= RingArea.MAX_REQUESTS) {
+      throw new BrokenPeerException("more requests than " + RingArea.MAX_REQUESTS);
     }
     lastNumber = request.number();
     open++;
@@ -112,11 +116,13 @@ final class ServedClient implements DoorbellPoller.Source {
           area.data(request.place(), request.bytes()),
           request.timeoutNanos(),
           error -> answer(request, error));
-    } else if (epoch == READS_ALONE) {
-      throw new BrokenPeerException("a write in a ring for reads alone");
+    } else if (epoch == READ_ONLY_RING) {
+      throw new BrokenPeerException("a write on a read-only ring");
     } else if (request.epoch() < epoch) {
       answer(
-          request, new PfsException(Errno.ESTALE, "the epoch was raised to " + epoch + " since"));
+          request,
+          new PfsException(
+              Errno.ESTALE, "the epoch was raised to " + epoch + " after the write was submitted"));
     } else {
       write(request, new WriteTicket(request.number(), request.timeoutNanos()));
     }
@@ -140,24 +146,24 @@ final class ServedClient implements DoorbellPoller.Source {
     if (closed) {
       return;
     }
-    area.tellRestores(device.restores()); // first, for the answer may be of what came after one
-    if (!RingAnswer.of(request.number(), error).put(area.answers())) {
-      broken("it does not read its answers"); // none may be lost: it hears of the end instead
+    area.publishRestores(device.restores()); // first, because the reply may reflect a restore
+    if (!RingReply.of(request.number(), error).put(area.answers())) {
+      broken("it does not read its replies"); // a reply must not be dropped silently
       return;
     }
     toWake |= 1L << request.sleeper();
     if (!polling) {
-      tellAnswered();
+      wakeSleepers();
     }
   }
 
-  /** The area may still be in use by a caller of this: it is unmapped later. */
+  /** The caller may still be using the area, so it is unmapped later. */
   private void broken(String why) {
     closed = true;
     onBroken.accept(why);
   }
 
-  private void tellAnswered() {
+  private void wakeSleepers() {
     long sleepers = closed ? 0 : toWake;
     toWake = 0;
     for (; sleepers != 0; sleepers &= sleepers - 1) {
@@ -165,18 +171,18 @@ final class ServedClient implements DoorbellPoller.Source {
     }
   }
 
-  /** Ends when writes carry the epoch. */
+  /** Completes when the epoch is in effect. */
   CompletableFuture<Void> raiseEpoch(long to) {
     epoch = Math.max(epoch, to);
     return device.raiseEpoch(to);
   }
 
-  /** Ends when the volume's size, as PolarCtrl knows it now, stands in the memory. */
+  /** Completes when the current volume size from PolarCtrl is in shared memory. */
   CompletableFuture<Void> refreshSize() {
-    return device.refreshSize().thenAccept(bytes -> tellSize());
+    return device.refreshSize().thenAccept(bytes -> publishSize());
   }
 
-  /** Nothing touches the area any more, once the device is closed too: it can be unmapped. */
+  /** The area can be unmapped once the device has been closed too. */
   void close() {
     closed = true;
   }

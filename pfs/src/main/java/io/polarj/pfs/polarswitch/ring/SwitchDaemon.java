@@ -27,33 +27,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * PolarSwitch for the processes of a host. Each of their volumes is a {@link DaemonSession} with
- * shared memory and a switch of its own; all of them run on one loop. Its socket stands in a
- * directory that only its owner may enter.
+ * Serves PolarSwitch to the processes of a host. Each open volume is a {@link DaemonSession} with
+ * its own shared memory and switch, and all sessions share one event loop. The socket is in a
+ * directory accessible only to its owner.
  */
 public final class SwitchDaemon implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SwitchDaemon.class);
 
-  /** What a Unix socket's address has room for. */
-  private static final int MOST_PATH_BYTES = 107;
+  /** The maximum length of a Unix domain socket path. */
+  private static final int MAX_PATH_BYTES = 107;
 
-  /** After a client could not be taken, because too many files are open for example. */
+  /** The backoff after a failed accept, for example when out of file descriptors. */
   private static final long ACCEPT_PAUSE_NANOS = 100_000_000L;
 
-  /** What the sessions share. */
+  /** State shared by all sessions. */
   record Common(
       ThreadLoop loop,
       Network network,
       PolarCtrlClient ctrl,
       DaemonSettings settings,
-      Semaphore seats,
+      Semaphore permits,
       DoorbellPoller poller) {}
 
   private final Common common;
   private final Path path;
   private final ServerSocketChannel socket;
 
-  /** Of the socket's file: after this one hung for a while another may serve there. */
+  /** Identifies our socket file. Another daemon may have replaced it while this one was hung. */
   private final Object fileKey;
 
   private final Set<DaemonSession> sessions = ConcurrentHashMap.newKeySet();
@@ -73,18 +73,18 @@ public final class SwitchDaemon implements AutoCloseable {
   }
 
   /**
-   * Serves on a socket there. The loop is the network's and the client's too; nothing else may have
-   * changed what it sleeps on.
+   * Starts serving at {@code socket}. The network and the PolarCtrl client must use the same loop,
+   * and the loop must not have a custom idle strategy.
    */
   public static SwitchDaemon start(
       ThreadLoop loop, Network network, PolarCtrlClient ctrl, Path socket, DaemonSettings settings)
       throws IOException {
     DoorbellPoller poller = pollerOf(loop);
     ServerSocketChannel listener = listen(socket);
-    Semaphore seats = new Semaphore(settings.mostClients());
+    Semaphore permits = new Semaphore(settings.maxClients());
     SwitchDaemon daemon =
         new SwitchDaemon(
-            new Common(loop, network, ctrl, settings, seats, poller), socket, listener);
+            new Common(loop, network, ctrl, settings, permits, poller), socket, listener);
     Thread.ofPlatform().daemon().name("polarswitch-accept").start(daemon::accept);
     return daemon;
   }
@@ -106,9 +106,9 @@ public final class SwitchDaemon implements AutoCloseable {
   }
 
   private static ServerSocketChannel listen(Path path) throws IOException {
-    if (path.toString().getBytes(StandardCharsets.UTF_8).length > MOST_PATH_BYTES) {
+    if (path.toString().getBytes(StandardCharsets.UTF_8).length > MAX_PATH_BYTES) {
       throw new IOException(
-          path + " is too long for a socket: " + MOST_PATH_BYTES + " bytes are possible");
+          path + " is too long for a socket path; the limit is " + MAX_PATH_BYTES + " bytes");
     }
     Path directory = path.toAbsolutePath().getParent();
     if (!Files.isDirectory(directory)) {
@@ -119,9 +119,10 @@ public final class SwitchDaemon implements AutoCloseable {
     }
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
     if (alive(path)) {
-      throw new BindException("another PolarSwitch daemon serves at " + path + "; stop it first");
+      throw new BindException(
+          "another PolarSwitch daemon is running at " + path + "; stop it first");
     }
-    Files.deleteIfExists(path); // one's that was killed, or hangs
+    Files.deleteIfExists(path); // left by a killed or hung daemon
     ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     try {
       listener.bind(UnixDomainSocketAddress.of(path));
@@ -134,7 +135,8 @@ public final class SwitchDaemon implements AutoCloseable {
   }
 
   /**
-   * Whether a daemon serves there. One that hangs does not; it may take seconds to find that out.
+   * Returns whether a responsive daemon listens at {@code socket}. May block for seconds if it is
+   * hung.
    */
   public static boolean alive(Path socket) {
     if (!Files.exists(socket)) {
@@ -161,13 +163,13 @@ public final class SwitchDaemon implements AutoCloseable {
       } catch (ClosedChannelException e) {
         break;
       } catch (IOException | RuntimeException e) {
-        LOG.error("PolarSwitch could not take a client at {}; it continues", path, e);
+        LOG.error("Could not accept a PolarSwitch client at {}; retrying", path, e);
         LockSupport.parkNanos(ACCEPT_PAUSE_NANOS);
       }
     }
   }
 
-  /** How many sessions it serves, of which volumes, and with how much memory: for people. */
+  /** Returns a human-readable summary of the sessions, volumes and shared memory. */
   public CompletableFuture<String> describe() {
     CompletableFuture<String> text = new CompletableFuture<>();
     common
@@ -195,7 +197,7 @@ public final class SwitchDaemon implements AutoCloseable {
     return text;
   }
 
-  /** Clients notice at once, and look for the next daemon. */
+  /** Clients notice immediately and start reconnecting. */
   @Override
   public void close() {
     closed = true;
@@ -205,7 +207,7 @@ public final class SwitchDaemon implements AutoCloseable {
         Files.delete(path);
       }
     } catch (IOException e) {
-      LOG.warn("closing {}", path, e);
+      LOG.warn("Could not close {}", path, e);
     }
     sessions.forEach(DaemonSession::hangUp);
   }

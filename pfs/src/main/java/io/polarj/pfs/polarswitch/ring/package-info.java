@@ -1,25 +1,25 @@
 /**
- * PolarSwitch as a daemon of the host: other processes reach it through shared memory.
+ * PolarSwitch as a per-host daemon that other processes reach through shared memory.
  *
  * <pre>
  * DaemonDevice → RingClient ──requests, data──► ServedClient → PolarSwitch → leaders of the chunks
- *      in the client's process   ◄──answers────   in the SwitchDaemon's process
+ *      in the client's process   ◄──replies────   in the SwitchDaemon's process
  * </pre>
  *
- * <p>A client ({@code DaemonClient}) has one session with the daemon ({@code DaemonSession}) and in
- * it one PolarSwitch, but may have several rings, each with a {@code RingClient}, a {@code
- * RingArea} and a {@code ServedClient} of its own: groups of threads read through different ones.
+ * <p>A client ({@code DaemonClient}) has one session ({@code DaemonSession}) with one PolarSwitch.
+ * It may have several rings, each with its own {@code RingClient}, {@code RingArea} and {@code
+ * ServedClient}, so that groups of threads can read independently.
  *
- * <p>{@code RingClient} and {@code ServedClient} are the protocol and sans-I/O; {@code RingArea} is
- * what both see. Invariants:
+ * <p>{@code RingClient} and {@code ServedClient} implement the protocol and are sans-I/O. {@code
+ * RingArea} is the memory they share. Invariants:
  *
  * <ul>
- *   <li>INV-RING-1: a request keeps its bytes until its client has seen its answer; after a death
- *       it is repeated through the next daemon, under the same client id and in order (S7).
- *   <li>INV-RING-2: memory of a session whose other side is not known to be gone is never used for
- *       another request.
- *   <li>INV-RING-3: what a side reads from shared memory is copied and checked before it is used.
- *   <li>INV-RING-4: whatever writes goes through a client's first ring.
+ *   <li>INV-RING-1: a request keeps its buffer until the client has seen the reply. If the daemon
+ *       dies, the request is retried through the next one, in order and with the same client ID
+ *       (S7).
+ *   <li>INV-RING-2: a request's shared memory is never reused while the peer may still access it.
+ *   <li>INV-RING-3: data read from shared memory is copied and validated before use.
+ *   <li>INV-RING-4: all writes use the client's first ring.
  * </ul>
  */
 package io.polarj.pfs.polarswitch.ring;

@@ -7,22 +7,22 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * Where replay begins: everything in journal batches below {@code firstBatch} is in the metadata
- * homes. Written to two slots in turn, so a torn write leaves the older one: {u64 magic, u64 volume
- * id, u64 version, u64 first batch, u64 its ring position in sectors, u64 fencing epoch of the
- * writer, u32 virgin block, u32 crc32c, u32 used objects, u32 crc32c of all before, u32 rested, u32
- * crc32c of all before}, and at 256 object 0 once more.
+ * The journal's checkpoint record. All batches below {@code firstBatch} are in the metadata slots,
+ * so replay begins there. It is written to two slots alternately, so a torn write leaves the older
+ * one. The layout is {u64 magic, u64 volume ID, u64 version, u64 first batch, u64 its ring position
+ * in sectors, u64 the writer's fencing epoch, u32 high-water mark, u32 crc32c, u32 used objects,
+ * u32 crc32c of all before, u32 quarantine drained, u32 crc32c of all before}, and a copy of object
+ * 0 at offset 256.
  *
- * <p>{@code virginBlock}: no block from there on was ever allocated, so it still reads as zeros.
- * {@code usedObjects}: the homes from there on are empty and need not be read at mount. {@code
- * volumeSize}: object 0, for fsck alone: without it nobody knew where the added homes stand.
- *
- * <p>{@code rested}: 1 when a mount ended with this anchor, and all blocks that are free had rested
- * and were given back by then. It holds as long as nothing follows in the journal and nobody else
- * was granted an epoch; a version that does not know it writes zeros here.
- *
- * <p>{@code version}: no inode made before had a generation above it, so that none is given twice;
- * it rises by odd numbers, to go to the slots in turn.
+ * @param version an upper bound on the generations of all earlier inodes, so that none is reused;
+ *     it rises by odd numbers, so that the slots alternate
+ * @param highWaterMark the high-water mark: no block from there on was ever allocated, so all read
+ *     as zeros
+ * @param usedObjects the slots from there on are empty, and need not be read at mount
+ * @param drained whether a mount ended with this anchor after all free blocks had left quarantine
+ *     and had been discarded. It holds only if no batch follows and no other epoch was granted.
+ *     Older versions write zeros here
+ * @param volumeSize object 0, which fsck needs to find the added slot areas
  */
 public record Anchor(
     long volumeId,
@@ -30,13 +30,13 @@ public record Anchor(
     long firstBatch,
     long firstSector,
     long epoch,
-    int virginBlock,
+    int highWaterMark,
     int usedObjects,
-    boolean rested,
+    boolean drained,
     MetadataObject volumeSize) {
   private static final long MAGIC = 0x31304B4E4153464CL;
 
-  /** Homes may be in use up to the last one. */
+  /** Any slot may be in use. */
   public static final int ALL_OBJECTS = 0;
 
   private static final int VOLUME_SIZE_AT = 256;
@@ -44,18 +44,18 @@ public record Anchor(
   public byte[] encode() {
     MessageWriter out = new MessageWriter(VolumeLayout.SECTOR);
     out.putLong(MAGIC).putLong(volumeId).putLong(version).putLong(firstBatch);
-    out.putLong(firstSector).putLong(epoch).putInt(virginBlock);
+    out.putLong(firstSector).putLong(epoch).putInt(highWaterMark);
     out.putInt(crc(out.array(), out.length()));
     out.putInt(usedObjects);
     out.putInt(crc(out.array(), out.length()));
-    out.putInt(rested ? 1 : 0);
+    out.putInt(drained ? 1 : 0);
     out.putInt(crc(out.array(), out.length()));
     byte[] slot = Arrays.copyOf(out.toByteArray(), VolumeLayout.SECTOR);
     System.arraycopy(volumeSize.encode(), 0, slot, VOLUME_SIZE_AT, MetadataObject.BYTES);
     return slot;
   }
 
-  /** The anchor of that volume in the slot, or null. */
+  /** Returns null if the slot holds no valid anchor of that volume. */
   public static Anchor decode(byte[] slot, long volumeId) {
     MessageReader in = new MessageReader(slot);
     if (in.getLong() != MAGIC) {
@@ -74,25 +74,25 @@ public record Anchor(
             volumeSize(slot));
     boolean intact = in.getInt() == crc(slot, in.position() - 4);
     int usedObjects = in.getInt();
-    boolean told = in.getInt() == crc(slot, in.position() - 4); // not by older versions
-    boolean rested = in.getInt() == 1;
-    rested &= in.getInt() == crc(slot, in.position() - 4);
+    boolean extended = in.getInt() == crc(slot, in.position() - 4); // absent in older versions
+    boolean drained = in.getInt() == 1;
+    drained &= in.getInt() == crc(slot, in.position() - 4);
     if (!intact || anchor.volumeId != volumeId) {
       return null;
     }
-    return told ? anchor.with(usedObjects, rested) : anchor;
+    return extended ? anchor.with(usedObjects, drained) : anchor;
   }
 
-  private Anchor with(int knownObjects, boolean knownRested) {
+  private Anchor with(int knownObjects, boolean knownDrained) {
     return new Anchor(
         volumeId,
         version,
         firstBatch,
         firstSector,
         epoch,
-        virginBlock,
+        highWaterMark,
         knownObjects,
-        knownRested,
+        knownDrained,
         volumeSize);
   }
 
@@ -100,11 +100,11 @@ public record Anchor(
     try {
       return MetadataObject.decode(slot, VOLUME_SIZE_AT);
     } catch (MalformedMessageException damaged) {
-      return MetadataObject.FREE; // the object itself is what counts
+      return MetadataObject.FREE; // only a copy; the object itself is authoritative
     }
   }
 
-  /** The version of the next anchor; {@code generation}: the newest inode's. */
+  /** The version of the next anchor, given the generation of the newest inode. */
   public long nextVersion(long generation) {
     return version + (Math.max(1, generation - version) | 1);
   }

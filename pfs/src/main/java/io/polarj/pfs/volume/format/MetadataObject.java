@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * A metadata object: 256 bytes with a fixed home on the volume, named by its number. Every change
- * is the object's whole after-image, so replay is idempotent (F1). Layout: {u8 type, 3 zero, u32
- * crc32c with itself as zero, 248 bytes of the type}. A home of all zeros is a free object.
+ * A metadata object of 256 bytes, stored in the fixed slot that its number identifies. Every change
+ * is a whole after-image, so replay is idempotent (F1). The layout is {u8 type, 3 zero bytes, u32
+ * crc32c computed with this field as zero, 248 type-specific bytes}. A slot of zeros is a free
+ * object.
  */
 public sealed interface MetadataObject {
   int BYTES = 256;
@@ -22,17 +23,17 @@ public sealed interface MetadataObject {
   int MORE_EXTENTS = 14;
   int NAME_BYTES = 216;
 
-  /** As many as an object has room for. */
-  int MOST_HOME_AREAS = 29;
+  /** As many as fit in one object. */
+  int MAX_SLOT_AREAS = 29;
 
-  /** Where an inode's permissions stand, behind its extents. */
+  /** The offset of an inode's permissions, after its extents. */
   int ACCESS_AT = 240;
 
   int NAME_MAX_BYTES = 255;
 
   /**
-   * A run of blocks of a file: {@code count} blocks from {@code fileBlock} lie from {@code
-   * volumeBlock} on.
+   * Maps {@code count} blocks of a file, from {@code fileBlock} on, to the volume's blocks from
+   * {@code volumeBlock} on.
    */
   record Extent(int fileBlock, int volumeBlock, int count) {
     public Extent {
@@ -46,13 +47,13 @@ public sealed interface MetadataObject {
       return fileBlock + count;
     }
 
-    /** What lies in [from, to) of the file, where it has blocks. */
+    /** The part of this extent within the file blocks [from, to). */
     public Extent within(int from, int to) {
       int start = Math.max(from, fileBlock);
       return new Extent(start, volumeBlock + start - fileBlock, Math.min(to, fileEnd()) - start);
     }
 
-    /** Whether the other goes on where this ends, in the file and on the volume. */
+    /** Whether the next extent is contiguous with this one, both in the file and on the volume. */
     public boolean continuedBy(Extent next) {
       return fileEnd() == next.fileBlock && volumeBlock + count == next.volumeBlock;
     }
@@ -62,12 +63,16 @@ public sealed interface MetadataObject {
   record Free() implements MetadataObject {}
 
   /**
-   * A file or directory. {@code id} is its object number and, above, a generation that a reuse of
-   * the number raises. {@code links} 0: removed, but open when it was; freed at the latest by the
-   * next read-write mount. Some extents stand here, the others in {@link Extents} objects; {@code
-   * extentCount} counts all, so that a lost object is missed. {@code truncating}: the blocks beyond
-   * the size are being freed, and the next transactions, or the next read-write mount, go on with
-   * it.
+   * A file or directory.
+   *
+   * @param id the object number and, in the upper half, a generation that changes when the number
+   *     is reused
+   * @param links 0 for a file that was removed while open; the next read-write mount frees it at
+   *     the latest
+   * @param extentCount the total, including those in {@link Extents} objects, so that a lost object
+   *     is detected
+   * @param truncating whether the blocks beyond the size are being freed, which later transactions
+   *     or the next read-write mount finish
    */
   record Inode(
       long id,
@@ -108,13 +113,13 @@ public sealed interface MetadataObject {
       this(id, directory, links, size, modifiedMillis, extentCount, extents, Access.UNSET);
     }
 
-    /** The same with other extents: so many in all, these of them here. */
+    /** Returns a copy with the given total of extents, and those stored in the inode itself. */
     public Inode with(int allExtents, List<Extent> here) {
       return new Inode(
           id, directory, links, size, modifiedMillis, allExtents, here, access, truncating);
     }
 
-    /** The same while blocks beyond the size are being freed. */
+    /** Returns a copy that is marked as being truncated. */
     public Inode whileTruncating() {
       return new Inode(
           id, directory, links, size, modifiedMillis, extentCount, extents, access, true);
@@ -129,30 +134,31 @@ public sealed interface MetadataObject {
   }
 
   /**
-   * A name in a directory. Names of more than 216 bytes go on in a {@link NamePart}, whose object
-   * number is {@code nextPart} (else 0, which is never a part).
+   * A directory entry. A name of more than 216 bytes continues in the {@link NamePart} whose object
+   * number is {@code nextPart}. Otherwise that is 0, which is never a part.
    */
   record Entry(long directory, long inode, byte[] name, int nextPart) implements MetadataObject {}
 
-  /** The end of a long name. */
+  /** The remainder of a long name. */
   record NamePart(byte[] name) implements MetadataObject {}
 
-  /** Data blocks that hold homes of metadata objects. */
-  record HomeArea(int firstBlock, int blocks) {
-    public HomeArea {
+  /** Data blocks that have been converted into metadata slots. */
+  record SlotArea(int firstBlock, int blocks) {
+    public SlotArea {
       if (firstBlock < 0 || blocks <= 0) {
-        throw new MalformedMessageException("homes in " + blocks + " blocks at " + firstBlock);
+        throw new MalformedMessageException(
+            "metadata slots in " + blocks + " blocks at " + firstBlock);
       }
     }
   }
 
   /**
-   * How large the volume is, and where it has homes beside those that mkfs made ({@link
-   * ObjectHomes}); object 0 and no other, once either has changed.
+   * The volume's size and the slot areas added since mkfs ({@link ObjectSlots}). It is always
+   * object 0, and exists once either has changed.
    */
-  record VolumeSize(long bytes, List<HomeArea> addedHomes) implements MetadataObject {
+  record VolumeSize(long bytes, List<SlotArea> addedSlots) implements MetadataObject {
     public VolumeSize {
-      addedHomes = List.copyOf(addedHomes);
+      addedSlots = List.copyOf(addedSlots);
     }
   }
 
@@ -163,7 +169,7 @@ public sealed interface MetadataObject {
     return (int) inodeId;
   }
 
-  /** Those that stand in this object. */
+  /** The extents stored in this object. */
   default List<Extent> extents() {
     return List.of();
   }
@@ -197,8 +203,8 @@ public sealed interface MetadataObject {
         out.putRaw(part.name, 0, part.name.length);
       }
       case VolumeSize size -> {
-        out.putInt(5).putInt(0).putLong(size.bytes).putInt(size.addedHomes.size());
-        for (HomeArea area : size.addedHomes) {
+        out.putInt(5).putInt(0).putLong(size.bytes).putInt(size.addedSlots.size());
+        for (SlotArea area : size.addedSlots) {
           out.putInt(area.firstBlock).putInt(area.blocks);
         }
       }
@@ -242,7 +248,7 @@ public sealed interface MetadataObject {
       }
       case 2 -> {
         long inode = in.getLong();
-        in.getInt(); // up to format 3 the object's place in the file's order
+        in.getInt(); // up to format 3, the object's position in the file
         yield new Extents(inode, extents(in, MORE_EXTENTS));
       }
       case 3 -> {
@@ -252,7 +258,7 @@ public sealed interface MetadataObject {
         yield new Entry(directory, inode, in.getBytes(), nextPart);
       }
       case 4 -> new NamePart(in.getBytes());
-      case 5 -> new VolumeSize(in.getLong(), homeAreas(in));
+      case 5 -> new VolumeSize(in.getLong(), slotAreas(in));
       default -> throw new MalformedMessageException("metadata object of type " + type);
     };
   }
@@ -276,16 +282,16 @@ public sealed interface MetadataObject {
     return extents;
   }
 
-  private static List<HomeArea> homeAreas(MessageReader in) {
+  private static List<SlotArea> slotAreas(MessageReader in) {
     int count = in.getCount(8);
-    List<HomeArea> areas = new ArrayList<>(count);
+    List<SlotArea> areas = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
-      areas.add(new HomeArea(in.getInt(), in.getInt()));
+      areas.add(new SlotArea(in.getInt(), in.getInt()));
     }
     return areas;
   }
 
-  /** Zeros in inodes of versions that kept no permissions. */
+  /** All zeros in inodes written by versions without permissions. */
   private static Access access(byte[] image) {
     MessageReader in = new MessageReader(Arrays.copyOfRange(image, ACCESS_AT, BYTES));
     return new Access(in.getInt(), in.getInt(), in.getInt());
@@ -295,7 +301,7 @@ public sealed interface MetadataObject {
     CRC32C crc = new CRC32C();
     crc.update(image);
     int value = (int) crc.getValue();
-    return value == 0 ? 1 : value; // zero is the mark of a free object
+    return value == 0 ? 1 : value; // zero marks a free object
   }
 
   /** The pieces of a name: one, or two when it is long. */

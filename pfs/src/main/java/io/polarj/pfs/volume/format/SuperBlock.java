@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * The first sector of a volume, and its copy: {u64 magic, u32 format version, u64 volume id, u64
+ * The first sector of a volume, and its copy: {u64 magic, u32 format version, u64 volume ID, u64
  * bytes at mkfs, layout, u32 crc32c of all before}. Written by mkfs, and by the first read-write
  * mount of an older format.
  */
@@ -15,12 +15,15 @@ public record SuperBlock(int format, long volumeId, long volumeBytes, VolumeLayo
   private static final long MAGIC = 0x31304C4F56534650L; // "PFSVOL01"
 
   /**
-   * Format 2 has the paxos file. In format 3 files may have several names: a program that knows
-   * format 2 would free such a file with the first of them. In format 4 homes of metadata objects
-   * may stand among the data blocks, which older programs took for free, and a file's extents stand
-   * in any order, which they would mix up. In format 5 batches of the journal may have data, and
-   * older programs would take them for none. A read-write mount makes a volume one of the newest
-   * format.
+   * The newest format, to which a read-write mount upgrades a volume.
+   *
+   * <ul>
+   *   <li>2 adds the Paxos file.
+   *   <li>3 adds hard links. Older code would free a file with its first link.
+   *   <li>4 allows metadata slots among the data blocks, which older code would treat as free, and
+   *       unordered extents, which it would misread.
+   *   <li>5 allows data in journal batches, which older code would treat as invalid.
+   * </ul>
    */
   public static final int FORMAT = 5;
 
@@ -35,7 +38,7 @@ public record SuperBlock(int format, long volumeId, long volumeBytes, VolumeLayo
     return Arrays.copyOf(out.toByteArray(), VolumeLayout.SECTOR);
   }
 
-  /** The superblock, or null when the sector is none (never written, torn, of something else). */
+  /** Returns null if the sector is unwritten, torn or not a superblock. */
   public static SuperBlock decode(byte[] sector) {
     MessageReader in = new MessageReader(sector);
     if (in.getLong() != MAGIC) {
@@ -63,7 +66,7 @@ public record SuperBlock(int format, long volumeId, long volumeBytes, VolumeLayo
       }
       return block;
     } catch (IllegalArgumentException e) {
-      return null; // a layout that can't be: the sector is damaged
+      return null; // an impossible layout means that the sector is damaged
     }
   }
 

@@ -1,15 +1,14 @@
 package io.polarj.pfs.volume.format;
 
 /**
- * Where things stand on a volume; computed once by mkfs and kept in the superblock. In bytes from
- * the start:
+ * The layout of a volume, computed by mkfs and stored in the superblock. In bytes from the start:
  *
  * <pre>
  * 0        superblock, 4 KiB; its copy at 4096
  * 8192     anchor, two alternating slots of 4 KiB
- * 16384    paxos file: 256 KiB, the lock blocks of 32 hosts
+ * 16384    Paxos file: 256 KiB, the lock blocks of 32 hosts
  * 1 MiB    journal: a ring of 4 KiB blocks
- * then     homes of the metadata objects, {@link MetadataObject#BYTES} each
+ * then     metadata slots, {@link MetadataObject#BYTES} each
  * then     data blocks, numbered from 0, each blockBytes
  * </pre>
  */
@@ -33,7 +32,7 @@ public record VolumeLayout(
         || objectsOffset < journalOffset + journalBytes
         || objectCount < MetadataObject.PER_SECTOR
         || objectCount % MetadataObject.PER_SECTOR != 0) {
-      throw new IllegalArgumentException("volume layout does not fit together");
+      throw new IllegalArgumentException("the volume layout is inconsistent");
     }
   }
 
@@ -43,7 +42,7 @@ public record VolumeLayout(
     return new VolumeLayout(blockBytes, FIRST_MIB, journalBytes, FIRST_MIB + journalBytes, objects);
   }
 
-  /** The volume offset of an object's home sector. */
+  /** The volume offset of the sector that holds an object's slot. */
   public long sectorOfObject(int objectNo) {
     return objectsOffset + (long) (objectNo / MetadataObject.PER_SECTOR) * SECTOR;
   }
@@ -60,8 +59,8 @@ public record VolumeLayout(
     return dataOffset() + (long) block * blockBytes;
   }
 
-  /** How long a file can be, with its holes: an int counts its blocks. */
-  public long mostFileBytes() {
+  /** The maximum file size, including holes. The block count must fit in an int. */
+  public long maxFileBytes() {
     return (long) blockBytes * Integer.MAX_VALUE;
   }
 

@@ -5,11 +5,11 @@ import io.polarj.pfs.volume.fsck.FsckReport.Finding;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Gathers what one run finds. */
+/** Collects the findings of one run. */
 final class Findings {
   private final List<Finding> list = new ArrayList<>();
 
-  void whole(String what) {
+  void repairable(String what) {
     list.add(new Finding(what, Cure.WHOLE));
   }
 
@@ -17,7 +17,7 @@ final class Findings {
     list.add(new Finding(what, Cure.LOSS));
   }
 
-  void hopeless(String what) {
+  void unrepairable(String what) {
     list.add(new Finding(what, Cure.NONE));
   }
 

@@ -12,27 +12,26 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 
 /**
- * Verifies everything that a volume's metadata consists of, and repairs what can be repaired:
- * superblocks, anchors, paxos file, journal, homes, extents against each other and the volume's
- * size, names, links, the tree. With {@code data}, every block of every file is read too, so that
- * the chunks verify their checksums. Verifying and repairing are the same code: repairs are made in
- * memory, and written or not.
+ * Verifies and repairs a volume's metadata: superblocks, anchors, the Paxos file, the journal,
+ * slots, extents, directory entries, link counts and the tree. With {@code data}, it also reads
+ * every block of every file, so that the chunks verify their checksums. Verification and repair
+ * share their code: repairs are made in memory, and written only when repairing.
  */
 public final class Fsck {
   private static final int PIECE_BYTES = 1 << 20;
 
   private Fsck() {}
 
-  /** Looks, and changes nothing. A volume that is being written may look damaged. */
+  /** Checks the volume read-only. A volume that is being written may appear damaged. */
   public static FsckReport verify(VolumeDevice device, boolean data) throws IOException {
     return run(new DeviceIo(device), null, data);
   }
 
-  /** Looks and repairs. The lock says that nobody else has the volume. */
+  /** Checks and repairs the volume. The lock excludes other writers. */
   public static FsckReport repair(VolumeDevice device, VolumeLock lock, boolean data)
       throws IOException {
     if (device.readOnly()) {
-      throw new PfsException(Errno.EROFS, "a device for reading alone can't be repaired");
+      throw new PfsException(Errno.EROFS, "a read-only device cannot be repaired");
     }
     lock.check();
     return run(new DeviceIo(device), lock, data);
@@ -49,36 +48,33 @@ public final class Fsck {
     if (raw.objects()[0] instanceof MetadataObject.VolumeSize size) {
       volumeBytes = Math.max(volumeBytes, size.bytes());
     } else if (raw.objects()[0] != null) {
-      findings.whole("object 0 is not the volume's size: it is freed");
+      findings.repairable("object 0 is not the volume's size: it is freed");
       raw.objects()[0] = null;
     }
     if (volumeBytes > io.device().size()) {
-      findings.hopeless(
-          "the file system is made for "
-              + volumeBytes
-              + " bytes, the volume has "
-              + io.device().size());
+      findings.unrepairable(
+          "the file system needs " + volumeBytes + " bytes, the volume has " + io.device().size());
       return new FsckReport(findings.all(), 0, 0, 0, 0);
     }
     TreeCheck tree = new TreeCheck(raw.objects(), layout, volumeBytes, findings);
     tree.run();
     Anchor anchor = raw.anchor();
     int blocks = layout.blocksOf(volumeBytes);
-    int virgin = anchor == null ? blocks : anchor.virginBlock();
-    if (tree.blocksEnd() > virgin) {
-      findings.whole(
+    int highWater = anchor == null ? blocks : anchor.highWaterMark();
+    if (tree.blocksEnd() > highWater) {
+      findings.repairable(
           "block "
               + (tree.blocksEnd() - 1)
-              + " is in use, but the anchor calls blocks from "
-              + virgin
-              + " on unused");
-      virgin = blocks;
+              + " is in use, but the anchor marks blocks from "
+              + highWater
+              + " on as unused");
+      highWater = blocks;
     }
     if (data) {
       readData(io, raw.objects(), layout, findings);
     }
     if (lock != null && !findings.all().isEmpty()) {
-      raw.write(virgin, lock.epoch());
+      raw.write(highWater, lock.epoch());
     }
     return new FsckReport(
         findings.all(), tree.files(), tree.directories(), tree.usedBlocks(), blocks);
@@ -99,7 +95,7 @@ public final class Fsck {
         }
       }
     }
-    io.giveBack(memory);
+    io.release(memory);
   }
 
   private static void readExtent(
@@ -115,7 +111,7 @@ public final class Fsck {
       try {
         io.read(at, memory.asSlice(0, Math.min(PIECE_BYTES, end - at)));
       } catch (IOException e) {
-        findings.hopeless("data of inode " + inode + " can't be read: " + e.getMessage());
+        findings.unrepairable("data of inode " + inode + " cannot be read: " + e.getMessage());
         return;
       }
     }

@@ -3,10 +3,10 @@ package io.polarj.pfs.volume.fsck;
 import java.util.List;
 
 /**
- * What fsck found.
+ * The result of fsck.
  *
- * @param usedBlocks blocks that files and homes of metadata have, of {@code blocks}; the others are
- *     free, for there is no bitmap on a volume that could disagree
+ * @param usedBlocks the blocks used by files and metadata slots. The rest of {@code blocks} is
+ *     free; a volume has no bitmap that could disagree
  */
 public record FsckReport(
     List<Finding> findings, long files, long directories, long usedBlocks, long blocks) {
@@ -14,17 +14,17 @@ public record FsckReport(
     findings = List.copyOf(findings);
   }
 
-  /** What becomes of a finding. */
+  /** How a finding can be repaired. */
   public enum Cure {
-    /** Repaired without a loss, or would be with {@code --repair}. */
+    /** Repaired without loss, or would be with {@code --repair}. */
     WHOLE,
-    /** Repaired to something consistent, but what is named is lost. */
+    /** Repaired to a consistent state, but the named data is lost. */
     LOSS,
-    /** Not repaired: see the text for the way out. */
+    /** Not repairable. The text gives the remedy. */
     NONE
   }
 
-  /** One thing that is not as it should be. */
+  /** One inconsistency. */
   public record Finding(String what, Cure cure) {
     @Override
     public String toString() {
@@ -40,7 +40,7 @@ public record FsckReport(
     return findings.isEmpty();
   }
 
-  /** Whether something is left that fsck can't cure. */
+  /** Whether any finding is not repairable. */
   public boolean hopeless() {
     return findings.stream().anyMatch(finding -> finding.cure() == Cure.NONE);
   }

@@ -3,7 +3,7 @@ package io.polarj.pfs.volume.fsck;
 import io.polarj.pfs.device.DeviceIo;
 import io.polarj.pfs.volume.format.Anchor;
 import io.polarj.pfs.volume.format.MetadataObject;
-import io.polarj.pfs.volume.format.ObjectHomes;
+import io.polarj.pfs.volume.format.ObjectSlots;
 import io.polarj.pfs.volume.format.SuperBlock;
 import io.polarj.pfs.volume.format.VolumeLayout;
 import io.polarj.pfs.volume.journal.DataImages;
@@ -19,9 +19,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * A volume's metadata read leniently: what is damaged is noted and left out. The journal is
- * replayed in memory, from the anchor or, when that is lost, as far back as the ring goes:
- * after-images may be repeated (F1).
+ * A volume's metadata, read leniently: damaged parts are reported and skipped. The journal is
+ * replayed in memory from the anchor or, if that is lost, from the oldest batch in the ring. That
+ * is safe because after-images are idempotent (F1).
  */
 final class RawVolume {
   private static final int PIECE_BYTES = 1 << 20;
@@ -45,17 +45,17 @@ final class RawVolume {
     return superBlock;
   }
 
-  /** By object number; null is free. */
+  /** The objects by number, with null for a free one. */
   MetadataObject[] objects() {
     return objects;
   }
 
-  /** Numbers of objects that neither their home nor the journal has. */
+  /** The numbers of objects that are damaged in their slot and absent from the journal. */
   BitSet damaged() {
     return damaged;
   }
 
-  /** The newer sound anchor, or null. */
+  /** The newer valid anchor, or null. */
   Anchor anchor() {
     if (anchors[0] == null || anchors[1] == null) {
       return anchors[0] == null ? anchors[1] : anchors[0];
@@ -68,19 +68,19 @@ final class RawVolume {
     return lastBatch;
   }
 
-  /** Data that may not be in its place, by that batch. */
+  /** That batch's data, which may not be in place. */
   DataImages inJournal() {
     return inJournal;
   }
 
-  /** False when there is nothing to go on with. */
+  /** Returns false if the volume is too damaged to continue. */
   boolean read() throws IOException {
     if (!readSuperBlocks()) {
       return false;
     }
     readAnchors();
     readPaxosFile();
-    readHomes();
+    readSlots();
     replay();
     for (int at = damaged.nextSetBit(0); at >= 0; at = damaged.nextSetBit(at + 1)) {
       findings.loss("metadata object " + at + " is damaged and not in the journal");
@@ -95,19 +95,20 @@ final class RawVolume {
       try {
         copies[i] = SuperBlock.decode(io.readBytes(places[i], VolumeLayout.SECTOR));
       } catch (MalformedMessageException newer) {
-        findings.hopeless("superblock at " + places[i] + ": " + newer.getMessage());
+        findings.unrepairable("superblock at " + places[i] + ": " + newer.getMessage());
         return false;
       }
     }
     superBlock = copies[0] == null ? copies[1] : copies[0];
     if (superBlock == null) {
-      findings.hopeless(
+      findings.unrepairable(
           "both superblocks are damaged, or there never was a file system: restore a snapshot");
       return false;
     }
     for (int i = 0; i < 2; i++) {
       if (!superBlock.equals(copies[i])) {
-        findings.whole("the superblock at " + places[i] + " is damaged: its copy takes its place");
+        findings.repairable(
+            "the superblock at " + places[i] + " is damaged: it is restored from its copy");
       }
     }
     return true;
@@ -118,7 +119,7 @@ final class RawVolume {
       long at = VolumeLayout.ANCHOR + (long) slot * VolumeLayout.SECTOR;
       anchors[slot] = Anchor.decode(io.readBytes(at, VolumeLayout.SECTOR), superBlock.volumeId());
       if (anchors[slot] == null) {
-        findings.whole("anchor slot " + slot + " is damaged: it is rewritten");
+        findings.repairable("anchor slot " + slot + " is damaged: it is rewritten");
       }
     }
   }
@@ -126,17 +127,17 @@ final class RawVolume {
   private void readPaxosFile() throws IOException {
     byte[] area = io.readBytes(LockArea.OFFSET, LockArea.BYTES);
     for (int slot : LockArea.damagedSlots(area, superBlock.volumeId())) {
-      findings.whole("the lock block of host id " + slot + " is damaged: it is cleared");
+      findings.repairable("the lock block of host id " + slot + " is damaged: it is cleared");
     }
   }
 
-  private void readHomes() throws IOException {
-    ObjectHomes homes = ObjectHomes.of(superBlock.layout(), readVolumeSize());
-    objects = new MetadataObject[homes.objectCount()];
+  private void readSlots() throws IOException {
+    ObjectSlots slots = ObjectSlots.of(superBlock.layout(), readVolumeSize());
+    objects = new MetadataObject[slots.objectCount()];
     int sectors = objects.length / MetadataObject.PER_SECTOR;
     int from = 0;
     while (from < sectors) {
-      ObjectHomes.Run run = homes.runFrom(from, PIECE_BYTES / VolumeLayout.SECTOR);
+      ObjectSlots.Run run = slots.runFrom(from, PIECE_BYTES / VolumeLayout.SECTOR);
       byte[] piece = io.readBytes(run.offset(), run.sectors() * VolumeLayout.SECTOR);
       int first = from * MetadataObject.PER_SECTOR;
       for (int i = 0; i < piece.length / MetadataObject.BYTES; i++) {
@@ -150,13 +151,14 @@ final class RawVolume {
     }
     boolean known = anchor() != null && anchor().volumeSize() instanceof MetadataObject.VolumeSize;
     if (damaged.get(Namespace.SIZE_OBJECT) && known) {
-      findings.whole("object 0, the volume's size, is damaged: the anchor has it once more");
+      findings.repairable(
+          "object 0, the volume's size, is damaged: it is restored from the anchor");
       damaged.clear(Namespace.SIZE_OBJECT);
       put(Namespace.SIZE_OBJECT, anchor().volumeSize());
     }
   }
 
-  /** Object 0, or what the anchor has of it: it says where the others are. */
+  /** Object 0, or the anchor's copy of it, which locates the other slots. */
   private MetadataObject readVolumeSize() throws IOException {
     byte[] sector = io.readBytes(superBlock.layout().objectsOffset(), VolumeLayout.SECTOR);
     try {
@@ -183,7 +185,7 @@ final class RawVolume {
       wanted = batches.tailMap(anchor.firstBatch(), true);
       boolean ringMovedOn = !wanted.isEmpty() && wanted.firstKey() > anchor.firstBatch();
       if (ringMovedOn && (anchors[0] == null || anchors[1] == null)) {
-        wanted = batches; // the newer anchor is the damaged one: what the ring has is enough
+        wanted = batches; // the newer anchor is the damaged one, so the ring's batches suffice
       }
     }
     long expected = 0;
@@ -210,30 +212,30 @@ final class RawVolume {
 
   private void apply(Map<Integer, MetadataObject> change) {
     if (change.get(Namespace.SIZE_OBJECT) instanceof MetadataObject.VolumeSize size) {
-      int count = ObjectHomes.of(superBlock.layout(), size).objectCount();
+      int count = ObjectSlots.of(superBlock.layout(), size).objectCount();
       objects = Arrays.copyOf(objects, Math.max(objects.length, count));
     }
     change.forEach((objectNo, image) -> {
       if (objectNo >= 0 && objectNo < objects.length) {
-        if (damaged.get(objectNo)) { // no mount reads it: it has to be written anew
-          findings.whole("metadata object " + objectNo + " is damaged: the journal has it");
+        if (damaged.get(objectNo)) { // a mount could not read it, so it must be rewritten
+          findings.repairable(
+              "metadata object " + objectNo + " is damaged: it is restored from the journal");
           damaged.clear(objectNo);
         }
         put(objectNo, image);
       } else {
-        findings.loss("the journal has an image of object " + objectNo + ": it is left out");
+        findings.loss(
+            "the journal has an image of nonexistent object " + objectNo + ": it is ignored");
       }
     });
   }
 
-  /**
-   * Makes the volume what the objects are now, with an empty journal. Homes first, anchors last.
-   */
-  void write(int virginBlock, long epoch) throws IOException {
+  /** Writes the current objects to the volume with an empty journal: slots first, then anchors. */
+  void write(int highWaterMark, long epoch) throws IOException {
     inJournal.place(io);
     VolumeLayout layout = superBlock.layout();
     MetadataObject volumeSize = objects[Namespace.SIZE_OBJECT];
-    ObjectHomes homes = ObjectHomes.of(layout, volumeSize);
+    ObjectSlots slots = ObjectSlots.of(layout, volumeSize);
     for (int sector = 0; sector < objects.length / MetadataObject.PER_SECTOR; sector++) {
       byte[] bytes = new byte[VolumeLayout.SECTOR];
       for (int i = 0; i < MetadataObject.PER_SECTOR; i++) {
@@ -243,13 +245,15 @@ final class RawVolume {
               object.encode(), 0, bytes, i * MetadataObject.BYTES, MetadataObject.BYTES);
         }
       }
-      long at = homes.runFrom(sector, 1).offset();
+      long at = slots.runFrom(sector, 1).offset();
       if (!Arrays.equals(bytes, io.readBytes(at, VolumeLayout.SECTOR))) {
         io.writeBytes(at, bytes);
       }
     }
     long newest = Math.max(generation, anchor() == null ? 0 : anchor().version());
-    long lost = layout.journalBytes() / MetadataObject.BYTES; // inodes that only the journal had
+    long lost =
+        layout.journalBytes()
+            / MetadataObject.BYTES; // an upper bound on the inodes that only the journal had
     long version = newest + lost;
     for (int i = 0; i < 2; i++) {
       Anchor anchor =
@@ -259,7 +263,7 @@ final class RawVolume {
               lastBatch + 1,
               0,
               epoch,
-              virginBlock,
+              highWaterMark,
               Anchor.ALL_OBJECTS,
               false,
               volumeSize == null ? MetadataObject.FREE : volumeSize);

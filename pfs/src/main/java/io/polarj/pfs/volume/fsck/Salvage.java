@@ -22,9 +22,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a damaged volume still shows to who only reads it: in memory, every file that the damage
- * does not touch, and the names of those that it does. Nothing is repaired, and nothing follows the
- * writer.
+ * A read-only, in-memory view of a damaged volume: every unaffected file, and the names of the
+ * affected ones. It repairs nothing and does not follow a writer.
  */
 public final class Salvage {
   private static final String LOST = "lost with a damaged metadata object";
@@ -41,8 +40,8 @@ public final class Salvage {
     this.objects = raw.objects();
     keepNames();
     keepExtents();
-    tellNameless();
-    unreadable.forEach((inode, why) -> report.add(pathOf(inode) + " can't be read: " + why));
+    reportOrphans();
+    unreadable.forEach((inode, why) -> report.add(pathOf(inode) + " cannot be read: " + why));
     namespace = new Namespace(raw.superBlock().layout(), raw.superBlock().volumeBytes(), restores);
     TreeMap<Integer, MetadataObject> images = new TreeMap<>();
     for (int at = 0; at < objects.length; at++) {
@@ -74,7 +73,7 @@ public final class Salvage {
           Errno.EIO,
           "the damage leaves nothing that can be mounted: "
               + e.getMessage()
-              + "; `polarj pfs fsck --repair` saves what can be saved",
+              + "; `polarj pfs fsck --repair` recovers as much as possible",
           e);
     }
     throw new PfsException(Errno.EIO, String.join("; ", losses));
@@ -88,27 +87,29 @@ public final class Salvage {
     return namespace;
   }
 
-  /** Data that may not be in its place, by the journal's newest batch. */
+  /** The data of the journal's newest batch, which may not be in place. */
   public DataImages inJournal() {
     return raw.inJournal();
   }
 
-  /** What is damaged, and which files that touches; empty when nothing is. */
+  /** Describes the damage and the affected files. Empty if there is none. */
   public List<String> report() {
     return List.copyOf(report);
   }
 
-  /** Why a file can't be read, by inode. */
+  /** The reason why each affected inode is unreadable. */
   public Map<Long, String> unreadable() {
     return Map.copyOf(unreadable);
   }
 
-  /** Inodes that names speak of get a stand-in: an empty file, or a directory, which loses none. */
+  /**
+   * Creates placeholders for missing inodes: an empty file, or a directory that keeps its entries.
+   */
   private void keepNames() {
-    standIn(Namespace.ROOT, true);
+    addPlaceholder(Namespace.ROOT, true);
     for (MetadataObject object : objects.clone()) {
       if (object instanceof Entry entry) {
-        standIn(entry.directory(), true);
+        addPlaceholder(entry.directory(), true);
       }
     }
     for (int at = 0; at < objects.length; at++) {
@@ -118,7 +119,7 @@ public final class Salvage {
           objects[at] = entry;
           report.add("the end of the name " + text(entry) + " is " + LOST);
         }
-        if (standIn(entry.inode(), false)) {
+        if (addPlaceholder(entry.inode(), false)) {
           unreadable.put(entry.inode(), damaged(MetadataObject.objectOf(entry.inode())));
         }
         names.put(entry.inode(), entry);
@@ -126,8 +127,8 @@ public final class Salvage {
     }
   }
 
-  /** Whether there was need of one. */
-  private boolean standIn(long inode, boolean directory) {
+  /** Returns whether a placeholder was needed. */
+  private boolean addPlaceholder(long inode, boolean directory) {
     int at = MetadataObject.objectOf(inode);
     if (objects[at] != null) {
       return false;
@@ -140,7 +141,7 @@ public final class Salvage {
     return "metadata object " + objectNo + " is damaged";
   }
 
-  /** A file that lacks some of its extents keeps its size and those that are left. */
+  /** A file that has lost some extents keeps its size and its remaining extents. */
   private void keepExtents() {
     Map<Long, Integer> elsewhere = new HashMap<>();
     for (int at = 0; at < objects.length; at++) {
@@ -149,7 +150,7 @@ public final class Salvage {
             && inode.id() == more.inode()) {
           elsewhere.merge(more.inode(), more.extents().size(), Integer::sum);
         } else {
-          objects[at] = null; // nothing says any more whose they are
+          objects[at] = null; // their inode is gone
         }
       }
     }
@@ -165,7 +166,7 @@ public final class Salvage {
     }
   }
 
-  private void tellNameless() {
+  private void reportOrphans() {
     for (MetadataObject object : objects) {
       if (object instanceof Inode inode
           && inode.links() > 0

@@ -4,9 +4,9 @@ import io.polarj.pfs.volume.format.MetadataObject;
 import io.polarj.pfs.volume.format.MetadataObject.Entry;
 import io.polarj.pfs.volume.format.MetadataObject.Extent;
 import io.polarj.pfs.volume.format.MetadataObject.Extents;
-import io.polarj.pfs.volume.format.MetadataObject.HomeArea;
 import io.polarj.pfs.volume.format.MetadataObject.Inode;
 import io.polarj.pfs.volume.format.MetadataObject.NamePart;
+import io.polarj.pfs.volume.format.MetadataObject.SlotArea;
 import io.polarj.pfs.volume.format.MetadataObject.VolumeSize;
 import io.polarj.pfs.volume.format.VolumeLayout;
 import io.polarj.pfs.volume.meta.Namespace;
@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Makes the objects of a volume agree with each other, and notes every place where they did not.
- * Works on the objects in memory alone.
+ * Makes a volume's objects consistent with each other, and reports every inconsistency. Works only
+ * on the objects in memory.
  */
 final class TreeCheck {
   private static final String LOST_AND_FOUND = "lost+found";
@@ -37,7 +37,7 @@ final class TreeCheck {
   private final Set<Long> removed = new HashSet<>();
   private final BitSet usedParts = new BitSet();
 
-  /** Numbers of the objects that hold an inode's extents, without its own. */
+  /** The numbers of each inode's extent objects. */
   private final Map<Long, List<Integer>> places = new HashMap<>();
 
   private long files;
@@ -63,7 +63,7 @@ final class TreeCheck {
     return usedBlocks;
   }
 
-  /** No file has a block from there on. */
+  /** The block after the last used one. */
   int blocksEnd() {
     return blocksEnd;
   }
@@ -88,7 +88,7 @@ final class TreeCheck {
           findings.loss("inode " + inode.id() + " is stored in object " + at + ": it is freed");
           objects[at] = null;
         } else if (inode.links() == 0 && !names.containsKey(inode.id())) {
-          objects[at] = null; // removed while open, and the owner died: the next mount frees it
+          objects[at] = null; // removed while open by an owner that died; a mount would free it
           removed.add(inode.id());
         } else {
           inodes.put(inode.id(), inode);
@@ -97,7 +97,7 @@ final class TreeCheck {
     }
     Inode root = inodes.get(Namespace.ROOT);
     if (root == null || !root.directory()) {
-      findings.whole("the root directory is missing: it is recreated with its entries");
+      findings.repairable("the root directory is missing: it is recreated with its entries");
       replace(new Inode(Namespace.ROOT, true, 1, 0, 0, 0, List.of()));
     }
   }
@@ -130,7 +130,7 @@ final class TreeCheck {
           continue;
         }
         if (!removed.contains(more.inode())) {
-          findings.whole("object " + at + " holds extents that no inode needs: it is freed");
+          findings.repairable("object " + at + " holds extents that no inode needs: it is freed");
         }
         objects[at] = null;
       }
@@ -142,28 +142,28 @@ final class TreeCheck {
     List<Extent> found = extentsOf(inode);
     if (found.size() != inode.extentCount()) {
       findings.loss(
-          "inode %d has %d extents, not the %d that it counts: what is there stays"
+          "inode %d has %d extents, but counts %d: the remaining ones are kept"
               .formatted(inode.id(), found.size(), inode.extentCount()));
     }
     found.sort(Comparator.comparingInt(Extent::fileBlock));
-    List<Extent> sound = new ArrayList<>();
+    List<Extent> valid = new ArrayList<>();
     int end = 0;
     for (Extent extent : found) {
       boolean inside = (long) extent.volumeBlock() + extent.count() <= blocks;
       if (!inside || extent.fileBlock() < end) {
         findings.loss(
-            "inode " + inode.id() + " has a wrong extent, " + extent + ": it becomes a hole");
+            "inode " + inode.id() + " has an invalid extent, " + extent + ": it becomes a hole");
       } else {
-        sound.add(extent);
+        valid.add(extent);
         end = extent.fileEnd();
       }
     }
-    if (sound.size() != inode.extentCount() || sound.size() != found.size()) {
-      store(inode, sound);
+    if (valid.size() != inode.extentCount() || valid.size() != found.size()) {
+      store(inode, valid);
     }
   }
 
-  /** In no order. */
+  /** In no particular order. */
   private List<Extent> extentsOf(Inode inode) {
     List<Extent> all = new ArrayList<>(inode.extents());
     for (int at : places.getOrDefault(inode.id(), List.of())) {
@@ -172,7 +172,7 @@ final class TreeCheck {
     return all;
   }
 
-  /** Writes an inode's extents anew, into the objects that it had for them. */
+  /** Rewrites an inode's extents into its existing objects. */
   private void store(Inode inode, List<Extent> extents) {
     int stored = Math.min(extents.size(), MetadataObject.INODE_EXTENTS);
     replace(inode.with(extents.size(), extents.subList(0, stored)));
@@ -189,11 +189,11 @@ final class TreeCheck {
     places.put(inode.id(), needed);
   }
 
-  /** A block of two files stays with the one that was changed last; homes are no file's. */
+  /** A block claimed by two files stays with the one modified last. Slot areas take precedence. */
   private void checkSharedBlocks() {
     BitSet taken = new BitSet();
     if (objects[Namespace.SIZE_OBJECT] instanceof VolumeSize size) {
-      for (HomeArea area : size.addedHomes()) {
+      for (SlotArea area : size.addedSlots()) {
         taken.set(area.firstBlock(), area.firstBlock() + area.blocks());
       }
     }
@@ -228,7 +228,7 @@ final class TreeCheck {
     blocksEnd = taken.length();
   }
 
-  // ---- names
+  // ---- directory entries
 
   private void checkEntries() {
     Map<Long, Long> parents = new HashMap<>();
@@ -244,7 +244,7 @@ final class TreeCheck {
           usedParts.set(entry.nextPart());
         }
       } else {
-        findings.whole("the name '" + nameOf(entry) + "' in object " + at + " " + wrong);
+        findings.repairable("the name '" + nameOf(entry) + "' in object " + at + " " + wrong);
         objects[at] = null;
       }
     }
@@ -262,30 +262,32 @@ final class TreeCheck {
         && (entry.nextPart() < 0
             || entry.nextPart() >= objects.length
             || !(objects[entry.nextPart()] instanceof NamePart))) {
-      return "lacks its end: it is removed";
+      return "is incomplete: it is removed";
     }
     if (!inodes.containsKey(entry.inode())) {
-      return "leads to nothing: it is removed";
+      return "refers to no inode: it is removed";
     }
     if (directory == null || !directory.directory()) {
       return "is in no directory: it is removed";
     }
     if (entry.inode() == Namespace.ROOT) {
-      return "leads to the root: it is removed";
+      return "refers to the root: it is removed";
     }
     if (parents.containsKey(entry.inode()) && inodes.get(entry.inode()).directory()) {
-      return "is a second one of directory " + entry.inode() + ": it is removed";
+      return "is a second link to directory " + entry.inode() + ": it is removed";
     }
-    return names.add(entry.directory() + "/" + nameOf(entry)) ? null : "is there twice: one goes";
+    return names.add(entry.directory() + "/" + nameOf(entry))
+        ? null
+        : "is a duplicate: it is removed";
   }
 
-  /** A file has as many links as names, a directory one. */
+  /** A file's link count is its number of entries, and a directory's is 1. */
   private void checkLinks() {
     Map<Long, Integer> names = countNames();
     for (Inode inode : List.copyOf(inodes.values())) {
       int links = inode.directory() ? 1 : names.getOrDefault(inode.id(), 1);
       if (inode.links() != links) {
-        findings.whole(
+        findings.repairable(
             "inode %d has link count %d: it becomes %d"
                 .formatted(inode.id(), inode.links(), links));
         replace(withLinks(inode, links));
@@ -322,7 +324,7 @@ final class TreeCheck {
     return at != null && at == Namespace.ROOT;
   }
 
-  /** Gives an inode without a way from the root a name in lost+found. */
+  /** Links an inode that is unreachable from the root into lost+found. */
   private void rescue(Inode inode, Map<Long, Long> parents) {
     ArrayDeque<Long> above = new ArrayDeque<>();
     Long top = inode.id();
@@ -331,22 +333,23 @@ final class TreeCheck {
       top = parents.get(top);
     }
     if (reachesRoot(inode.id(), parents)) {
-      return; // a directory above it was rescued meanwhile
+      return; // an ancestor has been rescued meanwhile
     }
     if (parents.get(top) != null) {
-      removeEntryOf(top); // a ring of directories: opened here
+      removeEntryOf(top); // breaks a cycle of directories
     }
     long home = lostAndFound(parents);
     int place = home == 0 ? -1 : free();
     if (place < 0) {
-      findings.hopeless(
+      findings.unrepairable(
           "inode " + top + " has no name, and there is no object free to give it one");
       return;
     }
     String name = "#" + MetadataObject.objectOf(top);
     objects[place] = new Entry(home, top, name.getBytes(StandardCharsets.UTF_8), 0);
     parents.put(top, home);
-    findings.whole("inode " + top + " has no name: it becomes /" + LOST_AND_FOUND + "/" + name);
+    findings.repairable(
+        "inode " + top + " has no name: it becomes /" + LOST_AND_FOUND + "/" + name);
   }
 
   private void removeEntryOf(long inode) {
@@ -394,7 +397,7 @@ final class TreeCheck {
   private void checkUnreferencedParts() {
     for (int at = 0; at < objects.length; at++) {
       if (objects[at] instanceof NamePart && !usedParts.get(at)) {
-        findings.whole("object " + at + " holds the end of no name: it is freed");
+        findings.repairable("object " + at + " holds an unreferenced name part: it is freed");
         objects[at] = null;
       }
     }

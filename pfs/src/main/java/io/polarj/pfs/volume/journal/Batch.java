@@ -13,12 +13,14 @@ import java.util.TreeMap;
 import java.util.zip.CRC32C;
 
 /**
- * Transactions that were committed together, as they stand in the journal's ring: whole sectors,
- * never rewritten, {u64 magic, u64 volume id, u64 number, u64 epoch, u32 sectors, u32 transactions,
- * u32 body bytes, u32 crc32c with itself as zero}, then per transaction {u32 images, per image u32
- * object number and 256 bytes}, then {u32 count, that many {@link DataImage}s}. Numbers are
- * consecutive, so the end of the journal is where no valid batch of the next number stands. A batch
- * without transactions means that the next one stands at the ring's start.
+ * Transactions that were committed together, as they are stored in the journal's ring. A batch
+ * takes whole sectors and is never modified. The layout is {u64 magic, u64 volume ID, u64 number,
+ * u64 epoch, u32 sectors, u32 transactions, u32 body bytes, u32 crc32c computed with this field as
+ * zero}, then per transaction {u32 images, per image a u32 object number and 256 bytes}, then {u32
+ * count, that many {@link DataImage}s}.
+ *
+ * <p>Numbers are consecutive, so the journal ends where there is no valid batch with the next
+ * number. A batch without transactions means that the next one is at the start of the ring.
  */
 record Batch(
     long number,
@@ -29,13 +31,13 @@ record Batch(
   private static final int HEADER_BYTES = 48;
   private static final int DATA_COUNT_BYTES = 4;
 
-  /** Of a batch without transactions and data. */
+  /** The size of a batch without transactions and data. */
   static final int EMPTY_BYTES = HEADER_BYTES + DATA_COUNT_BYTES;
 
   private static final int CRC_AT = 44;
   private static final long MAGIC = 0x324C4E4A53465049L;
 
-  /** Of volumes of format 4 and older: their batches end with the transactions. */
+  /** The magic number up to format 4, whose batches end after the transactions. */
   private static final long MAGIC_WITHOUT_DATA = 0x314C4E4A53465049L;
 
   private static final int IMAGE_BYTES = 4 + MetadataObject.BYTES;
@@ -89,8 +91,8 @@ record Batch(
   }
 
   /**
-   * How many sectors the batch of that number takes whose first sector this is, or 0 when it is
-   * none.
+   * The length in sectors of the batch that starts with this sector, or 0 if it is not batch {@code
+   * number}.
    */
   static int sectorsOf(byte[] first, long volumeId, long number) {
     MessageReader in = new MessageReader(first);
@@ -102,7 +104,7 @@ record Batch(
     return sectors > 0 && sectors <= JournalWriter.MAX_BATCH_SECTORS ? sectors : 0;
   }
 
-  /** The number that a batch's first sector claims, or 0 when it is none. */
+  /** The batch number in a first sector, or 0 if it has no batch header. */
   static long numberIn(byte[] first, long volumeId) {
     MessageReader in = new MessageReader(first);
     return isMagic(in.getLong()) && in.getLong() == volumeId ? in.getLong() : 0;
@@ -112,14 +114,14 @@ record Batch(
     return value == MAGIC || value == MAGIC_WITHOUT_DATA;
   }
 
-  /** The epoch of the batch whose first sector this is, if it is one. */
+  /** The epoch in the first sector of a batch. */
   static long epochIn(byte[] first) {
     MessageReader in = new MessageReader(first);
     in.getRaw(24); // magic, volume id, number
     return in.getLong();
   }
 
-  /** The batch, or null when these bytes are not it or it was torn. */
+  /** Returns null if the bytes are not that batch, or if it is torn. */
   static Batch decode(byte[] bytes, long volumeId, long number) {
     int sectors = sectorsOf(bytes, volumeId, number);
     if (sectors == 0 || bytes.length != sectors * VolumeLayout.SECTOR) {
@@ -167,8 +169,8 @@ record Batch(
     return count == 0 ? DataImages.NONE : new DataImages(images);
   }
 
-  /** What it says is that the next one stands at the ring's start. */
-  boolean turnsBack() {
+  /** Whether this batch marks a wrap-around to the start of the ring. */
+  boolean wrapsAround() {
     return changes.isEmpty();
   }
 

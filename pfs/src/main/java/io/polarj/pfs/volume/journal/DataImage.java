@@ -5,8 +5,8 @@ import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
 
 /**
- * What a small write at a file's end has brought, in whole sectors: {u64 inode, u64 offset in the
- * file, u64 offset on the volume, u32 bytes, the bytes}.
+ * The whole sectors of a small append: {u64 inode, u64 file offset, u64 volume offset, u32 length,
+ * the bytes}.
  */
 public record DataImage(long inode, long fileOffset, long volumeOffset, byte[] bytes) {
   static final int HEADER_BYTES = 28;

@@ -6,21 +6,21 @@ import java.lang.foreign.MemorySegment;
 import java.util.List;
 
 /**
- * The data that a batch of the journal has, because it may not have been in its place yet when the
- * batch was written (INV-JOURNAL-3). Only that of the newest batch means anything: nobody writes
- * over it in place before there is a newer one.
+ * The file data that a batch carries, because it may not have been in place when the batch was
+ * written (INV-JOURNAL-3). Only the newest batch's data matters, and it is not overwritten in place
+ * until a newer batch exists.
  */
 public record DataImages(List<DataImage> images) {
   public static final DataImages NONE = new DataImages(List.of());
 
-  /** Puts all of it in its place, for who takes the volume over. */
+  /** Writes all of the data in place. Called by a new owner of the volume. */
   public void place(DeviceIo io) throws IOException {
     for (DataImage image : images) {
       io.writeBytes(image.volumeOffset(), image.bytes());
     }
   }
 
-  /** Whether bytes of a file that were read in their place are what stands here of them. */
+  /** Whether file bytes that were read in place match these images. */
   public boolean agreeWith(long inode, long offset, MemorySegment read) {
     for (DataImage image : images) {
       Part part = Part.of(image, inode, offset, read);
@@ -31,7 +31,7 @@ public record DataImages(List<DataImage> images) {
     return true;
   }
 
-  /** Puts what stands here into bytes of a file that were read too early. */
+  /** Overlays these images on file bytes that were read before the data was in place. */
   public void copyTo(long inode, long offset, MemorySegment read) {
     for (DataImage image : images) {
       Part part = Part.of(image, inode, offset, read);
@@ -41,9 +41,9 @@ public record DataImages(List<DataImage> images) {
     }
   }
 
-  /** What an image and a piece of a file have in common, in either. */
+  /** The overlap of an image and a file range, as a slice of each. */
   private record Part(MemorySegment here, MemorySegment there) {
-    /** Null: nothing. */
+    /** Returns null if they do not overlap. */
     static Part of(DataImage image, long inode, long offset, MemorySegment piece) {
       long from = Math.max(offset, image.fileOffset());
       long to = Math.min(offset + piece.byteSize(), image.fileOffset() + image.bytes().length);

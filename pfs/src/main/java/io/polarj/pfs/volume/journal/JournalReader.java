@@ -11,16 +11,15 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Reads the journal forward from a position: replay at mount, and the following of read-only
- * mounts. It reads further ahead the more it finds, so that a look at a journal without news costs
- * one sector, and a long one few requests. One thread.
+ * Reads the journal forward from a position, for replay at mount and for read-only mounts. The
+ * read-ahead grows with the data found, so a poll of an unchanged journal costs one sector and a
+ * long replay few requests. Not thread-safe.
  *
- * <p>Batch numbers come again when the volume has been made what a snapshot of it showed. An epoch
- * does not: whoever writes after that has a new one. So the same epoch and number are the same
- * batch.
+ * <p>Batch numbers repeat after a restore from a snapshot, but epochs do not, because the next
+ * writer gets a new one. An epoch and a number therefore identify a batch.
  */
 public final class JournalReader {
-  private static final int MOST_SECTORS_AHEAD = 256;
+  private static final int MAX_READ_AHEAD_SECTORS = 256;
   private static final byte[] NOTHING = {};
 
   private final DeviceIo io;
@@ -29,17 +28,17 @@ public final class JournalReader {
   private long nextSector;
   private long epoch;
 
-  /** Where the last batch stands; -1 before one was read. */
+  /** The position of the last batch read, or -1. */
   private long lastSector = -1;
 
-  /** Sectors of the ring as they were read, from {@code aheadFrom} on. */
+  /** The read-ahead buffer, which starts at sector {@code aheadFrom} of the ring. */
   private byte[] ahead = NOTHING;
 
   private long aheadFrom;
 
   private DataImages data = DataImages.NONE;
 
-  /** Starts where the anchor says. */
+  /** Starts at the anchor's position. */
   public JournalReader(DeviceIo io, SuperBlock superBlock, Anchor anchor) {
     this.io = io;
     this.superBlock = superBlock;
@@ -48,7 +47,7 @@ public final class JournalReader {
     this.epoch = anchor.epoch();
   }
 
-  /** Whether the batch that was read last is still what the next one follows. */
+  /** Whether the last batch read is still in the journal. */
   public boolean lastIsThere() throws IOException {
     if (lastSector < 0) {
       return true;
@@ -66,12 +65,12 @@ public final class JournalReader {
     return nextSector;
   }
 
-  /** What the newest batch that was read has; the same object as long as there is no newer one. */
+  /** The data of the newest batch read. It is the same object until a newer batch is read. */
   public DataImages data() {
     return data;
   }
 
-  /** Hands over the transactions of all batches that are there by now. */
+  /** Passes the transactions of all available batches to the sink. */
   public void readAll(Consumer<Map<Integer, MetadataObject>> sink) throws IOException {
     ahead = NOTHING;
     for (Batch batch = newest(); batch != null; batch = newest()) {
@@ -80,8 +79,8 @@ public final class JournalReader {
   }
 
   /**
-   * The same, but stops and returns false where another writer has gone on: that one may not have
-   * begun with what was read.
+   * Like {@link #readAll}, but stops and returns false at another writer's batch. That writer may
+   * not have started from the state that was read.
    */
   public boolean readSameWriter(Consumer<Map<Integer, MetadataObject>> sink) throws IOException {
     ahead = NOTHING;
@@ -99,12 +98,12 @@ public final class JournalReader {
     lastSector = nextSector;
     nextBatch++;
     nextSector += batch.sectors();
-    if (!batch.turnsBack()) {
+    if (!batch.wrapsAround()) {
       data = batch.data();
     }
-    if (batch.turnsBack() || nextSector == ringSectors()) {
+    if (batch.wrapsAround() || nextSector == ringSectors()) {
       nextSector = 0;
-      ahead = NOTHING; // what it has of these sectors is a round old
+      ahead = NOTHING; // the buffered sectors are from the previous lap
     }
   }
 
@@ -116,7 +115,7 @@ public final class JournalReader {
     return superBlock.layout().journalOffset() + sector * VolumeLayout.SECTOR;
   }
 
-  /** The next batch, if it is there by now; what was read ahead may be older than it. */
+  /** The next batch, or null. Rereads if necessary, since the read-ahead may predate the batch. */
   private Batch newest() throws IOException {
     Batch batch = read();
     if (batch == null && nextSector != aheadFrom) {
@@ -134,11 +133,11 @@ public final class JournalReader {
     return Batch.decode(next(sectors), superBlock.volumeId(), nextBatch);
   }
 
-  /** The next sectors of the ring, with twice as many as the last time if they are to be read. */
+  /** Returns the next sectors of the ring. Each device read doubles the read-ahead. */
   private byte[] next(int sectors) throws IOException {
     int known = ahead.length / VolumeLayout.SECTOR;
     if (nextSector < aheadFrom || nextSector + sectors > aheadFrom + known) {
-      long wanted = Math.max(sectors, Math.min(2 * known, MOST_SECTORS_AHEAD));
+      long wanted = Math.max(sectors, Math.min(2 * known, MAX_READ_AHEAD_SECTORS));
       int count = (int) Math.min(wanted, ringSectors() - nextSector);
       ahead = io.readBytes(offset(nextSector), count * VolumeLayout.SECTOR);
       aheadFrom = nextSector;

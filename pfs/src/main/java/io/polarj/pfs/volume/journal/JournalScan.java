@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Everything sound that stands in the journal's ring, whatever the anchor says: for fsck, and where
- * an anchor is lost. A batch is found by its head, number and checksum.
+ * Finds every valid batch in the journal's ring by its header, number and checksum, regardless of
+ * the anchor. Used by fsck, and when an anchor is lost.
  */
 public final class JournalScan {
-  /** A batch: where it begins, its transactions, and the data that it has. */
+  /** A batch with its position, transactions and data. */
   public record Found(
       long number,
       long sector,
@@ -34,7 +34,7 @@ public final class JournalScan {
     return batches.isEmpty() ? 0 : batches.lastKey();
   }
 
-  /** By number. */
+  /** Returns the batches by number. */
   public static TreeMap<Long, Found> read(DeviceIo io, SuperBlock superBlock) throws IOException {
     VolumeLayout layout = superBlock.layout();
     byte[] ring = new byte[(int) layout.journalBytes()];

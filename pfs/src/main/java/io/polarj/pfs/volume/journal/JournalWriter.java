@@ -21,35 +21,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Appends metadata transactions with group commit: whoever finds no write in flight writes
- * everything that has gathered as one batch; the others wait for theirs. Homes are written, and the
- * anchor moved, when the ring is three quarters full (checkpoint). A batch takes at most a quarter
- * of the ring.
+ * Appends metadata transactions with group commit. A waiting thread that finds no write in flight
+ * writes everything queued as one batch, which takes at most a quarter of the ring. When the ring
+ * is three quarters full, a checkpoint writes the slots and advances the anchor.
  *
- * <p>The caller's state in memory is ahead of the volume when a write fails. Who waits for it is
- * told, and whoever waits next has it written again: so the mount goes on as soon as its storage
- * does. Only a newer writer ends it (ESTALE).
+ * <p>After a failed write, the in-memory state is ahead of the volume. The current waiters get the
+ * error, and the next waiter retries the write, so the mount recovers as soon as its storage does.
+ * Only a newer writer ends it (ESTALE).
  *
- * <p>INV-JOURNAL-1: no batch is written over one that replay still needs, from the anchor's on.
+ * <ul>
+ *   <li>INV-JOURNAL-1: no batch overwrites one that replay needs, from the anchor's on.
+ *   <li>INV-JOURNAL-2: a batch whose write failed is rewritten unchanged before any other, because
+ *       it may have reached the volume and readers may have applied it.
+ *   <li>INV-JOURNAL-3: the newest batch carries all data of durable transactions that may not be in
+ *       place yet ({@link NewData}). A new owner thus needs only that batch, and such data must not
+ *       be overwritten in place until a newer batch exists ({@link #hasData}).
+ * </ul>
  *
- * <p>INV-JOURNAL-2: a batch whose write failed may stand there all the same, and readers may have
- * taken it in: it is written again as it was, before any other.
- *
- * <p>INV-JOURNAL-3: the newest batch has all data that a durable transaction tells of and that may
- * not be in its place yet ({@link NewData}). So whoever takes over has to look into that one alone,
- * and nobody may write over such data in place before there is a newer one ({@link #hasData}).
- *
- * <p>{@link #enqueue} is called under the namespace's lock, which gives the order; {@link #await}
- * without it.
+ * <p>{@link #enqueue} is called under the namespace's lock, which defines the order, and {@link
+ * #await} outside it.
  */
 public final class JournalWriter {
   private static final Logger LOG = LoggerFactory.getLogger(JournalWriter.class);
   static final int MAX_BATCH_SECTORS = 256;
 
-  /** Data that a batch may have at most. */
-  private static final int MOST_DATA_BYTES = 64 << 10;
+  /** The maximum file data in a batch. */
+  private static final int MAX_DATA_BYTES = 64 << 10;
 
-  /** A transaction on its way into the journal. */
+  /** A transaction that is queued for the journal. */
   public static final class Ticket {
     private final long number;
     private final TreeMap<Integer, MetadataObject> change;
@@ -64,44 +63,44 @@ public final class JournalWriter {
       this.whenDurable = whenDurable;
     }
 
-    /** Its place in the order since the mount, from 1 on. */
+    /** Its sequence number within this mount, from 1. */
     public long number() {
       return number;
     }
 
-    private boolean dataIsOnItsWay() {
-      return data != null && data.onItsWay();
+    private boolean hasDataInFlight() {
+      return data != null && data.inFlight();
     }
   }
 
-  /** A batch on its way to the volume, and the transactions whose data it has. */
+  /** An encoded batch, and the transactions whose data it carries. */
   private record Sealed(byte[] bytes, List<Ticket> withData) {
     int sectors() {
       return bytes.length / VolumeLayout.SECTOR;
     }
   }
 
-  /** The newest batch: where it stands, and the transactions whose data it has. */
+  /** The newest batch's position, and the transactions whose data it carries. */
   private record Newest(long number, long sector, List<Ticket> withData) {}
 
   private final DeviceIo io;
   private final SuperBlock superBlock;
-  private final HomeImages homes;
-  private final IntSupplier virginLimit;
+  private final SlotImages slots;
+  private final IntSupplier highWaterLimit;
   private final long ringSectors;
 
-  /** What a batch may have of transactions. */
-  private final int mostChangeBytes;
+  /** The maximum size of a batch's transactions. */
+  private final int maxChangeBytes;
 
-  /** What there may be of data on its way, so that a batch has room for it beside that. */
-  private final Semaphore dataRoom;
+  /** Limits the data in flight, so that it always fits in a batch along with the transactions. */
+  private final Semaphore dataBudget;
 
   private final ArrayDeque<Ticket> queue = new ArrayDeque<>();
   private long lastQueued;
 
   /**
-   * The number of the last transaction that is durable; all before it are, and what had to follow
-   * has ({@link Ticket#whenDurable}).
+   * The last durable transaction. All earlier ones are durable too, and their {@link
+   * Ticket#whenDurable} actions have run.
    */
   private volatile long durable;
 
@@ -109,14 +108,14 @@ public final class JournalWriter {
   private int failures;
   private IOException lastFailure;
 
-  /** The last attempt failed. */
-  private boolean behind;
+  /** Whether the last write failed. */
+  private boolean failing;
 
   private volatile Runnable whenWritten = () -> {};
-  // owned by whoever has set writing
+  // The following fields belong to the thread that has set writing.
   private final List<Ticket> group = new ArrayList<>();
 
-  /** The group's batch once it was on its way (INV-JOURNAL-2), or null. */
+  /** The group's batch once its write has been attempted (INV-JOURNAL-2), or null. */
   private Sealed sealed;
 
   private volatile Newest newest = new Newest(0, 0, List.of());
@@ -128,81 +127,80 @@ public final class JournalWriter {
   private long usedSectors;
 
   /**
-   * Continues after the last batch that replay found; {@code used}: sectors from the anchor's
-   * position to there. {@code virginLimit}: what the next anchor says of the virgin blocks.
+   * Continues after the last batch that replay found. {@code highWaterLimit} supplies the
+   * high-water mark for the next anchor.
    */
   public JournalWriter(
       DeviceIo io,
       SuperBlock superBlock,
-      HomeImages homes,
+      SlotImages slots,
       Anchor anchor,
       long epoch,
       long nextBatch,
       long nextSector,
-      IntSupplier virginLimit) {
+      IntSupplier highWaterLimit) {
     this.io = io;
     this.superBlock = superBlock;
-    this.homes = homes;
+    this.slots = slots;
     this.anchor = anchor;
     this.epoch = epoch;
     this.nextBatch = nextBatch;
     this.nextSector = nextSector;
-    this.virginLimit = virginLimit;
+    this.highWaterLimit = highWaterLimit;
     this.ringSectors = superBlock.layout().journalBytes() / VolumeLayout.SECTOR;
     this.usedSectors = Math.floorMod(nextSector - anchor.firstSector(), ringSectors);
     int bytes = (int) Math.min(ringSectors / 4, MAX_BATCH_SECTORS) * VolumeLayout.SECTOR;
-    int dataBytes = Math.min(MOST_DATA_BYTES, bytes / 3);
-    this.dataRoom = new Semaphore(dataBytes);
-    this.mostChangeBytes = bytes - dataBytes - Batch.EMPTY_BYTES;
+    int dataBytes = Math.min(MAX_DATA_BYTES, bytes / 3);
+    this.dataBudget = new Semaphore(dataBytes);
+    this.maxChangeBytes = bytes - dataBytes - Batch.EMPTY_BYTES;
   }
 
-  /** How many objects a transaction may change; long changes are cut to that. */
-  public int objectsAtOnce() {
-    return Batch.imagesIn(mostChangeBytes);
+  /** The maximum number of objects in a transaction. Larger changes must be split. */
+  public int maxObjectsPerTransaction() {
+    return Batch.imagesIn(maxChangeBytes);
   }
 
   /**
-   * For data whose write has begun or is about to: has the journal keep it with the transaction
-   * that tells of it. Null when too much is on its way already.
+   * Admits the data of an append, which the journal then carries with its transaction until the
+   * write completes. Returns null if too much data is in flight.
    */
   public NewData admit(DataImage image, IoWait write) {
-    return dataRoom.tryAcquire(image.encodedBytes()) ? new NewData(image, write, dataRoom) : null;
+    return dataBudget.tryAcquire(image.encodedBytes())
+        ? new NewData(image, write, dataBudget)
+        : null;
   }
 
-  /**
-   * Whether the newest batch has that transaction's data: then a crash would bring it back into its
-   * place.
-   */
+  /** Whether the newest batch carries the transaction's data, which recovery would write back. */
   public boolean hasData(long transaction) {
     return newest.withData.stream().anyMatch(ticket -> ticket.number == transaction);
   }
 
-  /** Has it told whenever there are new transactions, by the thread that wrote them. */
+  /** Sets a listener that the writing thread calls after each batch. */
   public void whenWritten(Runnable listener) {
     whenWritten = listener;
   }
 
   /**
-   * Takes a place in the order. {@code whenDurable} runs once it is, and before anybody is told so.
-   * It holds up the journal: it must not wait, nor for what is written there.
+   * Queues a transaction. {@code whenDurable} runs once it is durable, before any waiter returns.
+   * It blocks the journal, so it must not wait, least of all for a journal write.
    */
   public Ticket enqueue(TreeMap<Integer, MetadataObject> change, Runnable whenDurable)
       throws PfsException {
     return enqueue(change, null, whenDurable);
   }
 
-  /** The same for a transaction that tells of such data, which has been {@link #admit}ted. */
+  /** Queues a transaction with data that {@link #admit} has accepted. */
   public synchronized Ticket enqueue(
       TreeMap<Integer, MetadataObject> change, NewData data, Runnable whenDurable)
       throws PfsException {
     checkWritable();
-    if (Batch.bytesOf(change) > mostChangeBytes) {
+    if (Batch.bytesOf(change) > maxChangeBytes) {
       throw new PfsException(
           Errno.EFBIG,
           "a change of "
               + change.size()
               + " metadata objects is too large for the volume's journal, which takes "
-              + objectsAtOnce()
+              + maxObjectsPerTransaction()
               + " at once; do it in smaller steps");
     }
     Ticket ticket = new Ticket(++lastQueued, change, data, whenDurable);
@@ -215,14 +213,14 @@ public final class JournalWriter {
     return lastQueued;
   }
 
-  /** Whether the transaction with that number is durable; 0 stands for none. */
+  /** Whether the transaction is durable. 0 means no transaction. */
   public boolean isDurable(long number) {
     return number <= durable;
   }
 
   /**
-   * Returns when the transaction with that number is durable, whoever queued it. Fails with the
-   * write that it waits for; the transaction stays queued then.
+   * Waits until the transaction is durable, regardless of which thread queued it. If the write
+   * fails, this throws and the transaction stays queued.
    */
   public void await(long number) throws PfsException {
     int before = failures();
@@ -237,7 +235,7 @@ public final class JournalWriter {
     return failures;
   }
 
-  /** Waits for the write under way. True: the caller has to write; false: it need not any more. */
+  /** Waits for the write in flight. Returns true if the caller must write the next batch. */
   private synchronized boolean takeOver(long number, int before) throws PfsException {
     awaitTurn(() -> isDurable(number) || failures != before);
     if (isDurable(number)) {
@@ -251,7 +249,7 @@ public final class JournalWriter {
     return true;
   }
 
-  /** Under the lock: returns when nobody writes, or what is waited for has come. */
+  /** Waits, holding the monitor, until no write is in flight or the condition holds. */
   private void awaitTurn(BooleanSupplier over) {
     boolean interrupted = false;
     while (writing && !over.getAsBoolean()) {
@@ -266,31 +264,31 @@ public final class JournalWriter {
     }
   }
 
-  /** Returns when there is a newer batch than those that are there now. */
+  /** Writes a new batch, even if nothing is queued. */
   public void addBatch() throws PfsException {
     await(enqueue(new TreeMap<>(), () -> {}).number());
   }
 
-  /** Writes the homes and the anchor: the journal is empty then. */
+  /** Writes the slots and the anchor, which empties the journal. */
   public void checkpoint() throws IOException {
     checkpoint(() -> false);
   }
 
   /**
-   * The same for the last time. {@code rested}: whether what the transactions until now have freed
-   * has rested and was given back; the next mount relies on it.
+   * Writes the final checkpoint. {@code drained} says whether all freed blocks have left quarantine
+   * and have been discarded, which the next mount relies on.
    */
-  public void conclude(BooleanSupplier rested) throws IOException {
-    checkpoint(rested);
+  public void conclude(BooleanSupplier drained) throws IOException {
+    checkpoint(drained);
   }
 
-  private void checkpoint(BooleanSupplier rested) throws PfsException {
+  private void checkpoint(BooleanSupplier drained) throws PfsException {
     synchronized (this) {
       awaitTurn(() -> false);
       checkWritable();
       writing = true;
     }
-    run(() -> writeHomesAndAnchor(rested.getAsBoolean()));
+    run(() -> writeSlotsAndAnchor(drained.getAsBoolean()));
   }
 
   private boolean deposed() {
@@ -308,7 +306,7 @@ public final class JournalWriter {
     void run() throws IOException;
   }
 
-  /** Runs a step as the one writer. */
+  /** Runs a step as the only writing thread. */
   private void run(Step step) throws PfsException {
     IOException error = null;
     try {
@@ -323,16 +321,16 @@ public final class JournalWriter {
     }
   }
 
-  /** Lets the next one write. */
+  /** Lets the next thread write. */
   private synchronized void ended(IOException error) {
     writing = false;
     if (error != null) {
       failures++;
       lastFailure = error;
-      if (!behind) {
+      if (!failing) {
         LOG.warn("{}", failed(error).reason());
       }
-      behind = true;
+      failing = true;
     }
     notifyAll();
   }
@@ -342,16 +340,16 @@ public final class JournalWriter {
         error instanceof PfsException e ? e : new PfsException(Errno.EIO, error.getMessage());
     String what =
         known.errno() == Errno.ESTALE
-            ? "nothing can be changed through this mount any more: "
-            : "changes of files are not on the volume yet, and will be once it can be written: ";
+            ? "this mount can no longer change the volume: "
+            : "file changes are not durable yet, and will be written when the volume allows it: ";
     return new PfsException(known.errno(), what + known.reason(), error);
   }
 
   private synchronized void caughtUp() {
-    if (behind) {
-      LOG.info("the volume can be written again");
+    if (failing) {
+      LOG.info("the volume is writable again");
     }
-    behind = false;
+    failing = false;
   }
 
   private void writeGroup() throws PfsException {
@@ -367,24 +365,24 @@ public final class JournalWriter {
     whenWritten.run();
   }
 
-  /** Makes a batch of what is queued, as far as one holds it; none when nothing is. */
+  /** Encodes as many queued transactions as fit in one batch, if there are any. */
   private void seal() throws IOException {
     take();
     if (!group.isEmpty()) {
       List<Ticket> withData =
           Stream.concat(newest.withData.stream(), group.stream())
-              .filter(Ticket::dataIsOnItsWay)
+              .filter(Ticket::hasDataInFlight)
               .toList();
       List<TreeMap<Integer, MetadataObject>> changes =
           group.stream().map(ticket -> ticket.change).toList();
       DataImages data =
           new DataImages(withData.stream().map(ticket -> ticket.data.image()).toList());
-      makeRoom(Batch.sectorsFor(changes, data));
+      ensureRingSpace(Batch.sectorsFor(changes, data));
       sealed = new Sealed(encode(changes, data), withData);
     }
   }
 
-  /** Adds to the group what is queued, as far as a batch holds it. */
+  /** Moves as many queued transactions into the group as fit in one batch. */
   private synchronized void take() {
     int bytes = 0;
     for (Ticket taken : group) {
@@ -392,7 +390,7 @@ public final class JournalWriter {
     }
     while (!queue.isEmpty()) {
       bytes += Batch.bytesOf(queue.peek().change);
-      if (bytes > mostChangeBytes) {
+      if (bytes > maxChangeBytes) {
         return;
       }
       group.add(queue.poll());
@@ -403,17 +401,17 @@ public final class JournalWriter {
     return usedSectors + sectors + 1 > ringSectors * 3 / 4;
   }
 
-  private void makeRoom(int sectors) throws IOException {
+  private void ensureRingSpace(int sectors) throws IOException {
     if (isFull(sectors)) {
-      writeHomesAndAnchor();
+      writeSlotsAndAnchor();
     }
     if (nextSector + sectors > ringSectors) {
       io.writeBytes(nextOffset(), encode(List.of(), DataImages.NONE));
       nextBatch++;
       usedSectors += ringSectors - nextSector;
       nextSector = 0;
-      if (usedSectors + sectors >= ringSectors) { // it would reach what the anchor names
-        writeHomesAndAnchor();
+      if (usedSectors + sectors >= ringSectors) { // it would overwrite the anchor's first batch
+        writeSlotsAndAnchor();
       }
     }
     if (usedSectors + sectors >= ringSectors) {
@@ -429,7 +427,7 @@ public final class JournalWriter {
     return Batch.encode(superBlock.volumeId(), nextBatch, epoch, changes, data);
   }
 
-  /** The group's batch is durable: what has to follow does, and then it is told. */
+  /** Called when the group's batch is durable. Runs its actions before releasing the waiters. */
   private void appended() {
     caughtUp();
     int sectors = sealed.sectors();
@@ -439,7 +437,7 @@ public final class JournalWriter {
     usedSectors += sectors;
     nextSector = (nextSector + sectors) % ringSectors;
     try {
-      group.forEach(ticket -> homes.take(ticket.change));
+      group.forEach(ticket -> slots.take(ticket.change));
       group.forEach(ticket -> ticket.whenDurable.run());
     } finally {
       durable = group.getLast().number;
@@ -447,26 +445,26 @@ public final class JournalWriter {
     }
   }
 
-  private void writeHomesAndAnchor() throws IOException {
-    writeHomesAndAnchor(false);
+  private void writeSlotsAndAnchor() throws IOException {
+    writeSlotsAndAnchor(false);
   }
 
-  /** Replay goes on to need the newest batch while data that only that one has is on its way. */
-  private void writeHomesAndAnchor(boolean rested) throws IOException {
-    homes.write(io);
-    boolean needed = newest.withData.stream().anyMatch(Ticket::dataIsOnItsWay);
+  /** Keeps the newest batch in the journal while data that only it carries is in flight. */
+  private void writeSlotsAndAnchor(boolean drained) throws IOException {
+    slots.write(io);
+    boolean needed = newest.withData.stream().anyMatch(Ticket::hasDataInFlight);
     long firstSector = needed ? newest.sector : nextSector;
     Anchor moved =
         new Anchor(
             superBlock.volumeId(),
-            anchor.nextVersion(homes.generation()),
+            anchor.nextVersion(slots.generation()),
             needed ? newest.number : nextBatch,
             firstSector,
             epoch,
-            virginLimit.getAsInt(),
-            homes.usedObjects(),
-            rested,
-            homes.volumeSize());
+            highWaterLimit.getAsInt(),
+            slots.usedObjects(),
+            drained,
+            slots.volumeSize());
     io.writeBytes(moved.slotOffset(), moved.encode());
     anchor = moved;
     usedSectors = Math.floorMod(nextSector - firstSector, ringSectors);

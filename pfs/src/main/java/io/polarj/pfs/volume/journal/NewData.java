@@ -4,27 +4,27 @@ import io.polarj.pfs.device.IoWait;
 import java.util.concurrent.Semaphore;
 
 /**
- * Data that is on its way to its place while the journal tells of it. Until it is there, or the
- * journal has taken back what it told, every batch has it (INV-JOURNAL-3).
+ * File data whose in-place write is in flight while the journal already refers to it. Every batch
+ * carries it until it is in place or its transaction is undone (INV-JOURNAL-3).
  */
 public final class NewData {
   private final DataImage image;
   private final IoWait write;
-  private final Semaphore room;
+  private final Semaphore budget;
   private volatile boolean over;
 
-  NewData(DataImage image, IoWait write, Semaphore room) {
+  NewData(DataImage image, IoWait write, Semaphore budget) {
     this.image = image;
     this.write = write;
-    this.room = room;
+    this.budget = budget;
   }
 
-  /** The offset in the file of its first byte. */
+  /** The file offset of its first byte. */
   public long from() {
     return image.fileOffset();
   }
 
-  /** And of what follows the last one. */
+  /** The file offset after its last byte. */
   public long to() {
     return image.fileOffset() + image.bytes().length;
   }
@@ -33,13 +33,13 @@ public final class NewData {
     return image;
   }
 
-  boolean onItsWay() {
+  boolean inFlight() {
     return !over && !write.succeeded();
   }
 
-  /** No batch needs it any more. To be told once. */
+  /** Records that no batch needs the data any more. Call it once. */
   public void over() {
     over = true;
-    room.release(image.encodedBytes());
+    budget.release(image.encodedBytes());
   }
 }

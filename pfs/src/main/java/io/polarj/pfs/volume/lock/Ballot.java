@@ -1,36 +1,37 @@
 package io.polarj.pfs.volume.lock;
 
 /**
- * One ballot of DiskPaxos (Gafni and Lamport) for one term, as one host runs it. Sans-I/O and
- * immutable. INV-LOCK-1: {@link #read} sees the others' blocks as they were read after {@link
- * #block} had become durable; so of two hosts at least one sees the other.
+ * One host's ballot of Disk Paxos (Gafni and Lamport) for one term. Sans-I/O and immutable.
  *
- * <p>Phase one promises: my block carries the ballot. If nobody has promised a higher one, the
- * value is that of the highest accepted ballot in any block, or mine when there is none. Phase two
- * accepts: my block carries the value. If still nobody has promised a higher ballot, it is chosen.
+ * <p>INV-LOCK-1: {@link #read} is given the other blocks as read after {@link #block} became
+ * durable. Of any two hosts, at least one therefore sees the other.
+ *
+ * <p>In phase one, the host writes its ballot. If no block has a higher one, it proposes the value
+ * of the highest accepted ballot, or itself if there is none. In phase two it writes that value. If
+ * there is still no higher ballot, the value is chosen.
  */
 record Ballot(LockBlock block, boolean accepting, LockOwner candidate) {
-  /** What a round of reading came to. */
+  /** The result of reading the other blocks. */
   sealed interface Outcome {}
 
   /** Write the next ballot's block, and read again. */
   record Continue(Ballot next) implements Outcome {}
 
-  /** Somebody has promised that ballot, which is higher; try again with a higher one. */
-  record Outrun(long ballot) implements Outcome {}
+  /** Another host has promised this higher ballot. Retry above it. */
+  record Preempted(long ballot) implements Outcome {}
 
-  /** The term has been decided already, as some block tells. */
+  /** Some block shows that the term is already decided. */
   record Over() implements Outcome {}
 
-  /** The term's owner, for ever. */
+  /** The term's owner is decided. */
   record Chosen(LockOwner owner) implements Outcome {}
 
-  /** Ballots of different hosts never are equal. */
+  /** Different hosts never use the same ballot number. */
   static long numberAbove(long ballot, int slot) {
     return (ballot / LockArea.SLOTS + 1) * LockArea.SLOTS + slot - 1;
   }
 
-  /** Begins with the host's block as it stands; what it accepted in this term it keeps. */
+  /** Starts from the host's current block, keeping any value that it accepted in this term. */
   static Ballot begin(LockBlock mine, long term, long number, LockOwner candidate) {
     boolean same = mine.term() == term;
     if (mine.term() > term || (same && mine.ballot() >= number)) {
@@ -42,12 +43,12 @@ record Ballot(LockBlock block, boolean accepting, LockOwner candidate) {
     return new Ballot(mine.voting(term, number, accepted, value), false, candidate);
   }
 
-  /** The same ballot, its block having been written as that. */
+  /** The same ballot with its block as it was written. */
   Ballot as(LockBlock written) {
     return new Ballot(written, accepting, candidate);
   }
 
-  /** The blocks of all others. */
+  /** Evaluates the blocks of all other hosts. */
   Outcome read(Iterable<LockBlock> others) {
     long accepted = block.accepted();
     LockOwner value = block.value();
@@ -57,7 +58,7 @@ record Ballot(LockBlock block, boolean accepting, LockOwner candidate) {
       }
       if (other.term() == block.term()) {
         if (other.ballot() > block.ballot()) {
-          return new Outrun(other.ballot());
+          return new Preempted(other.ballot());
         }
         if (other.accepted() > accepted) {
           accepted = other.accepted();

@@ -5,11 +5,11 @@ import io.polarj.pfs.file.PfsException;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The fencing epoch of a volume, as its owner-to-be sees it. The lock decides who writes; the epoch
- * makes it safe, because every chunk refuses writes under an older one (S6).
+ * The fencing epoch of a volume, as a prospective owner sees it. The lock decides who writes, and
+ * the epoch makes that safe, because every chunk rejects writes of older epochs (S6).
  */
 public interface EpochFence {
-  /** A device that nobody fences (a file, memory): owners have to stop by their own clocks. */
+  /** For a device without fencing, such as a file. Owners must stop by their own clocks. */
   EpochFence UNENFORCED =
       new EpochFence() {
         @Override
@@ -29,23 +29,23 @@ public interface EpochFence {
         }
       };
 
-  /** Whether older epochs are refused. */
+  /** Whether writes of older epochs are rejected. */
   boolean enforced();
 
-  /** What the device's writes carry now. */
+  /** The epoch that the device's writes currently carry. */
   long epoch();
 
   /**
-   * Whether that epoch was nobody's when it was looked up: then whoever wrote under an older one
-   * has lost the volume, and is not waited for.
+   * Whether the epoch had no holder when it was looked up. Writers of older epochs have then lost
+   * the volume, and are not waited for.
    */
   default boolean vacant() {
     return false;
   }
 
   /**
-   * Has a new epoch granted, if {@code from} is still the newest one; ends when every chunk refuses
-   * the older ones and the device's writes carry the new one. Fails when somebody else was faster.
+   * Acquires a new epoch if {@code from} is still the newest. Completes when every chunk rejects
+   * the older ones and the device's writes carry the new one. Fails if another host was faster.
    */
   CompletableFuture<Long> raise(long from);
 }

@@ -2,7 +2,7 @@ package io.polarj.pfs.volume.lock;
 
 import java.nio.charset.StandardCharsets;
 
-/** A host: its number, which is its slot in the paxos file, and its name for people. */
+/** A host's ID, which is its slot in the Paxos file, and its display name. */
 public record HostIdentity(int id, String name) {
   static final int NAME_BYTES = 200;
 

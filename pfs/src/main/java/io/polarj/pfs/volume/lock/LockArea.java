@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The paxos file: {@link #BYTES} bytes at {@link #OFFSET}, two sectors for each of {@link #SLOTS}
- * hosts, written in turn.
+ * The Paxos file: {@link #BYTES} bytes at {@link #OFFSET}. Each of {@link #SLOTS} hosts has two
+ * sectors, which it writes alternately.
  */
 public final class LockArea {
   static final int SECTOR = 4096;
@@ -16,7 +16,7 @@ public final class LockArea {
 
   private LockArea() {}
 
-  /** Where that generation of a slot's block stands. */
+  /** The offset of that generation of a slot's block. */
   static long offsetOf(int slot, long generation) {
     return OFFSET + ((slot - 1) * 2L + (generation & 1)) * SECTOR;
   }
@@ -26,7 +26,7 @@ public final class LockArea {
     return offsetOf(slot, 0);
   }
 
-  /** Slots whose sectors both hold something, and neither of them a sound block of the volume. */
+  /** The slots that are not empty but hold no valid block of this volume. */
   public static List<Integer> damagedSlots(byte[] area, long volumeId) {
     List<Integer> slots = new ArrayList<>();
     byte[] zeros = new byte[2 * SECTOR];
@@ -41,7 +41,7 @@ public final class LockArea {
     return slots;
   }
 
-  /** Slots that nobody uses, or has given back. */
+  /** The slots that are unused or released. */
   public static List<Integer> freeSlots(byte[] area, long volumeId) {
     return decode(area, volumeId).stream()
         .filter(block -> block.incarnation() == 0)
@@ -49,7 +49,7 @@ public final class LockArea {
         .toList();
   }
 
-  /** The newest sound block of each slot, the first slot first; unused where there is none. */
+  /** The newest valid block of each slot, in slot order, or an unused block if it has none. */
   static List<LockBlock> decode(byte[] area, long volumeId) {
     List<LockBlock> blocks = new ArrayList<>(SLOTS);
     for (int slot = 1; slot <= SLOTS; slot++) {

@@ -7,19 +7,20 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * One host's block in the paxos file. Only that host writes it, every time with a higher
- * generation, to two sectors in turn: a torn write leaves the state before it. On the volume:
+ * One host's block in the Paxos file. Only that host writes it, each time with a higher generation
+ * and alternating between two sectors, so a torn write leaves the previous state. The layout is:
  *
  * <pre>
- * u64 magic, u64 volume id, u64 own offset, u32 slot, u64 incarnation (0: nobody uses the slot),
+ * u64 magic, u64 volume ID, u64 own offset, u32 slot, u64 incarnation (0 if the slot is unused),
  * u64 generation, u64 epoch, u32 lease in ms, u64 term, u64 ballot, u64 accepted ballot,
- * u32 + u64 accepted owner, u64 decided term, u32 + u64 decided owner, u64 released term, string name,
- * u32 crc32c of all before
+ * u32 + u64 accepted owner, u64 decided term, u32 + u64 decided owner, u64 released term,
+ * string name, u32 crc32c of all before
  * </pre>
  *
- * <p>{@code term}: the instance of consensus that {@code ballot}, {@code accepted} and {@code
- * value} belong to; there is one per change of the owner. {@code decidedTerm}: the newest whose
- * outcome the host knows. {@code releasedTerm}: the newest that it held and gave back.
+ * @param term the consensus instance of {@code ballot}, {@code accepted} and {@code value}; there
+ *     is one per change of owner
+ * @param decidedTerm the newest term whose outcome the host knows
+ * @param releasedTerm the newest term that the host held and released
  */
 record LockBlock(
     int slot,
@@ -37,7 +38,7 @@ record LockBlock(
     long releasedTerm) {
   private static final long MAGIC = 0x3130584150534650L; // "PFSPAX01"
 
-  /** A slot that nobody has used yet. */
+  /** The block of a slot that has never been used. */
   static LockBlock unused(int slot) {
     return new LockBlock(slot, 0, 0, 0, 0, "", 0, 0, 0, LockOwner.NONE, 0, LockOwner.NONE, 0);
   }
@@ -46,7 +47,7 @@ record LockBlock(
     return new LockOwner(slot, incarnation);
   }
 
-  /** The slot in the hands of a host; what it promised before stays promised. */
+  /** Assigns the slot to a host. Its earlier promises stay in force. */
   LockBlock claimedBy(String host, long newIncarnation, int lease) {
     return new LockBlock(
         slot,
@@ -64,7 +65,7 @@ record LockBlock(
         releasedTerm);
   }
 
-  /** The next state of the block as it goes to the volume. */
+  /** The next generation of the block, to be written to the volume. */
   LockBlock written(long underEpoch) {
     return new LockBlock(
         slot,
@@ -116,7 +117,7 @@ record LockBlock(
         releasedTerm);
   }
 
-  /** Nobody uses the slot any more; {@code heldTerm}: what was held until now, or 0. */
+  /** Releases the slot. {@code heldTerm} is the term that was held, or 0. */
   LockBlock released(long heldTerm) {
     return new LockBlock(
         slot,
@@ -146,7 +147,7 @@ record LockBlock(
     return Arrays.copyOf(out.toByteArray(), LockArea.SECTOR);
   }
 
-  /** The block in a sector, or null when it is none of that volume and place, or was torn. */
+  /** Returns null if the sector is torn, or is not a block of that volume and offset. */
   static LockBlock decode(byte[] sector, long volumeId, long offset) {
     MessageReader in = new MessageReader(sector);
     if (in.getLong() != MAGIC || in.getLong() != volumeId || in.getLong() != offset) {

@@ -6,47 +6,51 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One host's attempt to own a volume, and its ownership. Sans-I/O, one thread: commands go out
- * through {@link Host}, and of {@link Host#readAll}, {@link Host#write} and {@link Host#raiseEpoch}
- * there is one under way at most.
+ * One host's attempt to acquire a volume, and its ownership afterwards. Sans-I/O and
+ * single-threaded. Commands go out through {@link Host}, and at most one {@link Host#readAll},
+ * {@link Host#write} or {@link Host#raiseEpoch} is in flight.
  *
- * <p>The owners of a volume are numbered by terms; {@link Ballot} decides each term once. A host
- * goes for the term after the newest decided one when that one's owner has released it or is dead.
- * INV-LOCK-2: dead is who has not changed its block for a lease and a quarter by the observer's own
- * clock, whose slot a later incarnation has, or who wrote under an older epoch than one that was
- * granted to the observer alone or is nobody's: the chunks refuse it. INV-LOCK-3: where epochs are
- * enforced, nobody is told that it owns the volume before it was granted an epoch after its term
- * was decided or before its first ballot; so a former owner can not write any more by then.
- * Elsewhere the winner waits until the loser's lease has ended by the loser's own clock.
+ * <p>A volume's owners are numbered by terms, and {@link Ballot} decides each term once. A host
+ * competes for the term after the newest decided one if that term's owner has released it or is
+ * dead.
+ *
+ * <p>INV-LOCK-2: a host is dead if its block has not changed for 1.25 leases on the observer's
+ * clock, if a later incarnation has its slot, or if it wrote under an epoch below one that is
+ * vacant or granted only to the observer. In the last case the chunks reject its writes.
+ *
+ * <p>INV-LOCK-3: where epochs are enforced, ownership is reported only after the host was granted
+ * an epoch, either after its term was decided or before its first ballot. No former owner can write
+ * by then. Without epochs, the winner waits until the loser's lease has expired on the loser's
+ * clock.
  */
 final class LockMachine {
-  /** What the machine asks for. */
+  /** The machine's commands and notifications. */
   interface Host {
-    /** Read the paxos file; answered by {@link #blocksRead}. */
+    /** Reads the Paxos file. Answered by {@link #blocksRead}. */
     void readAll();
 
-    /** Make the block durable; answered by {@link #written}. */
+    /** Writes the block durably. Answered by {@link #written}. */
     void write(LockBlock block);
 
     /** Answered by {@link #epochRaised} or {@link #epochRefused}. */
     void raiseEpoch(long from);
 
-    /** Call {@link #woken} then; a later call replaces this one. */
+    /** Calls {@link #woken} at that time. Replaces any earlier request. */
     void wakeAt(long nanos);
 
     void acquired(long term, long epoch);
 
-    /** The attempt is over. */
+    /** The attempt has failed. */
     void refused(Errno errno, String why);
 
-    /** The volume is another's from now on. */
+    /** Another host has taken over the volume. */
     void lost(String why);
 
     void released();
   }
 
   private enum Phase {
-    LOOKING,
+    OBSERVING,
     PAUSING,
     FENCING,
     CLAIMING,
@@ -63,7 +67,10 @@ final class LockMachine {
     ENDED
   }
 
-  /** What part of a renewal's time it takes until twins have overwritten each other's claims. */
+  /**
+   * The fraction of a renewal interval within which hosts with one ID overwrite each other's
+   * claims.
+   */
   private static final int CLAIM_PART = 25;
 
   private final Host host;
@@ -75,7 +82,7 @@ final class LockMachine {
   private final LockOwner identity;
   private final LockWatch watch = new LockWatch();
   private Phase phase = Phase.ENDED;
-  private Phase afterPause = Phase.LOOKING;
+  private Phase afterPause = Phase.OBSERVING;
   private long epoch;
   private boolean newestEpochIsMine;
   private long deadBelow;
@@ -94,7 +101,7 @@ final class LockMachine {
   private Errno refusal;
   private String reason;
 
-  /** {@code enforced}, {@code epoch}, {@code vacant}: as {@link EpochFence} tells them. */
+  /** {@code enforced}, {@code epoch} and {@code vacant} come from the {@link EpochFence}. */
   LockMachine(
       Host host,
       LockRequest request,
@@ -121,11 +128,11 @@ final class LockMachine {
       phase = Phase.FENCING;
       host.raiseEpoch(epoch);
     } else {
-      look();
+      observe();
     }
   }
 
-  /** Until when the lease lasts by this host's clock, if it is not renewed; any thread. */
+  /** When the lease expires on this host's clock unless it is renewed. Thread-safe. */
   long validUntilNanos() {
     return validUntilNanos;
   }
@@ -134,7 +141,7 @@ final class LockMachine {
     return epoch;
   }
 
-  /** Gives the volume back, or gives the attempt up, as soon as nothing is under way. */
+  /** Releases the volume, or abandons the attempt, once no command is in flight. */
   void release(long nowNanos) {
     releaseWanted = true;
     if (phase == Phase.HOLDING) {
@@ -146,12 +153,12 @@ final class LockMachine {
     }
   }
 
-  // ---- answers
+  // ---- command results
 
   void blocksRead(List<LockBlock> blocks, long nowNanos) {
     watch.saw(blocks, nowNanos);
     switch (phase) {
-      case LOOKING -> looked(blocks, nowNanos);
+      case OBSERVING -> observed(blocks, nowNanos);
       case CONFIRMING -> confirmed(blocks, nowNanos);
       case COUNTING -> counted(blocks, nowNanos);
       case VERIFYING -> verified(blocks, nowNanos);
@@ -174,7 +181,7 @@ final class LockMachine {
     }
   }
 
-  /** The write or read under way failed. */
+  /** Called when the read or write in flight has failed. */
   void ioFailed(Errno errno, String message, long nowNanos) {
     if (phase == Phase.GIVING_UP) {
       endRefused();
@@ -183,7 +190,7 @@ final class LockMachine {
     } else if (errno == Errno.ESTALE) {
       fencedOff(message);
     } else if (announced) {
-      hold(nowNanos); // the lease runs on, and the next renewal tries again
+      hold(nowNanos); // the lease is still running, and the next renewal retries
     } else {
       giveUp(errno, message);
     }
@@ -194,7 +201,7 @@ final class LockMachine {
     newestEpochIsMine = true;
     deadBelow = granted;
     if (phase == Phase.FENCING) {
-      look();
+      observe();
     } else {
       renew(nowNanos);
     }
@@ -212,10 +219,10 @@ final class LockMachine {
     }
   }
 
-  // ---- looking
+  // ---- observing
 
-  private void look() {
-    readFor(Phase.LOOKING);
+  private void observe() {
+    readFor(Phase.OBSERVING);
   }
 
   private void readFor(Phase next) {
@@ -233,18 +240,18 @@ final class LockMachine {
     }
   }
 
-  private void pauseToLookAgain(long nanos, long nowNanos, String waitingFor) {
+  private void pauseAndRetry(long nanos, long nowNanos, String waitingFor) {
     if (nowNanos - deadlineNanos >= 0) {
-      giveUp(Errno.EAGAIN, "the volume's lock was not to be had in time: " + waitingFor);
+      giveUp(Errno.EAGAIN, "timed out waiting for the volume's lock: " + waitingFor);
     } else {
-      pauseFor(Phase.LOOKING, nanos, nowNanos);
+      pauseFor(Phase.OBSERVING, nanos, nowNanos);
     }
   }
 
-  private void looked(List<LockBlock> blocks, long nowNanos) {
+  private void observed(List<LockBlock> blocks, long nowNanos) {
     LockBlock slot = blocks.get(me.id() - 1);
     if (claimed && slot.generation() != mine.generation()) {
-      refuseTwin(slot);
+      refuseDuplicateId(slot);
       return;
     }
     if (!claimed && !slotIsFree(slot, nowNanos)) {
@@ -253,7 +260,7 @@ final class LockMachine {
     LockBlock newest = newestDecision(blocks);
     LockOwner owner = newest.decidedOwner();
     if (newest.decidedTerm() > 0 && owner.equals(identity)) {
-      term = newest.decidedTerm(); // somebody else brought my ballot to its end
+      term = newest.decidedTerm(); // another host completed this host's ballot
       mine = mine.decided(term, identity);
       won(nowNanos);
       return;
@@ -274,20 +281,20 @@ final class LockMachine {
     }
   }
 
-  /** False when the answer is to wait or to be refused, which has been begun then. */
+  /** If the slot is not free, starts to wait or refuses, and returns false. */
   private boolean slotIsFree(LockBlock slot, long nowNanos) {
     if (slot.incarnation() == 0 || refusedByChunks(slot) || watch.isQuiet(slot, nowNanos)) {
       return true;
     }
     if (watch.hasChanged(slot.slot())) {
-      refuseTwin(slot);
+      refuseDuplicateId(slot);
     } else {
-      pauseToLookAgain(pollNanos(), nowNanos, "host id " + me.id() + " is '" + slot.name() + "'");
+      pauseAndRetry(pollNanos(), nowNanos, "host id " + me.id() + " is '" + slot.name() + "'");
     }
     return false;
   }
 
-  /** False when the answer is to wait or to be refused, which has been begun then. */
+  /** If the owner may be alive, starts to wait or refuses, and returns false. */
   private boolean ownerIsGone(LockBlock newest, List<LockBlock> blocks, long nowNanos) {
     LockOwner owner = newest.decidedOwner();
     LockBlock block = blocks.get(owner.slot() - 1);
@@ -298,8 +305,8 @@ final class LockMachine {
             || refusedByChunks(block)
             || watch.isQuiet(block, nowNanos);
     if (gone) {
-      // an owner that wrote under my epoch may be about to have it raised: then I have to do so,
-      // too
+      // An owner that wrote under this epoch may be about to raise it, so this host must raise it
+      // too.
       newestEpochIsMine &= released || refusedByChunks(block);
       return true;
     }
@@ -316,7 +323,7 @@ final class LockMachine {
               + owner.slot()
               + ")");
     } else {
-      pauseToLookAgain(pollNanos(), nowNanos, "its owner is '" + block.name() + "'");
+      pauseAndRetry(pollNanos(), nowNanos, "its owner is '" + block.name() + "'");
     }
     return false;
   }
@@ -326,8 +333,8 @@ final class LockMachine {
   }
 
   /**
-   * A twin's claim that comes later than that is found when votes are counted. Should it be missed
-   * there, too, one of the two is not granted the epoch; where there is none, only time helps.
+   * A later claim by a host with the same ID is detected when votes are counted. If that misses it
+   * too, only one of the two is granted the epoch. Without epochs, a longer wait is the only guard.
    */
   private long claimNanos() {
     return enforced ? pollNanos() / CLAIM_PART : pollNanos();
@@ -345,8 +352,8 @@ final class LockMachine {
     return newest;
   }
 
-  private void refuseTwin(LockBlock other) {
-    claimed = false; // the slot is the other's: nothing of mine is to be written there
+  private void refuseDuplicateId(LockBlock other) {
+    claimed = false; // the slot belongs to the other host and must not be written
     giveUp(
         Errno.EBUSY, "host id " + me.id() + " is in use by another host, '" + other.name() + "'");
   }
@@ -354,9 +361,9 @@ final class LockMachine {
   private void confirmed(List<LockBlock> blocks, long nowNanos) {
     if (blocks.get(me.id() - 1).generation() != mine.generation()
         || blocks.get(me.id() - 1).incarnation() != mine.incarnation()) {
-      refuseTwin(blocks.get(me.id() - 1));
+      refuseDuplicateId(blocks.get(me.id() - 1));
     } else {
-      looked(blocks, nowNanos);
+      observed(blocks, nowNanos);
     }
   }
 
@@ -377,7 +384,7 @@ final class LockMachine {
   private void counted(List<LockBlock> blocks, long nowNanos) {
     LockBlock slot = blocks.get(me.id() - 1);
     if (slot.generation() != mine.generation() || slot.incarnation() != mine.incarnation()) {
-      refuseTwin(slot);
+      refuseDuplicateId(slot);
       return;
     }
     List<LockBlock> others = new ArrayList<>(blocks);
@@ -388,12 +395,12 @@ final class LockMachine {
         mine = ballot.block();
         write(Phase.VOTING, nowNanos);
       }
-      case Ballot.Outrun outrun -> {
-        highestBallot = Math.max(highestBallot, outrun.ballot());
+      case Ballot.Preempted preempted -> {
+        highestBallot = Math.max(highestBallot, preempted.ballot());
         long backOff = 1 + random.nextLong(pollNanos());
-        pauseToLookAgain(backOff, nowNanos, "others want it too");
+        pauseAndRetry(backOff, nowNanos, "other hosts are competing for it");
       }
-      case Ballot.Over over -> look();
+      case Ballot.Over over -> observe();
       case Ballot.Chosen chosen -> {
         mine = mine.decided(term, chosen.owner());
         write(Phase.DECIDING, nowNanos);
@@ -405,7 +412,7 @@ final class LockMachine {
     if (mine.decidedOwner().equals(identity)) {
       won(nowNanos);
     } else {
-      look();
+      observe();
     }
   }
 
@@ -463,7 +470,7 @@ final class LockMachine {
     host.write(mine);
   }
 
-  // ---- the end
+  // ---- release
 
   private void fencedOff(String message) {
     claimed = false;

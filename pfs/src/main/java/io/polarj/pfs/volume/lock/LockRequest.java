@@ -1,25 +1,25 @@
 package io.polarj.pfs.volume.lock;
 
 /**
- * What a host wants of the lock.
+ * A host's request for the lock.
  *
- * @param takeOver take the volume off an owner that lives; otherwise that one's name is the answer
- * @param newestEpochIsMine the device writes under an epoch that was just granted to this host
- *     alone: whoever wrote the lock under an older one is dead, and nobody's lease is waited for
+ * @param takeOver whether to take the volume from a live owner, instead of failing with its name
+ * @param newestEpochIsMine whether the device writes under an epoch just granted only to this host,
+ *     so that lock blocks of older epochs are dead and no lease is awaited
  */
 public record LockRequest(
     HostIdentity host, boolean takeOver, boolean newestEpochIsMine, LockSettings settings) {
-  /** Waits for nobody that lives. */
-  public static LockRequest polite(HostIdentity host, LockSettings settings) {
+  /** A non-preemptive request, which fails if the owner is alive. */
+  public static LockRequest nonPreemptive(HostIdentity host, LockSettings settings) {
     return new LockRequest(host, false, false, settings);
   }
 
-  /** Has the epoch raised first and takes the volume over. */
+  /** Raises the epoch first, and takes the volume over. */
   public static LockRequest takingOver(HostIdentity host, LockSettings settings) {
     return new LockRequest(host, true, false, settings);
   }
 
-  /** For the holder of an epoch that was granted to it just now. */
+  /** For a host that has just been granted a new epoch. */
   public static LockRequest withNewEpoch(HostIdentity host, LockSettings settings) {
     return new LockRequest(host, true, true, settings);
   }

@@ -1,9 +1,11 @@
 package io.polarj.pfs.volume.lock;
 
 /**
- * Times of the lock. {@code leaseMillis}: after that long without a renewal an owner is taken for
- * dead. {@code renewMillis}: how often it renews. {@code acquireMillis}: after that long an attempt
- * is given up.
+ * The timing of the lock.
+ *
+ * @param leaseMillis an owner is considered dead after this long without a renewal
+ * @param renewMillis the interval between renewals
+ * @param acquireMillis the timeout of an attempt
  */
 public record LockSettings(int leaseMillis, int renewMillis, int acquireMillis) {
   public static final LockSettings DEFAULT = new LockSettings(10_000, 2_500, 60_000);
@@ -15,7 +17,7 @@ public record LockSettings(int leaseMillis, int renewMillis, int acquireMillis) 
     }
   }
 
-  /** What an observer waits: the lease, and a quarter for clocks that do not run alike. */
+  /** How long an observer waits: the lease, plus a quarter for clock drift. */
   static long quietNanos(int leaseMillis) {
     return leaseMillis * 1_250_000L;
   }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What an observer has seen of the hosts' blocks, by its own clock. A block with the same
- * generation at two readings was not written in between, however long the observer slept.
+ * Tracks when an observer saw each host's block change, on its own clock. A block with the same
+ * generation in two reads was not written in between, however long the observer was paused.
  */
 final class LockWatch {
   private record Sight(long generation, long sinceNanos, boolean changed) {}
@@ -22,13 +22,13 @@ final class LockWatch {
     }
   }
 
-  /** Whether its host wrote it while it was watched. */
+  /** Whether the slot's block has changed during the observation. */
   boolean hasChanged(int slot) {
     Sight sight = sights.get(slot);
     return sight != null && sight.changed();
   }
 
-  /** Whether its host has not written it for so long that its lease has ended. */
+  /** Whether the block has been unchanged for so long that its lease has expired. */
   boolean isQuiet(LockBlock block, long atNanos) {
     Sight sight = sights.get(block.slot());
     return sight != null

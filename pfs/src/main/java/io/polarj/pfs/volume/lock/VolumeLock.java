@@ -14,9 +14,9 @@ import java.lang.foreign.ValueLayout;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A volume's lock in the hands of this host: runs {@link LockMachine} on a loop over the volume's
- * device, and renews the lease until it is released or lost. Any thread may call; never wait for a
- * future on the loop.
+ * This host's lock on a volume. Runs a {@link LockMachine} on a loop over the volume's device, and
+ * renews the lease until it is released or lost. Thread-safe; never wait for its futures on the
+ * loop.
  */
 public final class VolumeLock {
   private final EventLoop loop;
@@ -56,9 +56,9 @@ public final class VolumeLock {
   }
 
   /**
-   * Goes for the lock. The future ends when this host owns the volume, or with a PfsException:
-   * EBUSY names the owner. {@code device} has to be writable under {@code fence}'s epoch. {@code
-   * random}: no other attempt of any host may draw the same numbers.
+   * Starts to acquire the lock. The future completes when this host owns the volume, or fails with
+   * a PfsException, where EBUSY names the owner. {@code device} must be writable under the epoch of
+   * {@code fence}. {@code random} must differ between all attempts of all hosts.
    */
   public static CompletableFuture<VolumeLock> acquire(
       EventLoop loop,
@@ -76,47 +76,47 @@ public final class VolumeLock {
     return host;
   }
 
-  /** What carries the renewals, for whatever else the owner does by the clock; never block it. */
+  /** The loop that runs the renewals, which the owner may use for other timers. Never block it. */
   public EventLoop loop() {
     return loop;
   }
 
-  /** The number of this ownership; every change of the owner raises it. */
+  /** The number of this ownership, which rises with every change of owner. */
   public long term() {
     return term;
   }
 
-  /** What the device's writes carry. */
+  /** The epoch that the device's writes carry. */
   public long epoch() {
     return epoch;
   }
 
   /**
-   * Fails with ESTALE when this host may not change the volume any more. Where epochs are enforced
-   * a lease that ran out is no reason: nobody has taken over as long as writes are not refused.
+   * Fails with ESTALE if this host may no longer change the volume. Where epochs are enforced, an
+   * expired lease does not count: as long as writes are accepted, no other host has taken over.
    */
   public void check() throws PfsException {
     String why = lostBecause;
     if (why != null) {
-      throw new PfsException(Errno.ESTALE, "this mount is not the volume's owner any more: " + why);
+      throw new PfsException(Errno.ESTALE, "this mount no longer owns the volume: " + why);
     }
     if (!fence.enforced() && loop.clock().nanoTime() - machine.validUntilNanos() >= 0) {
       throw new PfsException(
-          Errno.ESTALE, "this mount's lease has ended: it could not be renewed in time");
+          Errno.ESTALE, "this mount's lease has expired: it could not be renewed in time");
     }
   }
 
-  /** Ends with the reason when the volume becomes another's. */
+  /** Completes with the reason when another host takes over the volume. */
   public CompletableFuture<String> lost() {
     return lost;
   }
 
-  /** Stops renewing and gives the volume back. Never fails: a lease ends by itself. */
+  /** Stops renewing and releases the volume. Never fails, because a lease expires anyway. */
   public CompletableFuture<Void> release() {
     return release("it was unmounted");
   }
 
-  /** The same; {@code why} is what {@link #check} says from then on. */
+  /** Releases the volume, after which {@link #check} reports {@code why}. */
   public CompletableFuture<Void> release(String why) {
     loop.execute(() -> {
       releasedBecause = releasedBecause == null ? why : releasedBecause;
@@ -142,7 +142,7 @@ public final class VolumeLock {
     machine.ioFailed(errno, error.getMessage(), now());
   }
 
-  /** Carries out the machine's commands; on the loop. */
+  /** Executes the machine's commands on the loop. */
   private final class Commands implements LockMachine.Host {
     @Override
     public void readAll() {
@@ -218,7 +218,7 @@ public final class VolumeLock {
       cancelTimer();
       lostBecause = why;
       lost.complete(why);
-      released.complete(null); // there is nothing to give back any more
+      released.complete(null); // there is nothing left to release
     }
 
     @Override

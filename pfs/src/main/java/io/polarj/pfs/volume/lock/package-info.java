@@ -1,11 +1,12 @@
 /**
- * Who mounts a volume read-write: DiskPaxos over the blocks of the volume's paxos file, with a
- * lease. {@link io.polarj.pfs.volume.lock.VolumeLock} is the way in; the protocol is sans-I/O.
+ * Elects the host that mounts a volume read-write, by Disk Paxos on the volume's Paxos file and a
+ * lease. {@link io.polarj.pfs.volume.lock.VolumeLock} is the entry point, and the protocol is
+ * sans-I/O.
  *
- * <p>A process that wants to write takes a host id that nobody uses, and its device writes under
- * the epoch in force. The lock decides; only its winner has the epoch raised, which makes former
- * owners harmless. A living owner keeps the volume unless it is taken over on request: then the
- * epoch is raised first. Blocks from before an epoch that nobody holds (a clone's, a restored
- * volume's) are dead. Whoever fails gives both back.
+ * <p>A process that wants to write picks an unused host ID, and its device writes under the current
+ * epoch. Only the winner of the lock raises the epoch, which fences former owners. A live owner
+ * keeps the volume unless a takeover is requested, which raises the epoch first. Lock blocks from
+ * before a vacant epoch, as in a clone or a restored volume, are dead. A failed mount releases both
+ * lock and epoch.
  */
 package io.polarj.pfs.volume.lock;

@@ -5,39 +5,39 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Which data blocks are taken; kept in memory and rebuilt from the extents at mount. Next-fit, so
- * that files grow in long runs. Guarded by the namespace's lock.
+ * The in-memory bitmap of used data blocks, rebuilt from the extents at mount. Allocation is
+ * next-fit, so that files grow in long runs. Not thread-safe.
  */
 public final class BlockMap {
   private final BitSet taken;
   private int blocks;
   private int free;
   private int next;
-  private int virgin;
+  private int highWater;
   private int limit;
 
   /**
-   * {@code virgin}: no block from there on was ever used, and the anchor says so. Blocks count as
-   * virgin only below the limit that {@link #virginLimit} set after the anchor was moved there, so
-   * that a crash never makes a used block virgin.
+   * {@code highWater} is the anchor's high-water mark, from which on no block was ever used. A
+   * block counts as never used only below the limit that {@link #highWaterLimit} has set and the
+   * anchor records, so that a used block never looks unused after a crash.
    */
-  public BlockMap(int blocks, int virgin) {
-    this.limit = virgin;
+  public BlockMap(int blocks, int highWater) {
+    this.limit = highWater;
     this.blocks = blocks;
     this.taken = new BitSet(blocks);
     this.free = blocks;
-    this.virgin = virgin;
+    this.highWater = highWater;
     this.next = 0;
   }
 
-  /** A run of blocks; {@code virgin}: all of it reads as zeros without being written. */
-  public record Run(int block, int count, boolean virgin) {}
+  /** A run of blocks. If {@code neverUsed}, they were never used and read as zeros. */
+  public record Run(int block, int count, boolean neverUsed) {}
 
   public int blocks() {
     return blocks;
   }
 
-  /** The volume has that many blocks now. */
+  /** Extends the map to that many blocks. */
   public void grow(int count) {
     if (count > blocks) {
       free += count - blocks;
@@ -49,20 +49,20 @@ public final class BlockMap {
     return free;
   }
 
-  public int virgin() {
-    return virgin;
+  public int highWater() {
+    return highWater;
   }
 
-  /** The anchor has been moved to this block: those below may be used from now on. */
-  public void virginLimit(int block) {
+  /** Sets the anchor's new high-water mark, below which blocks may be used. */
+  public void highWaterLimit(int block) {
     limit = block;
   }
 
-  public int virginLimit() {
+  public int highWaterLimit() {
     return limit;
   }
 
-  /** Marks blocks that extents name. False when one is taken already or outside of the volume. */
+  /** Marks an extent's blocks as used. Returns false if one is already used or out of range. */
   public boolean take(int block, int count) {
     if (block < 0 || count > blocks - block) {
       return false;
@@ -73,13 +73,13 @@ public final class BlockMap {
     }
     taken.set(block, block + count);
     free -= count;
-    virgin = Math.max(virgin, block + count);
+    highWater = Math.max(highWater, block + count);
     return true;
   }
 
   /**
-   * Takes up to {@code wanted} blocks that lie together; null when none is left. Never mixes used
-   * and virgin blocks.
+   * Allocates up to {@code wanted} contiguous blocks, or returns null if none is free. A run never
+   * mixes reused and never-used blocks.
    */
   public Run allocate(int wanted) {
     if (free == 0) {
@@ -91,24 +91,24 @@ public final class BlockMap {
     }
     int used = taken.nextSetBit(start);
     int end = used < 0 ? blocks : Math.min(used, blocks);
-    boolean fresh = start >= virgin;
-    end = Math.min(end, fresh ? Math.max(limit, start + 1) : virgin);
+    boolean fresh = start >= highWater;
+    end = Math.min(end, fresh ? Math.max(limit, start + 1) : highWater);
     int count = Math.min(wanted, end - start);
     fresh &= start + count <= limit;
     taken.set(start, start + count);
     free -= count;
     next = start + count;
-    virgin = Math.max(virgin, start + count);
+    highWater = Math.max(highWater, start + count);
     return new Run(start, count, fresh);
   }
 
-  /** Takes all blocks that are free but not virgin. */
+  /** Allocates all free blocks below the high-water mark. */
   public List<Run> takeUsed() {
     List<Run> runs = new ArrayList<>();
     int start = taken.nextClearBit(0);
-    while (start < virgin) {
+    while (start < highWater) {
       int used = taken.nextSetBit(start);
-      int end = used < 0 ? virgin : Math.min(used, virgin);
+      int end = used < 0 ? highWater : Math.min(used, highWater);
       runs.add(new Run(start, end - start, false));
       start = taken.nextClearBit(end);
     }

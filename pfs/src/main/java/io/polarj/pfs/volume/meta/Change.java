@@ -4,16 +4,16 @@ import io.polarj.pfs.file.Access;
 import io.polarj.pfs.volume.format.MetadataObject;
 import io.polarj.pfs.volume.format.MetadataObject.Entry;
 import io.polarj.pfs.volume.format.MetadataObject.Extent;
-import io.polarj.pfs.volume.format.MetadataObject.HomeArea;
 import io.polarj.pfs.volume.format.MetadataObject.Inode;
 import io.polarj.pfs.volume.format.MetadataObject.NamePart;
+import io.polarj.pfs.volume.format.MetadataObject.SlotArea;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
 /**
- * A metadata transaction in the making: the after-images of the objects it changes. Built and
- * applied under the namespace's write lock, then journalled as one unit (F1).
+ * A metadata transaction under construction: the after-images of the objects that it changes. It is
+ * built and applied under the namespace's write lock, then journaled as one unit (F1).
  */
 public final class Change {
   private final Namespace namespace;
@@ -31,13 +31,13 @@ public final class Change {
     return images.isEmpty();
   }
 
-  /** An object as the change has it so far. */
+  /** The object, including this change's modifications. */
   MetadataObject object(int objectNo) {
     MetadataObject image = images.get(objectNo);
     return image == null ? namespace.object(objectNo) : image;
   }
 
-  /** The number of a free object, which nothing else in this change gets. */
+  /** Reserves a free object number for this change. */
   int reserveObject() {
     int objectNo = namespace.freeObject(images);
     if (objectNo < 0) {
@@ -47,7 +47,7 @@ public final class Change {
     return objectNo;
   }
 
-  /** A new inode; returns its id. */
+  /** Creates an inode and returns its ID. */
   public long createInode(boolean directory, long nowMillis, Access access) {
     int objectNo = reserveObject();
     long id = idFor(objectNo);
@@ -55,7 +55,7 @@ public final class Change {
     return id;
   }
 
-  /** A new file that has its content already. */
+  /** Creates a file whose content has already been written. */
   public long createInode(long nowMillis, long size, Extent content, Access access) {
     int objectNo = reserveObject();
     long id = idFor(objectNo);
@@ -67,7 +67,7 @@ public final class Change {
     return ((long) namespace.nextGeneration() << 32) | objectNo;
   }
 
-  /** The directory has changed with that, as it has with a name that goes. */
+  /** Adds a directory entry, and updates the directory's modification time. */
   public void addName(InodeState directory, String name, long inode, long nowMillis) {
     touch(directory, nowMillis);
     int objectNo = reserveObject();
@@ -80,15 +80,15 @@ public final class Change {
     images.put(objectNo, new Entry(directory.id(), inode, pieces[0], part));
   }
 
-  /** The volume has grown. */
+  /** Records the volume's new size. */
   public void resize(long volumeBytes) {
     images.put(
-        Namespace.SIZE_OBJECT, new MetadataObject.VolumeSize(volumeBytes, namespace.addedHomes()));
+        Namespace.SIZE_OBJECT, new MetadataObject.VolumeSize(volumeBytes, namespace.addedSlots()));
   }
 
-  /** There is room for more objects; it holds zeros. */
-  public void addHomes(HomeArea area) {
-    List<HomeArea> areas = new ArrayList<>(namespace.addedHomes());
+  /** Adds a slot area, which must already be zeroed. */
+  public void addSlots(SlotArea area) {
+    List<SlotArea> areas = new ArrayList<>(namespace.addedSlots());
     areas.add(area);
     images.put(
         Namespace.SIZE_OBJECT, new MetadataObject.VolumeSize(namespace.volumeBytes(), areas));
@@ -128,44 +128,36 @@ public final class Change {
             access));
   }
 
-  /**
-   * Gives a file blocks where it has holes; one such change or {@link #takeBlocks} to a
-   * transaction.
-   */
+  /** Fills holes of a file with blocks. A transaction may call this or {@link #takeBlocks} once. */
   public void addBlocks(InodeState inode, List<Extent> runs) {
-    ExtentPlaces places = new ExtentPlaces(this, inode);
+    ExtentPlacement places = new ExtentPlacement(this, inode);
     runs.forEach(places::add);
     places.store();
   }
 
   /**
-   * Takes blocks of [from, to) away from a file, and returns which: all, unless they stand in more
-   * than so many objects.
+   * Removes a file's blocks [from, to) and returns them. Removes only some if their extents are
+   * stored in more than {@code objects} objects.
    */
   public List<Extent> takeBlocks(InodeState inode, int from, int to, int objects) {
-    ExtentPlaces places = new ExtentPlaces(this, inode);
+    ExtentPlacement places = new ExtentPlacement(this, inode);
     List<Extent> removed = places.remove(from, to, objects);
     places.store();
     return removed;
   }
 
-  /**
-   * More blocks beyond the size go with the next transactions, after a crash with the next mount.
-   */
+  /** Records that later transactions, or the next mount, must free more blocks beyond the size. */
   public void markTruncating(InodeState inode) {
     images.computeIfPresent(
         MetadataObject.objectOf(inode.id()), (no, image) -> ((Inode) image).whileTruncating());
   }
 
-  /** Gives an inode other permissions. */
+  /** Sets an inode's permissions. */
   public void access(InodeState inode, Access access) {
     update(inode, inode.size(), inode.modifiedMillis(), inode.links(), access);
   }
 
-  /**
-   * Frees an inode and its extents' objects; its blocks are the caller's to release once this is
-   * durable.
-   */
+  /** Frees an inode and its extent objects. The caller releases its blocks once this is durable. */
   public void removeInode(InodeState inode) {
     for (ExtentNode node : inode.map().touching(0, Integer.MAX_VALUE)) {
       images.put(node.objectNo(), MetadataObject.FREE);

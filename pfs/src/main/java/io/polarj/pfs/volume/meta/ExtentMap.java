@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A file's blocks: extents without overlaps, and which objects of the volume they stand in.
- * Immutable; a change makes a new one, which shares all but a logarithm of nodes with it.
+ * A file's non-overlapping extents, with the metadata object that stores each. Immutable: a change
+ * returns a new map that shares all but O(log n) nodes with the old one.
  */
 public final class ExtentMap {
   public static final ExtentMap EMPTY = new ExtentMap(null);
 
-  /** Of an extent that no object has yet. */
+  /** The object number of an extent that is not stored yet. */
   private static final int NOWHERE = 0;
 
   private final ExtentNode root;
@@ -62,9 +62,7 @@ public final class ExtentMap {
     return at.extent().volumeBlock() + fileBlock - at.extent().fileBlock();
   }
 
-  /**
-   * How many blocks from this one on lie together (or are a hole together), at most {@code max}.
-   */
+  /** The length of the contiguous run or hole that starts at the block, at most {@code max}. */
   public int runLength(int fileBlock, int max) {
     int end = Integer.MAX_VALUE;
     ExtentNode at = root;
@@ -82,10 +80,7 @@ public final class ExtentMap {
     return Math.min(max, end - fileBlock);
   }
 
-  /**
-   * With one more run, which must lie in a hole; joined with its neighbours where it continues
-   * them.
-   */
+  /** Adds a run, which must lie in a hole, and merges it with contiguous neighbours. */
   public ExtentMap with(Extent run) {
     List<ExtentNode> joined = joinedBy(run);
     ExtentMap rest = this;
@@ -95,7 +90,7 @@ public final class ExtentMap {
     return rest.with(whole(run, joined), NOWHERE);
   }
 
-  /** The neighbours that a run makes one extent with: none, one or two, in file order. */
+  /** The zero, one or two neighbours with which a run would merge, in file order. */
   List<ExtentNode> joinedBy(Extent run) {
     List<ExtentNode> joined = new ArrayList<>(2);
     ExtentNode before = upTo(run.fileBlock());
@@ -109,7 +104,7 @@ public final class ExtentMap {
     return joined;
   }
 
-  /** What a run becomes with those that {@link #joinedBy} found. */
+  /** The result of merging a run with the neighbours from {@link #joinedBy}. */
   static Extent whole(Extent run, List<ExtentNode> joined) {
     Extent first = run;
     int count = run.count();
@@ -120,7 +115,7 @@ public final class ExtentMap {
     return new Extent(first.fileBlock(), first.volumeBlock(), count);
   }
 
-  /** With an extent as it stands in an object of the volume; the same when it is there already. */
+  /** Adds an extent as it is stored in an object. Has no effect if it is already present. */
   ExtentMap with(Extent extent, int objectNo) {
     ExtentNode before = upTo(extent.fileBlock());
     if (before != null && before.objectNo() == objectNo && before.extent().equals(extent)) {
@@ -133,12 +128,12 @@ public final class ExtentMap {
     return new ExtentMap(ExtentNode.with(root, extent, objectNo));
   }
 
-  /** Without an extent that it has. */
+  /** Removes an extent, which must be present. */
   ExtentMap without(Extent extent) {
     return new ExtentMap(ExtentNode.without(root, extent.fileBlock()));
   }
 
-  /** The extents of [from, to), and of those at its ends no more than lies in it. */
+  /** The extents in [from, to), clipped to that range. */
   public List<Extent> between(int from, int to) {
     List<ExtentNode> nodes = touching(from, to);
     List<Extent> extents = new ArrayList<>(nodes.size());
@@ -146,7 +141,7 @@ public final class ExtentMap {
     return extents;
   }
 
-  /** The extents that have blocks in [from, to), whole and in file order. */
+  /** The extents that overlap [from, to), unclipped and in file order. */
   List<ExtentNode> touching(int from, int to) {
     List<ExtentNode> found = new ArrayList<>();
     collect(root, from, to, found);

@@ -3,13 +3,13 @@ package io.polarj.pfs.volume.meta;
 import io.polarj.pfs.volume.format.MetadataObject.Extent;
 
 /**
- * An extent of a file in a search tree by file block, and the number of the object of the volume
- * that it stands in. Nodes never change: a change of the tree copies those on the way to it, so who
- * reads an older tree is not disturbed. Null is the tree of nothing. No side of a node weighs more
- * than three times the other (Hirai and Yamamoto, Balancing weight-balanced trees, 2011).
+ * A node of a persistent search tree of extents, keyed by file block, with the number of the object
+ * that stores the extent. A change copies the path to its node, so readers of an older tree are
+ * unaffected. Null is the empty tree. Neither side of a node weighs more than three times the other
+ * (Hirai and Yamamoto, Balancing weight-balanced trees, 2011).
  */
 final class ExtentNode {
-  private static final int HEAVIEST_SIDE = 3;
+  private static final int MAX_IMBALANCE = 3;
   private static final int SINGLE_ROTATION = 2;
 
   private final Extent extent;
@@ -44,17 +44,17 @@ final class ExtentNode {
     return right;
   }
 
-  /** How many extents the tree has. */
+  /** The number of extents in the tree. */
   static int size(ExtentNode tree) {
     return tree == null ? 0 : tree.size;
   }
 
-  /** How many blocks they have together. */
+  /** The total blocks of the tree's extents. */
   static long blocks(ExtentNode tree) {
     return tree == null ? 0 : tree.blocks;
   }
 
-  /** The tree with an extent more, which overlaps none of its. */
+  /** Inserts an extent that overlaps no other. */
   static ExtentNode with(ExtentNode tree, Extent added, int objectNo) {
     if (tree == null) {
       return new ExtentNode(added, objectNo, null, null);
@@ -64,7 +64,7 @@ final class ExtentNode {
         : balanced(tree.left, tree, with(tree.right, added, objectNo));
   }
 
-  /** The tree without the extent that begins there, which it has. */
+  /** Removes the extent that starts at the block, which must exist. */
   static ExtentNode without(ExtentNode tree, int fileBlock) {
     int here = tree.extent.fileBlock();
     if (fileBlock < here) {
@@ -83,16 +83,16 @@ final class ExtentNode {
     return balanced(tree.left, next, without(tree.right, next.extent.fileBlock()));
   }
 
-  /** The middle's extent between two trees, one of which has changed by one extent. */
+  /** Joins two trees around the middle's extent, after one of them has changed by one extent. */
   private static ExtentNode balanced(ExtentNode left, ExtentNode middle, ExtentNode right) {
-    if (weight(right) > HEAVIEST_SIDE * weight(left)) {
+    if (weight(right) > MAX_IMBALANCE * weight(left)) {
       ExtentNode inner = right.left;
       return weight(inner) < SINGLE_ROTATION * weight(right.right)
           ? between(between(left, middle, inner), right, right.right)
           : between(
               between(left, middle, inner.left), inner, between(inner.right, right, right.right));
     }
-    if (weight(left) > HEAVIEST_SIDE * weight(right)) {
+    if (weight(left) > MAX_IMBALANCE * weight(right)) {
       ExtentNode inner = left.right;
       return weight(inner) < SINGLE_ROTATION * weight(left.left)
           ? between(left.left, left, between(inner, middle, right))

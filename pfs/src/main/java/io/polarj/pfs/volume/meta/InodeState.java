@@ -12,8 +12,9 @@ import java.util.concurrent.locks.StampedLock;
 
 /**
  * An inode in memory. Its {@link Version} is replaced under the namespace's write lock and read
- * without one. {@link #io} is held shared by every data transfer until it has ended (also
- * asynchronous ones: stamps are not bound to a thread) and exclusively by what takes blocks away.
+ * without a lock. Every data transfer holds {@link #io} in shared mode until it completes, which
+ * works for asynchronous ones because stamps are not bound to a thread. Freeing blocks holds it
+ * exclusively.
  */
 public final class InodeState {
   private static final NavigableSet<Integer> NONE = Collections.emptyNavigableSet();
@@ -23,50 +24,51 @@ public final class InodeState {
   private volatile Locks locks;
   private volatile Version version;
 
-  /** The newest one that was not {@link Version#isGoing}. */
+  /** The newest version that was not {@linkplain Version#isBeingFreed being freed}. */
   private volatile Version whole;
 
-  /** Of a write in place since the last image; 0 when there was none. */
+  /** The time of the last in-place write since the last image, or 0. */
   private volatile long writtenMillis;
 
   private volatile long changedBy;
 
   private volatile Appended appended;
 
-  /** Directory only: name to the entry's object number and the child's inode id. */
+  /** For a directory, its entries by name. */
   private final TreeMap<String, Child> children;
 
-  /** The map as the namespace puts it together, out of several objects; then it is shown. */
+  /** The map that the namespace assembles from several objects, before it is published. */
   private ExtentMap nextMap = ExtentMap.EMPTY;
 
-  /** Numbers of the objects that hold extents of the file and have room for more. */
-  private NavigableSet<Integer> roomyObjects = NONE;
+  /** The numbers of the file's extent objects that have free positions. */
+  private NavigableSet<Integer> objectsWithSpace = NONE;
 
-  private final Namespace home;
+  private final Namespace owner;
   private int opens;
   private long known;
   private long parent;
   private volatile boolean removed;
 
   /**
-   * What one transaction has made of the inode. Who needs the size and the map that belongs to it
-   * takes them from one version: another may follow at any time.
+   * The inode after one transaction. Read the size and the map from the same version, since a newer
+   * one may be published at any time.
    */
   public record Version(Inode image, ExtentMap map) {
     public long size() {
       return image.size();
     }
 
-    /** No name leads to the file any more, and some of its blocks are free; the others follow. */
-    public boolean isGoing() {
+    /** Whether the file is unlinked and some, but not all, of its blocks have been freed. */
+    public boolean isBeingFreed() {
       return image.links() == 0 && image.truncating();
     }
   }
 
   /**
-   * Sectors that a transaction has brought, whose data the journal may have.
+   * The sectors of an append whose data the journal may carry.
    *
-   * @param from offset in the file; {@code to}: behind the last of them
+   * @param from the file offset of the first byte
+   * @param to the file offset after the last byte
    */
   public record Appended(long from, long to, long transaction) {
     public boolean touches(long offset, long bytes) {
@@ -74,11 +76,11 @@ public final class InodeState {
     }
   }
 
-  /** A name in a directory. {@code partObject}: of a long name's second piece, else 0. */
+  /** A directory entry. {@code partObject} holds the remainder of a long name, or is 0. */
   public record Child(int entryObject, int partObject, long inode) {}
 
-  InodeState(Namespace home, Inode image) {
-    this.home = home;
+  InodeState(Namespace owner, Inode image) {
+    this.owner = owner;
     this.id = image.id();
     this.directory = image.directory();
     this.version = new Version(image, ExtentMap.EMPTY);
@@ -94,14 +96,14 @@ public final class InodeState {
     return directory;
   }
 
-  /** Whether this is the inode's state in that namespace, not in one that was loaded before. */
+  /** Whether this state belongs to that namespace, and not to one loaded earlier. */
   public boolean at(Namespace namespace) {
-    return home == namespace;
+    return owner == namespace;
   }
 
-  /** Of the volume, when this state was loaded. */
+  /** The volume's restore count when this state was loaded. */
   public int restores() {
-    return home.restores();
+    return owner.restores();
   }
 
   public StampedLock io() {
@@ -109,19 +111,19 @@ public final class InodeState {
   }
 
   /**
-   * Held while the file grows or fills a hole, before {@link #io}: one thread at a time takes
-   * blocks for it.
+   * Held while the file grows or fills a hole, so that one thread at a time allocates for it. Taken
+   * before {@link #io}.
    */
   public ReentrantLock growth() {
     return locks().growth;
   }
 
-  /** Held for the data of a write, after {@link #io}, which others who write may share. */
+  /** Held while a write transfers its data. Taken after {@link #io}, which writers may share. */
   public SectorLocks writes() {
     return locks().writes;
   }
 
-  /** Returns when the transfers that are under way have ended. */
+  /** Waits for the transfers in flight. */
   public void awaitTransfers() {
     if (locks != null) {
       long stamp = io().writeLock();
@@ -129,7 +131,7 @@ public final class InodeState {
     }
   }
 
-  /** Of a million files a few are written or read. */
+  /** Created lazily, because most files are never read or written. */
   private static final class Locks {
     final StampedLock io = new StampedLock();
     final ReentrantLock growth = new ReentrantLock();
@@ -154,7 +156,7 @@ public final class InodeState {
     return version;
   }
 
-  /** The same, but of a file that is removed piece by piece what it was before. */
+  /** Like {@link #version}, but for a file that is being freed, its version before that began. */
   public Version whole() {
     return whole;
   }
@@ -168,8 +170,8 @@ public final class InodeState {
   }
 
   /**
-   * When the file was changed last; writes in place count, though they are journalled later, also
-   * where somebody had set a time that is yet to come.
+   * The modification time. It includes in-place writes that are not journaled yet, which override
+   * even a time that was set to the future.
    */
   public long modifiedMillis() {
     long written = writtenMillis;
@@ -177,7 +179,7 @@ public final class InodeState {
   }
 
   /**
-   * A write in place: its time goes to the journal with the next change, or when a handle closes.
+   * Records an in-place write. Its time is journaled with the next change or when a handle closes.
    */
   public void written(long nowMillis) {
     if (writtenMillis != nowMillis) {
@@ -185,8 +187,8 @@ public final class InodeState {
     }
   }
 
-  /** Whether the journal does not have the time of the last change yet. */
-  public boolean timeIsBehind() {
+  /** Whether the modification time is not journaled yet. */
+  public boolean hasUnjournaledTime() {
     return modifiedMillis() != version.image().modifiedMillis();
   }
 
@@ -203,9 +205,9 @@ public final class InodeState {
   }
 
   /**
-   * The number of the newest transaction that changed the inode or gave it a name; 0 when this
-   * mount has made none. It is set before what it changes is: who reads it last, and waits for that
-   * transaction, relies on nothing that a crash could take back.
+   * The newest transaction that changed or linked the inode, or 0 if this mount has made none. It
+   * is set before the change is published. A caller that reads it last and waits for that
+   * transaction therefore relies on nothing that a crash could undo.
    */
   public long changedBy() {
     return changedBy;
@@ -215,12 +217,12 @@ public final class InodeState {
     changedBy = transaction;
   }
 
-  /** The newest one, or null. */
+  /** The newest append, or null. */
   public Appended appended() {
     return appended;
   }
 
-  /** To be told before the size that shows it. */
+  /** Must be set before the size that includes the append is published. */
   public void appended(Appended newest) {
     appended = newest;
   }
@@ -233,29 +235,29 @@ public final class InodeState {
     nextMap = changed;
   }
 
-  /** Becomes what the image says, with the next map. */
+  /** Publishes the image together with the next map. */
   void set(Inode image) {
     version = new Version(image, nextMap);
-    whole = version.isGoing() ? whole : version;
+    whole = version.isBeingFreed() ? whole : version;
     writtenMillis = 0;
   }
 
-  NavigableSet<Integer> roomyObjects() {
-    return roomyObjects;
+  NavigableSet<Integer> objectsWithSpace() {
+    return objectsWithSpace;
   }
 
-  void roomyObject(int objectNo, boolean roomy) {
-    if (roomy) {
-      roomyObjects = roomyObjects == NONE ? new TreeSet<>() : roomyObjects;
-      roomyObjects.add(objectNo);
-    } else if (roomyObjects != NONE) {
-      roomyObjects.remove(objectNo);
+  void setHasSpace(int objectNo, boolean hasSpace) {
+    if (hasSpace) {
+      objectsWithSpace = objectsWithSpace == NONE ? new TreeSet<>() : objectsWithSpace;
+      objectsWithSpace.add(objectNo);
+    } else if (objectsWithSpace != NONE) {
+      objectsWithSpace.remove(objectNo);
     }
   }
 
   /**
-   * Whether the inode is gone: what an open handle of a read-only mount finds after the writer
-   * removed the file.
+   * Whether the inode has been freed, as an open handle on a read-only mount finds after the writer
+   * has removed the file.
    */
   public boolean removed() {
     return removed;
@@ -265,7 +267,7 @@ public final class InodeState {
     removed = true;
   }
 
-  /** Open handles of this mount; under the namespace's write lock. */
+  /** The open handles of this mount. Guarded by the namespace's write lock. */
   public int opens() {
     return opens;
   }
@@ -279,8 +281,8 @@ public final class InodeState {
   }
 
   /**
-   * Somebody has learned the inode's id and may open it by that, so many times more or, below zero,
-   * fewer; under the namespace's lock, which many share to look names up.
+   * Adds references by inode ID, or drops them if negative. Called under the namespace's lock,
+   * which lookups hold in shared mode.
    */
   public synchronized void known(long times) {
     known += times;
@@ -291,7 +293,7 @@ public final class InodeState {
     return known > 0;
   }
 
-  /** Whether the inode has to stay although no name leads to it; under the same. */
+  /** Whether the inode must be kept even without links. Under the namespace's write lock. */
   public boolean inUse() {
     return opens > 0 || known > 0;
   }
@@ -301,7 +303,7 @@ public final class InodeState {
     known += before.known;
   }
 
-  /** Of a directory: the one that has its name. */
+  /** For a directory, the ID of its parent. */
   long parent() {
     return parent;
   }

@@ -5,11 +5,11 @@ import io.polarj.pfs.volume.format.MetadataObject.Entry;
 import io.polarj.pfs.volume.format.MetadataObject.Extent;
 import io.polarj.pfs.volume.format.MetadataObject.Extents;
 import io.polarj.pfs.volume.format.MetadataObject.Free;
-import io.polarj.pfs.volume.format.MetadataObject.HomeArea;
 import io.polarj.pfs.volume.format.MetadataObject.Inode;
 import io.polarj.pfs.volume.format.MetadataObject.NamePart;
+import io.polarj.pfs.volume.format.MetadataObject.SlotArea;
 import io.polarj.pfs.volume.format.MetadataObject.VolumeSize;
-import io.polarj.pfs.volume.format.ObjectHomes;
+import io.polarj.pfs.volume.format.ObjectSlots;
 import io.polarj.pfs.volume.format.VolumeLayout;
 import io.polarj.platform.net.MalformedMessageException;
 import java.nio.charset.StandardCharsets;
@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All metadata objects of a mounted volume and what follows from them: inodes by id, names by
- * directory. It changes only by {@link #apply}, with after-images, on a read-write mount exactly as
- * on a read-only one that follows the journal. The owner's lock guards it.
+ * All metadata objects of a mounted volume, with indexes of inodes by ID and entries by directory.
+ * It changes only through {@link #apply}, with after-images, in the same way on a read-write mount
+ * and on a read-only one that follows the journal. The owner's lock guards it.
  */
 public final class Namespace {
   /**
@@ -32,7 +32,7 @@ public final class Namespace {
    */
   public static final long ROOT = (1L << 32) | 1;
 
-  /** The object that tells the volume's size. */
+  /** The object that holds the volume's size. */
   public static final int SIZE_OBJECT = 0;
 
   private final VolumeLayout layout;
@@ -45,7 +45,7 @@ public final class Namespace {
   private int lowestFree = 1;
   private long usedBlocks;
 
-  /** {@code volumeBytes}: at mkfs. {@code restores}: how often the volume was restored by then. */
+  /** {@code volumeBytes} is the size at mkfs, and {@code restores} the volume's restore count. */
   public Namespace(VolumeLayout layout, long volumeBytes, int restores) {
     this.layout = layout;
     this.restores = restores;
@@ -67,22 +67,23 @@ public final class Namespace {
     return layout;
   }
 
-  /** Where there is room for objects beside what mkfs made. */
-  public List<HomeArea> addedHomes() {
-    return ObjectHomes.of(layout, objects[SIZE_OBJECT]).added();
+  /** The slot areas added since mkfs. */
+  public List<SlotArea> addedSlots() {
+    return ObjectSlots.of(layout, objects[SIZE_OBJECT]).added();
   }
 
-  /** Takes in what is durable: a transaction of the writer, or a whole volume at mount. */
+  /** Applies durable images: a transaction of the writer, or the whole volume at mount. */
   public void apply(Map<Integer, MetadataObject> images) {
     apply(images, 0);
   }
 
   /**
-   * Takes in the after-images of one transaction. {@code number}: {@link InodeState#changedBy()}.
+   * Applies the after-images of one transaction. {@code number} becomes {@link
+   * InodeState#changedBy()}.
    */
   public void apply(Map<Integer, MetadataObject> images, long number) {
     if (images.get(SIZE_OBJECT) instanceof VolumeSize size) {
-      objects = Arrays.copyOf(objects, ObjectHomes.of(layout, size).objectCount());
+      objects = Arrays.copyOf(objects, ObjectSlots.of(layout, size).objectCount());
     }
     for (Map.Entry<Integer, MetadataObject> image : images.entrySet()) {
       int objectNo = image.getKey();
@@ -97,7 +98,7 @@ public final class Namespace {
     }
     images.forEach(this::put);
     images.forEach((objectNo, image) -> announce(objectNo, image, number));
-    // names and extents refer to other objects of the same transaction: they come last
+    // Entries and extents refer to other objects of the same transaction, so they come last.
     images.forEach(this::connect);
   }
 
@@ -114,13 +115,13 @@ public final class Namespace {
     }
   }
 
-  /** Takes the extents that the object loses out of their file's next map. */
+  /** Removes the extents that the object loses from their file's next map. */
   private void takeExtents(int objectNo, MetadataObject old, MetadataObject image) {
     InodeState state = concerned(old);
     if (state == null) {
       return;
     }
-    state.roomyObject(objectNo, false);
+    state.setHasSpace(objectNo, false);
     boolean same = concerned(image) == state;
     for (Extent extent : old.extents()) {
       if (!same || !image.extents().contains(extent)) {
@@ -129,7 +130,7 @@ public final class Namespace {
     }
   }
 
-  /** The inode that an object tells something of, or null. */
+  /** The inode that an object refers to, or null. */
   private InodeState concerned(MetadataObject object) {
     return switch (object) {
       case Inode inode -> inodes.get(inode.id());
@@ -162,8 +163,8 @@ public final class Namespace {
   }
 
   /**
-   * Tells inodes what they are about to be put together from: those who read files meanwhile see an
-   * inode as it was or as it is to be.
+   * Stages an image in its inode's next map. Concurrent readers see either the old or the new
+   * version of the inode.
    */
   private void announce(int objectNo, MetadataObject image, long number) {
     InodeState state = concerned(image);
@@ -175,7 +176,7 @@ public final class Namespace {
       state.nextMap(state.nextMap().with(extent, objectNo));
     }
     if (image instanceof Extents more) {
-      state.roomyObject(objectNo, more.extents().size() < MetadataObject.MORE_EXTENTS);
+      state.setHasSpace(objectNo, more.extents().size() < MetadataObject.MORE_EXTENTS);
     }
   }
 
@@ -203,7 +204,7 @@ public final class Namespace {
     }
   }
 
-  /** Shows readers the inode as it is now; all its extents have been put into its next map. */
+  /** Publishes the inode, once all of its extents are in its next map. */
   private void show(InodeState state, Inode inode) {
     if (state.nextMap().size() != inode.extentCount()) {
       throw new MalformedMessageException(
@@ -214,9 +215,9 @@ public final class Namespace {
     state.set(inode);
   }
 
-  /** Data blocks that files and added homes have. */
+  /** The data blocks used by files and added slot areas. */
   public long usedBlocks() {
-    return usedBlocks + addedHomes().stream().mapToLong(HomeArea::blocks).sum();
+    return usedBlocks + addedSlots().stream().mapToLong(SlotArea::blocks).sum();
   }
 
   private String nameOf(Entry entry) {
@@ -241,8 +242,8 @@ public final class Namespace {
   }
 
   /**
-   * What an inode of a namespace that was loaded before is now; null when it is gone. After a
-   * restore its id may be another's, for generations go on from those that the snapshot had.
+   * The current state of an inode from an earlier namespace, or null if it is gone. After a restore
+   * its ID may belong to another file, because generations continue from the snapshot's.
    */
   public InodeState successor(InodeState before) {
     if (before.at(this)) {
@@ -251,7 +252,7 @@ public final class Namespace {
     return before.restores() == restores ? inodes.get(before.id()) : null;
   }
 
-  /** How often the volume had been restored when this was loaded. */
+  /** The volume's restore count when this was loaded. */
   public int restores() {
     return restores;
   }
@@ -260,10 +261,10 @@ public final class Namespace {
     return inodes.values();
   }
 
-  /** Whether a directory is the other inode or lies somewhere beneath it. */
+  /** Whether a directory is the other inode or one of its descendants. */
   public boolean isWithin(InodeState directory, InodeState above) {
     InodeState at = directory;
-    // no way up is longer than this, except in a ring that damage has made
+    // Only a cycle, which damage can create, makes the path longer than this.
     for (int steps = 0; at != null && steps < objects.length; steps++) {
       if (at == above) {
         return true;
@@ -273,7 +274,7 @@ public final class Namespace {
     return at != null;
   }
 
-  /** Handles that were opened, and ids that were learned, before everything was loaded anew. */
+  /** Takes over the open handles and references from before a reload. */
   public void adoptHandles(Namespace before) {
     for (InodeState old : before.inodes()) {
       InodeState now = old.inUse() ? successor(old) : null;
@@ -287,7 +288,7 @@ public final class Namespace {
     return inodes.size();
   }
 
-  /** Inodes without a name: removed while open, left by a crash. */
+  /** The inodes without links, which were removed while open or left by a crash. */
   public List<InodeState> orphans() {
     return inodes.values().stream().filter(inode -> inode.links() == 0).toList();
   }
@@ -296,7 +297,7 @@ public final class Namespace {
     return objects.length - used.cardinality();
   }
 
-  /** Files that have blocks left which a truncation has not freed yet. */
+  /** The files with an unfinished truncation. */
   public List<InodeState> truncating() {
     return inodes.values().stream()
         .filter(inode ->
@@ -305,7 +306,7 @@ public final class Namespace {
         .toList();
   }
 
-  /** A free object number that {@code reserved} does not hold either, or -1. */
+  /** A free object number that is not in {@code reserved}, or -1. */
   int freeObject(Map<Integer, MetadataObject> reserved) {
     int at = used.nextClearBit(lowestFree);
     lowestFree = at;
@@ -315,17 +316,17 @@ public final class Namespace {
     return at < objects.length ? at : -1;
   }
 
-  /** Counted over all inodes, so that the number of a removed one is never given again. */
+  /** One counter serves all inodes, so that the ID of a removed one is never reused. */
   int nextGeneration() {
     return (int) ++generation;
   }
 
-  /** The newest generation that was given before this mount. */
+  /** Sets the newest generation assigned before this mount. */
   public void generation(long newest) {
     generation = newest;
   }
 
-  /** The volume has no room for more metadata. */
+  /** All metadata slots are in use. */
   public static final class OutOfObjectsException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -336,7 +337,7 @@ public final class Namespace {
       this.objectCount = objectCount;
     }
 
-    /** How many there were. */
+    /** The number of slots at the time. */
     public int objectCount() {
       return objectCount;
     }

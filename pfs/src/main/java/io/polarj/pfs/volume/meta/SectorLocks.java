@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The writes to a file that are under way, by the sectors that they touch. A write of a part of a
- * sector reads, changes and writes it, so nobody else may write that sector meanwhile; writes of
- * whole sectors do not wait for each other. Of writes that exclude each other the one that came
- * first goes first, so each has its turn. Any thread may end a write.
+ * Range locks for a file's writes in flight, by sector. A partial write reads, modifies and writes
+ * its sector, and therefore excludes other writes to it. Writes of whole sectors do not exclude
+ * each other. Conflicting writes run in arrival order, so none starves. Any thread may release a
+ * lock.
  */
 public final class SectorLocks {
   private final int sectorBytes;
 
-  /** Those under way and those that wait, as they came; few at a time. */
+  /** The active and waiting writes in arrival order. The list is short. */
   private final List<Write> writes = new ArrayList<>();
 
   private int waiting;
@@ -21,7 +21,7 @@ public final class SectorLocks {
     this.sectorBytes = sectorBytes;
   }
 
-  /** A write that may go on until it is closed. */
+  /** A granted lock, which is held until it is closed. */
   public final class Write implements AutoCloseable {
     private final long from;
     private final long to;
@@ -48,7 +48,7 @@ public final class SectorLocks {
     }
   }
 
-  /** Waits for its turn; an interrupt does not end that, it is kept for later. */
+  /** Waits uninterruptibly for the lock, preserving the interrupt flag. */
   public synchronized Write lock(long offset, long bytes) {
     Write write = new Write(offset, bytes);
     writes.add(write);
@@ -68,7 +68,7 @@ public final class SectorLocks {
     return write;
   }
 
-  /** The same, or null where that would have to wait. */
+  /** Like {@link #lock}, but returns null instead of waiting. */
   public synchronized Write tryLock(long offset, long bytes) {
     Write write = new Write(offset, bytes);
     if (!isNext(write)) {
@@ -78,7 +78,7 @@ public final class SectorLocks {
     return write;
   }
 
-  /** Whether no write that came before excludes it. */
+  /** Whether no earlier write conflicts with it. */
   private boolean isNext(Write write) {
     for (Write earlier : writes) {
       if (earlier == write) {

@@ -10,9 +10,8 @@ import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 
 /**
- * A program that writes to a volume through the host's daemon until it is killed. Arguments:
- * socket, volume's name, id, bytes, bytes of a chunk, epoch. It prints a line for every hundred
- * writes.
+ * Writes to a volume through the daemon until killed, printing a line every 100 writes. Arguments:
+ * socket, volume name, volume ID, volume size, chunk size, epoch.
  */
 final class ClientProcess {
   private ClientProcess() {}

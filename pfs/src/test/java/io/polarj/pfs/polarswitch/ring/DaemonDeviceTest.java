@@ -37,12 +37,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The host's daemon, over its real socket and shared memory, with client and daemon in one JVM. */
+/** Tests the daemon over a real socket and shared memory, with the client in the same JVM. */
 class DaemonDeviceTest extends FencedDeviceContract {
   private static final AtomicInteger NONCE = new AtomicInteger(1 << 20);
-  static final Duration PATIENCE = Duration.ofSeconds(30);
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /** A daemon with a loop and a network of its own, as in a process of its own. */
+  /** A daemon with its own loop and network, as in a separate process. */
   final class Host implements AutoCloseable {
     final ThreadLoop loop = ThreadLoop.start("daemon");
     final HeldWrites network = new HeldWrites(cluster.network(loop));
@@ -67,7 +67,7 @@ class DaemonDeviceTest extends FencedDeviceContract {
     }
   }
 
-  /** Of each client. */
+  /** Rings per client. */
   int rings = 1;
 
   Path socket;
@@ -93,12 +93,12 @@ class DaemonDeviceTest extends FencedDeviceContract {
   }
 
   @Test
-  void socketIsForItsOwnerAlone() throws Exception {
+  void socketIsAccessibleOnlyToItsOwner() throws Exception {
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(socket.getParent())))
         .isEqualTo("rwx------");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(socket)))
         .isEqualTo("rw-------");
-    assertThatThrownBy(Host::new).hasMessageContaining("another PolarSwitch daemon serves at");
+    assertThatThrownBy(Host::new).hasMessageContaining("another PolarSwitch daemon is running at");
   }
 
   @Test
@@ -111,7 +111,7 @@ class DaemonDeviceTest extends FencedDeviceContract {
   }
 
   @Test
-  void writesGoOnThroughTheNextDaemonAndNoneIsLost() throws Exception {
+  void noWriteIsLostAcrossDaemonRestarts() throws Exception {
     try (FencedDevice device = writer()) {
       for (int round = 0; round < 5; round++) {
         MemorySegment[] pages = new MemorySegment[64];
@@ -142,9 +142,9 @@ class DaemonDeviceTest extends FencedDeviceContract {
     }
   }
 
-  /** The daemon wakes who waits for a request, and not the loop, which has to pass nothing on. */
+  /** The daemon wakes a blocked thread directly, without involving the client's loop. */
   @Test
-  void threadThatWaitsIsAnsweredWhileItsLoopIsBusy() throws Exception {
+  void blockedThreadCompletesWhileItsLoopIsBusy() throws Exception {
     CountDownLatch over = new CountDownLatch(1);
     try (FencedDevice device = writer()) {
       DeviceIo io = new DeviceIo(device);
@@ -180,7 +180,7 @@ class DaemonDeviceTest extends FencedDeviceContract {
   }
 
   @Test
-  void moreThreadsThanTheDoorbellHasRoomForWaitWhileDaemonsComeAndGo() throws Exception {
+  void moreThreadsThanSleeperSlotsSurviveDaemonRestarts() throws Exception {
     int threads = Doorbell.MAX_SLEEPERS + 17;
     AtomicInteger ended = new AtomicInteger();
     try (FencedDevice device = writer()) {
@@ -204,7 +204,7 @@ class DaemonDeviceTest extends FencedDeviceContract {
       }
       for (int daemon = 1; daemon <= 3; daemon++) {
         int enough = daemon * threads * 2;
-        Awaitility.await().atMost(PATIENCE).until(() -> ended.get() >= enough);
+        Awaitility.await().atMost(TIMEOUT).until(() -> ended.get() >= enough);
         host.close();
         host = new Host();
       }
@@ -214,15 +214,15 @@ class DaemonDeviceTest extends FencedDeviceContract {
     }
   }
 
-  /** All daemons are one client to the chunks: only so can they tell that a write is an old one. */
+  /** Successive daemons share one client ID, which lets the chunks recognize a stale write. */
   @Test
   void writeOfADeadDaemonThatArrivesAfterANewerOneIsRefused() throws Exception {
     try (FencedDevice device = writer()) {
-      write(device, 0, bytes(4096, 0)); // from now on the leader is known
+      write(device, 0, bytes(4096, 0)); // discovers the leader
       host.network.hold();
       CompletableFuture<Void> first = new CompletableFuture<>();
       device.write(0, bytes(4096, 1), error -> complete(first, error));
-      Awaitility.await().atMost(PATIENCE).until(() -> !host.network.held().isEmpty());
+      Awaitility.await().atMost(TIMEOUT).until(() -> !host.network.held().isEmpty());
       HeldWrites.Held late = host.network.held().element();
       host.close();
       host = new Host();
@@ -246,9 +246,9 @@ class DaemonDeviceTest extends FencedDeviceContract {
     }
   }
 
-  /** A stopped process keeps its sockets, so only what it leaves undone tells. */
+  /** A stopped process keeps its sockets open, so only missed pings reveal it. */
   @Test
-  void daemonThatHangsIsLeftAndReplacedAndHarmsNothingWhenItWakes() throws Exception {
+  void hungDaemonIsReplacedAndHarmlessAfterResuming() throws Exception {
     CountDownLatch wake = new CountDownLatch(1);
     Host sleeper = host;
     try (FencedDevice device = writer()) {
@@ -261,12 +261,12 @@ class DaemonDeviceTest extends FencedDeviceContract {
       asleep.await();
       CompletableFuture<Void> second = new CompletableFuture<>();
       device.write(0, bytes(4096, 2), error -> complete(second, error));
-      host = new Host(); // which finds that the other one does not answer
+      host = new Host(); // detects that the old daemon is unresponsive
       await(second);
       write(device, 0, bytes(4096, 3));
       wake.countDown();
       Awaitility.await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() -> sleeper.description().contains("0 clients of no volume"));
       expect(device, 0, bytes(4096, 3));
       sleeper.close();
@@ -285,25 +285,23 @@ class DaemonDeviceTest extends FencedDeviceContract {
   }
 
   @Test
-  void volumeThatIsClosedWhileItLooksForADaemonIsNotOpenedAtTheNextOne() throws Exception {
+  void volumeClosedWhileReconnectingIsNotReopened() throws Exception {
     FencedDevice device = writer();
     host.close();
-    Awaitility.await()
-        .atMost(PATIENCE)
-        .until(() -> device.refreshSize().isCompletedExceptionally());
+    Awaitility.await().atMost(TIMEOUT).until(() -> device.refreshSize().isCompletedExceptionally());
     CountDownLatch busy = new CountDownLatch(1);
-    clientLoop.execute(() -> sleep(busy)); // which connects
+    clientLoop.execute(() -> sleep(busy)); // blocks reconnecting
     host = new Host();
     device.close();
     busy.countDown();
     for (int i = 0; i < 3; i++) {
       writer().close();
     }
-    Awaitility.await().atMost(PATIENCE).until(() -> host.description().contains("0 clients"));
+    Awaitility.await().atMost(TIMEOUT).until(() -> host.description().contains("0 clients"));
   }
 
   @Test
-  void volumeWithoutADaemonIsRefusedWithTheWayOut() throws Exception {
+  void missingDaemonErrorSuggestsStartingOne() throws Exception {
     VolumeInfo volume = volume();
     SwitchSettings impatient = new SwitchSettings(8, 100, 100, 5, 5, 200);
     Path nowhere = socket.resolveSibling("nowhere");
@@ -328,15 +326,16 @@ class DaemonDeviceTest extends FencedDeviceContract {
       assertThat(host.description())
           .contains("3 clients of " + volume.name())
           .contains(3 * rings + " MiB");
-      assertThatThrownBy(() -> open(volume, 0)).hasMessageContaining("3 clients already");
+      assertThatThrownBy(() -> open(volume, 0))
+          .hasMessageContaining("3 clients, which is the limit");
       first.close();
-      Awaitility.await().atMost(PATIENCE).until(() -> host.description().contains("2 clients"));
+      Awaitility.await().atMost(TIMEOUT).until(() -> host.description().contains("2 clients"));
       open(volume, 0).close();
       expect(second, 0, zeros());
       expect(third, 0, zeros());
     }
     Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> host.description().contains("0 clients of no volume, 0 MiB"));
   }
 
@@ -375,16 +374,16 @@ class DaemonDeviceTest extends FencedDeviceContract {
       program.destroyForcibly().waitFor();
     }
     Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> host.description().contains("0 clients of no volume, 0 MiB"));
     try (FencedDevice reader = open(volume, 0)) {
       expect(reader, 0, Arena.ofAuto().allocate(16_384, 4096).fill((byte) 7));
     }
   }
 
-  /** Whatever stands in the memory, the daemon ends that client's session at most. */
+  /** Corrupt shared memory ends at most the session of that client. */
   @Test
-  void brokenClientHarmsNobodyElse() throws Exception {
+  void brokenClientDoesNotAffectOthers() throws Exception {
     VolumeInfo volume = volume();
     try (FencedDevice sound = open(volume, newEpoch(volume, "sound"))) {
       MemorySegment page = bytes(4096, 9);
@@ -407,7 +406,7 @@ class DaemonDeviceTest extends FencedDeviceContract {
           ControlMessage.Opened opened = (ControlMessage.Opened) channel.receive();
           try (SharedMemory memory = SharedMemory.open(opened.memory());
               Doorbell daemon = Doorbell.open(opened.bell())) {
-            spoil(memory.segment(), random);
+            corrupt(memory.segment(), random);
             daemon.ring();
             write(sound, 4096, page);
           }
@@ -419,8 +418,8 @@ class DaemonDeviceTest extends FencedDeviceContract {
     }
   }
 
-  /** Random longs, small ones and large ones, over rings and positions; sometimes a few alone. */
-  private static void spoil(MemorySegment memory, Random random) {
+  /** Writes a few or many random longs of varying magnitude over the rings and their positions. */
+  private static void corrupt(MemorySegment memory, Random random) {
     long end = memory.byteSize() - (1 << 20);
     int count = random.nextBoolean() ? 5 : 20_000;
     for (int i = 0; i < count; i++) {

@@ -11,7 +11,7 @@ final class DataSpaceTest {
   private static final int BYTES = 256 * RingArea.UNIT;
 
   @Test
-  void rangesNeverOverlapAndAnEmptySpaceHasRoomForAll() {
+  void rangesNeverOverlapAndAreFullyReclaimed() {
     Random random = new Random(11);
     for (int round = 0; round < 50; round++) {
       DataSpace space = new DataSpace(BYTES);
@@ -29,10 +29,10 @@ final class DataSpaceTest {
           Map.Entry<Long, Long> freed =
               random.nextBoolean() ? taken.firstEntry() : taken.lastEntry();
           taken.remove(freed.getKey());
-          space.giveBack(freed.getKey(), freed.getValue());
+          space.release(freed.getKey(), freed.getValue());
         }
       }
-      taken.forEach(space::giveBack);
+      taken.forEach(space::release);
       assertThat(space.isEmpty()).isTrue();
       assertThat(space.take(BYTES)).isZero();
     }

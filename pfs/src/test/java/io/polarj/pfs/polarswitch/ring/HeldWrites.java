@@ -10,8 +10,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * A network that keeps writes on their way, once it is told to, until somebody else delivers them:
- * after their sender's death, for example.
+ * A network that can hold writes back for later delivery, for example after the sender has died.
  */
 final class HeldWrites implements Network {
   record Held(Address to, WriteRequest write) {}

@@ -7,13 +7,13 @@ import io.polarj.pfs.file.PfsException;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A process that wants a newer epoch hears what has become of that, whatever the daemon does. */
+/** Checks that raising the epoch always completes, whatever the daemon does. */
 final class RaiseTest {
   private final RingClient client = new RingClient("the test", 1, 0, 1 << 30);
 
   private void tick(long now) {
     client.tick(now);
-    client.takeNews().forEach(news -> news.tell().run());
+    client.takeCompletions().forEach(completion -> completion.callback().run());
   }
 
   private static void assertFailed(CompletableFuture<Void> raise, Errno errno) {
@@ -24,7 +24,7 @@ final class RaiseTest {
   }
 
   @Test
-  void raiseFailsWhenNoDaemonDoesItInTime() {
+  void raiseTimesOutWithoutADaemon() {
     CompletableFuture<Void> raise = client.raiseEpoch(5, 1_000);
     tick(999);
     assertThat(raise).isNotDone();

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Threads copy pages into and out of the shared memory while others go on. */
+/** Checks that copies to and from shared memory do not block other requests. */
 final class RingCopyTest {
-  private final RingWorld world = new RingWorld(1, 1);
+  private final RingSimulation world = new RingSimulation(1, 1);
   private final List<String> ended = new ArrayList<>();
 
   private ClientRequest request(String name, int kind, long offset, int bytes) {
@@ -34,7 +34,7 @@ final class RingCopyTest {
   }
 
   @Test
-  void requestsEndWhileThePagesOfOthersAreCopied() {
+  void requestsCompleteWhileAnotherIsCopying() {
     world.time.run(10);
     ClientRequest slow = request("slow", RingRequest.WRITE, 0, 4096);
     assertThat(world.client.reserve(slow)).isTrue();
@@ -46,16 +46,17 @@ final class RingCopyTest {
     submit(slow);
     world.time.run(1_000);
     assertThat(ended).hasSize(3).endsWith("slow");
-    assertThat(RingWorld.holds(MemorySegment.ofArray(world.servers.bytes(0, 4096)), 3)).isTrue();
+    assertThat(RingSimulation.holds(MemorySegment.ofArray(world.servers.bytes(0, 4096)), 3))
+        .isTrue();
   }
 
-  /** The large one waits for all of the memory, and so for the small one, which came first. */
+  /** The large request needs the whole buffer, so it waits for the earlier small one. */
   @Test
-  void whoHasItsPlaceDoesNotWaitBehindWhoNeedsIt() {
+  void requestWithABufferDoesNotQueueBehindOneWithout() {
     world.time.run(10);
     ClientRequest small = request("small", RingRequest.WRITE, 0, 4096);
     assertThat(world.client.reserve(small)).isTrue();
-    submit(request("large", RingRequest.READ, 0, RingArea.MOST_TRANSFER_BYTES));
+    submit(request("large", RingRequest.READ, 0, RingArea.MAX_TRANSFER_BYTES));
     ClientRequest late = request("late", RingRequest.WRITE, 4096, 4096);
     assertThat(world.client.reserve(late)).as("it would keep the large one waiting").isFalse();
     submit(late);

@@ -7,12 +7,12 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Daemon and client die at every one of their steps. */
+/** Kills the daemon and the client at every step. */
 final class RingDeathTest {
   private static final int EDGE = FakeChunkServers.CHUNK_BYTES;
   private static final int VERSIONS = 3;
 
-  private static List<RingWorld.Lane> lanes(RingWorld world) {
+  private static List<RingSimulation.Lane> lanes(RingSimulation world) {
     return List.of(
         world.new Lane(0, 4096, VERSIONS),
         world.new Lane(8192, 16384, VERSIONS),
@@ -24,62 +24,62 @@ final class RingDeathTest {
 
   @ParameterizedTest(name = "{0} rings")
   @ValueSource(ints = {1, 3})
-  void daemonThatDiesAtAnyStepLosesNoWriteAndBringsNoneBack(int rings) {
+  void daemonCrashAtAnyStepNeitherLosesNorResurrectsWrites(int rings) {
     int step = 0;
     for (boolean died = true; died; step++) {
-      RingWorld world = new RingWorld(rings, step, step, step * 7 % 60);
-      List<RingWorld.Lane> lanes = lanes(world);
-      lanes.forEach(RingWorld.Lane::next);
+      RingSimulation world = new RingSimulation(rings, step, step, step * 7 % 60);
+      List<RingSimulation.Lane> lanes = lanes(world);
+      lanes.forEach(RingSimulation.Lane::next);
       world.time.run(3_000);
-      for (RingWorld.Lane lane : lanes) {
+      for (RingSimulation.Lane lane : lanes) {
         lane.check();
       }
       assertThat(world.idle()).isTrue();
       assertThat(world.broken).isEmpty();
-      died = world.daemons.getFirst().life.dead();
+      died = world.daemons.getFirst().process.dead();
     }
     assertThat(step).as("steps at which it died").isGreaterThan(150);
   }
 
-  /** What it was told before it fell asleep it does when it wakes: late, and for nobody. */
+  /** After waking, the daemon executes requests that the client has already retried elsewhere. */
   @ParameterizedTest(name = "{0} rings")
   @ValueSource(ints = {1, 3})
-  void daemonThatStandsStillIsLeftInSecondsAndHarmsNothingWhenItWakes(int rings) {
+  void pausedDaemonIsAbandonedAndHarmlessAfterResuming(int rings) {
     int tasks = 1;
     int left = 0;
     for (boolean slept = true; slept; tasks++) {
-      RingWorld world = new RingWorld(rings, tasks);
-      RingWorld.Daemon sleeper = world.daemons.getFirst();
-      sleeper.life.sleepAfter(tasks, 4_500_000_000L);
-      List<RingWorld.Lane> lanes = lanes(world);
-      lanes.forEach(RingWorld.Lane::next);
+      RingSimulation world = new RingSimulation(rings, tasks);
+      RingSimulation.Daemon sleeper = world.daemons.getFirst();
+      sleeper.process.sleepAfter(tasks, 4_500_000_000L);
+      List<RingSimulation.Lane> lanes = lanes(world);
+      lanes.forEach(RingSimulation.Lane::next);
       world.time.run(4_000);
-      slept = sleeper.life.slept();
+      slept = sleeper.process.slept();
       if (slept && !sleeper.served.isEmpty()) {
-        lanes.forEach(RingWorld.Lane::check);
+        lanes.forEach(RingSimulation.Lane::check);
         left += world.left.size();
       }
       world.time.run(2_000);
-      lanes.forEach(RingWorld.Lane::check);
+      lanes.forEach(RingSimulation.Lane::check);
       assertThat(world.idle()).isTrue();
       assertThat(world.broken).isEmpty();
     }
-    assertThat(left).as("times that it was left").isGreaterThan(60);
+    assertThat(left).as("abandoned sessions").isGreaterThan(60);
   }
 
   @ParameterizedTest(name = "{0} rings")
   @ValueSource(ints = {1, 3})
   void clientThatDiesAtAnyMomentLeavesNothingBehind(int rings) {
     for (int micros = 100; micros < 20_000; micros += 90) {
-      RingWorld world = new RingWorld(rings, micros);
-      lanes(world).forEach(RingWorld.Lane::next);
+      RingSimulation world = new RingSimulation(rings, micros);
+      lanes(world).forEach(RingSimulation.Lane::next);
       world.time.schedule(micros * 1_000L, world::killClient);
       world.time.run(1_000);
-      RingWorld.Daemon daemon = world.daemons.getFirst();
+      RingSimulation.Daemon daemon = world.daemons.getFirst();
       assertThat(daemon.open()).isZero();
       assertThat(world.time.idle()).as("nothing ticks any more").isTrue();
-      assertThat(RingWorld.holds(daemon.memory, RingWorld.LEFT))
-          .as("its memory is left alone")
+      assertThat(RingSimulation.holds(daemon.memory, RingSimulation.LEFT))
+          .as("its memory is untouched")
           .isTrue();
     }
   }

@@ -11,10 +11,11 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every interleaving of two hosts that run two ballots each over three blocks: the third block is
- * what a host left that was there first and died at any point of its ballots. A step begins a
- * write, lets it take effect, reads one block, or kills a host. Whatever happens, one owner at most
- * is chosen.
+ * Model-checks that at most one owner is chosen.
+ *
+ * <p>Explores every interleaving of two hosts that run two ballots each. A third block was left by
+ * an earlier host that died at any point of its ballots. A step starts a write, applies it, reads
+ * one block, or kills a host.
  */
 final class BallotTest {
   private static final int HOSTS = 2;
@@ -22,22 +23,29 @@ final class BallotTest {
   private static final int BALLOTS = 2;
   private static final int EXPECTED_STATES = 14_655;
 
-  private enum At {
+  private enum Phase {
     IDLE,
     WRITING,
     READING,
     DONE
   }
 
-  /** One host: what it does, which blocks it has read in this round, how many ballots it began. */
+  /**
+   * One host's phase, the blocks it has read in this round, and the number of ballots it started.
+   */
   private record HostState(
-      At at, Ballot ballot, LockBlock known, List<LockBlock> read, int begun, LockOwner chosen) {}
+      Phase at,
+      Ballot ballot,
+      LockBlock known,
+      List<LockBlock> read,
+      int begun,
+      LockOwner chosen) {}
 
-  /** All of it; a history is a path through these. */
+  /** The global state. */
   private record State(List<LockBlock> volume, List<HostState> hosts) {}
 
-  /** How reading and writing are done: the right way, or with a mistake. */
-  private enum Mistake {
+  /** The bug to inject, if any. */
+  private enum Mutant {
     NONE,
     READ_BEFORE_DURABLE,
     IGNORE_ACCEPTED
@@ -47,31 +55,31 @@ final class BallotTest {
 
   @Test
   void oneOwnerAtMostIsChosenInEveryInterleaving() {
-    Result result = explore(Mistake.NONE);
+    Result result = explore(Mutant.NONE);
     assertThat(result.broken()).isEmpty();
     assertThat(result.states()).isEqualTo(EXPECTED_STATES);
   }
 
   @Test
   void readingBeforeTheOwnBlockIsDurableIsFound() {
-    assertThat(explore(Mistake.READ_BEFORE_DURABLE).broken()).isNotEmpty();
+    assertThat(explore(Mutant.READ_BEFORE_DURABLE).broken()).isNotEmpty();
   }
 
   @Test
   void ignoringWhatOthersAcceptedIsFound() {
-    assertThat(explore(Mistake.IGNORE_ACCEPTED).broken()).isNotEmpty();
+    assertThat(explore(Mutant.IGNORE_ACCEPTED).broken()).isNotEmpty();
   }
 
-  private static Result explore(Mistake mistake) {
+  private static Result explore(Mutant mutant) {
     Set<State> seen = new HashSet<>();
     ArrayDeque<State> open = new ArrayDeque<>();
     List<Set<LockOwner>> broken = new ArrayList<>();
-    for (LockBlock third : leftByTheThird()) {
+    for (LockBlock third : thirdHostBlocks()) {
       List<LockBlock> volume = List.of(LockBlock.unused(1), LockBlock.unused(2), third);
       HostState[] hosts = new HostState[HOSTS];
       for (int h = 0; h < HOSTS; h++) {
         LockBlock mine = LockBlock.unused(h + 1).claimedBy("h", 100 + h, 1);
-        hosts[h] = new HostState(At.IDLE, null, mine, List.of(), 0, null);
+        hosts[h] = new HostState(Phase.IDLE, null, mine, List.of(), 0, null);
       }
       open.add(new State(volume, List.of(hosts)));
     }
@@ -83,14 +91,14 @@ final class BallotTest {
       chosen.remove(null);
       LockBlock third = state.volume().get(2);
       if (third.accepted() > 0) {
-        chosen.add(third.value()); // nobody else was there yet: it may have seen its ballot through
+        chosen.add(third.value()); // it ran alone, so its ballot may have succeeded
       }
       if (chosen.size() > 1) {
         broken.add(chosen);
         continue;
       }
       for (int h = 0; h < HOSTS; h++) {
-        for (State next : steps(state, h, mistake)) {
+        for (State next : steps(state, h, mutant)) {
           if (seen.add(next)) {
             open.add(next);
           }
@@ -100,8 +108,8 @@ final class BallotTest {
     return new Result(seen.size(), broken);
   }
 
-  /** The block of a host that died before, between and after the phases of a ballot of its own. */
-  private static List<LockBlock> leftByTheThird() {
+  /** Returns the blocks of a host that died before, between or after the phases of its ballot. */
+  private static List<LockBlock> thirdHostBlocks() {
     LockBlock empty = LockBlock.unused(3).claimedBy("h", 102, 1);
     long early = Ballot.numberAbove(0, 3);
     long late = Ballot.numberAbove(early, 3);
@@ -115,7 +123,7 @@ final class BallotTest {
         empty.voting(1, late, late, third));
   }
 
-  private static List<State> steps(State state, int h, Mistake mistake) {
+  private static List<State> steps(State state, int h, Mutant mutant) {
     HostState host = state.hosts().get(h);
     List<State> next = new ArrayList<>();
     switch (host.at()) {
@@ -129,30 +137,30 @@ final class BallotTest {
         volume.set(h, host.ballot().block());
         HostState reading =
             new HostState(
-                At.READING, host.ballot(), host.ballot().block(), List.of(), host.begun(), null);
-        if (mistake == Mistake.READ_BEFORE_DURABLE && host.read().size() < BLOCKS - 1) {
+                Phase.READING, host.ballot(), host.ballot().block(), List.of(), host.begun(), null);
+        if (mutant == Mutant.READ_BEFORE_DURABLE && host.read().size() < BLOCKS - 1) {
           next.add(with(state, h, readOne(state, h, host)));
-        } else if (mistake == Mistake.READ_BEFORE_DURABLE) {
+        } else if (mutant == Mutant.READ_BEFORE_DURABLE) {
           State durable = new State(List.copyOf(volume), state.hosts());
-          next.add(with(durable, h, count(host, mistake)));
+          next.add(with(durable, h, count(host, mutant)));
         } else {
           next.add(with(new State(List.copyOf(volume), state.hosts()), h, reading));
         }
       }
       case READING -> {
         HostState after = readOne(state, h, host);
-        next.add(with(state, h, after.read().size() == BLOCKS - 1 ? count(after, mistake) : after));
+        next.add(with(state, h, after.read().size() == BLOCKS - 1 ? count(after, mutant) : after));
       }
       case DONE -> {
         return next;
       }
     }
-    // it dies here: what it wrote stays
+    // The host may also die here, and its writes remain.
     next.add(
         with(
             state,
             h,
-            new HostState(At.DONE, null, host.known(), List.of(), BALLOTS, host.chosen())));
+            new HostState(Phase.DONE, null, host.known(), List.of(), BALLOTS, host.chosen())));
     return next;
   }
 
@@ -164,10 +172,10 @@ final class BallotTest {
     int slot = host.known().slot();
     Ballot ballot =
         Ballot.begin(host.known(), 1, Ballot.numberAbove(highest, slot), host.known().identity());
-    return new HostState(At.WRITING, ballot, host.known(), List.of(), host.begun() + 1, null);
+    return new HostState(Phase.WRITING, ballot, host.known(), List.of(), host.begun() + 1, null);
   }
 
-  /** Reads the next block of another, in the order of the volume. */
+  /** Reads the next block of another host, in volume order. */
   private static HostState readOne(State state, int h, HostState host) {
     List<LockBlock> read = new ArrayList<>(host.read());
     int at = read.size() < h ? read.size() : read.size() + 1;
@@ -176,20 +184,20 @@ final class BallotTest {
         host.at(), host.ballot(), host.known(), List.copyOf(read), host.begun(), null);
   }
 
-  private static HostState count(HostState host, Mistake mistake) {
+  private static HostState count(HostState host, Mutant mutant) {
     List<LockBlock> others = new ArrayList<>(host.read());
-    if (mistake == Mistake.IGNORE_ACCEPTED) {
+    if (mutant == Mutant.IGNORE_ACCEPTED) {
       others.replaceAll(o -> o.voting(o.term(), o.ballot(), 0, LockOwner.NONE));
     }
     LockBlock durable = host.ballot().block();
     return switch (host.ballot().read(others)) {
       case Ballot.Continue more ->
-          new HostState(At.WRITING, more.next(), durable, List.of(), host.begun(), null);
-      case Ballot.Outrun outrun ->
-          new HostState(At.IDLE, null, durable, List.of(), host.begun(), null);
-      case Ballot.Over over -> new HostState(At.DONE, null, durable, List.of(), BALLOTS, null);
+          new HostState(Phase.WRITING, more.next(), durable, List.of(), host.begun(), null);
+      case Ballot.Preempted preempted ->
+          new HostState(Phase.IDLE, null, durable, List.of(), host.begun(), null);
+      case Ballot.Over over -> new HostState(Phase.DONE, null, durable, List.of(), BALLOTS, null);
       case Ballot.Chosen chosen ->
-          new HostState(At.DONE, null, durable, List.of(), BALLOTS, chosen.owner());
+          new HostState(Phase.DONE, null, durable, List.of(), BALLOTS, chosen.owner());
     };
   }
 

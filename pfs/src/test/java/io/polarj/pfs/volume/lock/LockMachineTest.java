@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Hosts step by step, in an order that a clock hardly ever gives. */
+/** Steps hosts manually through interleavings that are rare with real timing. */
 final class LockMachineTest {
   private static final LockSettings SETTINGS = new LockSettings(1_000, 200, 20_000);
   private final List<LockBlock> volume = new ArrayList<>();
   private long now = 1;
 
-  /** A machine whose requests are carried out one at a time, when the test says so. */
+  /** A lock machine whose requests the test executes one at a time. */
   private final class Player implements LockMachine.Host {
     final LockMachine machine;
     Runnable next;
@@ -25,7 +25,7 @@ final class LockMachineTest {
       machine =
           new LockMachine(
               this,
-              LockRequest.polite(new HostIdentity(id, name), SETTINGS),
+              LockRequest.nonPreemptive(new HostIdentity(id, name), SETTINGS),
               true,
               0,
               false,
@@ -33,7 +33,7 @@ final class LockMachineTest {
       machine.start(now);
     }
 
-    /** Carries out what the machine asked for last. */
+    /** Executes the machine's latest request. */
     void step() {
       Runnable step = next;
       next = null;
@@ -96,23 +96,23 @@ final class LockMachineTest {
   }
 
   @Test
-  void hostWhoseBlockATwinWroteDuringItsVoteGivesUp() {
+  void hostGivesUpWhenADuplicateIdOverwritesItsVote() {
     unusedVolume();
     Player one = new Player(3, "one", 1);
     Player twin = new Player(3, "twin", 2);
-    twin.step(); // looks, finds the slot free, and sleeps before it claims it
+    twin.step(); // finds the slot free and stalls before claiming it
     one.step();
     one.step(); // claims the slot
     one.step(); // waits
-    one.step(); // finds its claim untouched
+    one.step(); // finds its claim intact
     one.step(); // its vote is durable
     assertThat(volume.get(2).name()).isEqualTo("one");
     assertThat(volume.get(2).ballot()).isPositive();
-    twin.step(); // wakes up: its claim takes the vote's place
+    twin.step(); // resumes and overwrites the vote with its claim
     assertThat(volume.get(2).name()).isEqualTo("twin");
-    one.step(); // counts the votes, and its own is none any more
+    one.step(); // counts the votes and finds its own missing
     assertThat(one.refusal).contains("EBUSY").contains("in use by another host, 'twin'");
-    assertThat(volume.get(2).name()).as("nothing of the loser's is written").isEqualTo("twin");
+    assertThat(volume.get(2).name()).as("the loser writes nothing").isEqualTo("twin");
     for (int i = 0; i < 20 && !twin.owns; i++) {
       twin.step();
     }

@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The lock's promises, each by itself, in virtual time over a volume in memory. */
+/** Tests each guarantee of the lock on an in-memory volume in virtual time. */
 final class VolumeLockTest {
   private static final long VOLUME = 7;
   private static final long MILLI = 1_000_000L;
@@ -37,7 +37,7 @@ final class VolumeLockTest {
   private MemoryVolumeDevice volume;
   private long draws;
 
-  /** A host: its loop and its way to the volume. */
+  /** A host with its own loop and device handle. */
   private final class Host {
     final SimLoop loop;
     final MemoryVolumeDevice device = volume.reopen(false);
@@ -48,8 +48,8 @@ final class VolumeLockTest {
       identity = new HostIdentity(id, name);
     }
 
-    CompletableFuture<VolumeLock> polite() {
-      return acquire(device, device, LockRequest.polite(identity, SETTINGS));
+    CompletableFuture<VolumeLock> nonPreemptive() {
+      return acquire(device, device, LockRequest.nonPreemptive(identity, SETTINGS));
     }
 
     CompletableFuture<VolumeLock> takingOver() {
@@ -119,7 +119,7 @@ final class VolumeLockTest {
 
   private VolumeLock got(CompletableFuture<VolumeLock> attempt) {
     while (!attempt.isDone() && scheduler.step()) {
-      // until it is decided
+      // Run until the attempt completes.
     }
     return attempt.join();
   }
@@ -153,9 +153,9 @@ final class VolumeLockTest {
 
   @Test
   void secondHostIsRefusedWithTheOwnersNameAsLongAsTheOwnerRenews() throws IOException {
-    VolumeLock first = got(new Host(1, "alpha").polite());
+    VolumeLock first = got(new Host(1, "alpha").nonPreemptive());
     for (int i = 0; i < 5; i++) {
-      refused(new Host(2, "beta").polite(), Errno.EBUSY, "'alpha' (host id 1)");
+      refused(new Host(2, "beta").nonPreemptive(), Errno.EBUSY, "'alpha' (host id 1)");
       run(3_000);
     }
     first.check();
@@ -165,11 +165,11 @@ final class VolumeLockTest {
   @Test
   void releasedVolumeIsTakenWithoutWaitingForALease() {
     Host alpha = new Host(1, "alpha");
-    VolumeLock first = got(alpha.polite());
+    VolumeLock first = got(alpha.nonPreemptive());
     first.release();
     run(50);
     long before = scheduler.nowNanos();
-    VolumeLock second = got(new Host(2, "beta").polite());
+    VolumeLock second = got(new Host(2, "beta").nonPreemptive());
     assertThat(second.term()).isEqualTo(2);
     assertThat(second.epoch()).isGreaterThan(first.epoch());
     assertThat(scheduler.nowNanos() - before).isLessThan(SETTINGS.leaseMillis() * MILLI);
@@ -178,11 +178,11 @@ final class VolumeLockTest {
   @Test
   void leaseOfADeadOwnerIsWaitedForAndNoLonger() {
     Host alpha = new Host(1, "alpha");
-    got(alpha.polite());
+    got(alpha.nonPreemptive());
     run(700);
     alpha.loop.kill();
     long before = scheduler.nowNanos();
-    assertThat(got(new Host(2, "beta").polite()).term()).isEqualTo(2);
+    assertThat(got(new Host(2, "beta").nonPreemptive()).term()).isEqualTo(2);
     assertThat(scheduler.nowNanos() - before)
         .isBetween(1_250 * MILLI, (1_250 + 3 * SETTINGS.renewMillis()) * MILLI);
   }
@@ -197,10 +197,10 @@ final class VolumeLockTest {
     assertThat(scheduler.nowNanos() - before).isLessThan(MILLI);
   }
 
-  /** As in a clone, whose paxos file is its parent's, and whose first epoch is above those. */
+  /** A clone inherits its parent's Paxos file and starts at a higher epoch. */
   @Test
-  void whoWroteUnderAnOlderEpochThanOneThatIsNobodysIsNotWaitedFor() {
-    got(new Host(1, "parent's").polite());
+  void ownerBelowAVacantEpochIsNotAwaited() {
+    got(new Host(1, "parent's").nonPreemptive());
     volume.withNewEpoch();
     Host beta = new Host(2, "clone's");
     EpochFence vacant =
@@ -226,22 +226,21 @@ final class VolumeLockTest {
           }
         };
     long before = scheduler.nowNanos();
-    got(beta.acquire(beta.device, vacant, LockRequest.polite(beta.identity, SETTINGS)));
+    got(beta.acquire(beta.device, vacant, LockRequest.nonPreemptive(beta.identity, SETTINGS)));
     assertThat(scheduler.nowNanos() - before).isLessThan(SETTINGS.renewMillis() * MILLI);
   }
 
   @Test
-  void takeOverRefusesDataAndMetadataOfThePausedOwnerAndTellsItWhoHasTheVolume()
-      throws IOException {
+  void takeoverFencesAndNotifiesThePausedOwner() throws IOException {
     Host alpha = new Host(1, "alpha");
-    VolumeLock first = got(alpha.polite());
+    VolumeLock first = got(alpha.nonPreemptive());
     PfsVolume old = PfsVolume.mountReadWrite(alpha.device, first, alpha.loop.clock());
     write(old, "/kept", 1);
     PolarFile open = old.open("/kept", NEW);
     alpha.loop.pause(5_000 * MILLI);
     Host beta = new Host(2, "beta");
     VolumeLock second = got(beta.takingOver());
-    first.check(); // it does not know yet, and no clock tells it
+    first.check(); // the paused owner has not noticed yet
     try (Arena arena = Arena.ofShared()) {
       fails(Errno.ESTALE, () -> open.write(0, arena.allocate(4096, 4096)));
     }
@@ -261,7 +260,9 @@ final class VolumeLockTest {
     Host alpha = new Host(1, "alpha");
     HeldBack device = new HeldBack(alpha.device);
     VolumeLock lock =
-        got(alpha.acquire(device, alpha.device, LockRequest.polite(alpha.identity, SETTINGS)));
+        got(
+            alpha.acquire(
+                device, alpha.device, LockRequest.nonPreemptive(alpha.identity, SETTINGS)));
     device.holds = true;
     run(SETTINGS.renewMillis() + 50);
     assertThat(device.held).as("the renewal").isNotNull();
@@ -277,14 +278,15 @@ final class VolumeLockTest {
 
   @Test
   void ofTwoHostsWithTheSameIdOneIsRefused() {
-    got(new Host(3, "gamma").polite());
-    refused(new Host(3, "twin").polite(), Errno.EBUSY, "host id 3 is in use by another host");
+    got(new Host(3, "gamma").nonPreemptive());
+    refused(
+        new Host(3, "twin").nonPreemptive(), Errno.EBUSY, "host id 3 is in use by another host");
   }
 
   @Test
   void ofTwoHostsWithTheSameIdThatStartAtOnceOneIsRefused() {
-    CompletableFuture<VolumeLock> one = new Host(3, "gamma").polite();
-    CompletableFuture<VolumeLock> two = new Host(3, "twin").polite();
+    CompletableFuture<VolumeLock> one = new Host(3, "gamma").nonPreemptive();
+    CompletableFuture<VolumeLock> two = new Host(3, "twin").nonPreemptive();
     run(10_000);
     assertThat(one).isDone();
     assertThat(two).isDone();
@@ -296,7 +298,7 @@ final class VolumeLockTest {
   void manyHostsAtOnceMakeOneOwner() {
     CompletableFuture<?>[] attempts = new CompletableFuture<?>[8];
     for (int i = 0; i < attempts.length; i++) {
-      attempts[i] = new Host(i + 1, "host" + i).polite();
+      attempts[i] = new Host(i + 1, "host" + i).nonPreemptive();
     }
     run(15_000);
     assertThat(attempts).allMatch(CompletableFuture::isDone);
@@ -306,7 +308,7 @@ final class VolumeLockTest {
   @Test
   void tornBlockLeavesTheStateBeforeIt() {
     Host alpha = new Host(1, "alpha");
-    VolumeLock first = got(alpha.polite());
+    VolumeLock first = got(alpha.nonPreemptive());
     run(450);
     alpha.loop.kill();
     byte[] area =
@@ -318,7 +320,7 @@ final class VolumeLockTest {
     LockBlock older = LockArea.decode(area, VOLUME).getFirst();
     assertThat(older.generation()).isEqualTo(newest.generation() - 1);
     assertThat(older.decidedTerm()).isEqualTo(first.term());
-    assertThat(got(new Host(2, "beta").polite()).term()).isEqualTo(2);
+    assertThat(got(new Host(2, "beta").nonPreemptive()).term()).isEqualTo(2);
   }
 
   @Test
@@ -327,7 +329,9 @@ final class VolumeLockTest {
     VolumeLock first =
         got(
             alpha.acquire(
-                alpha.device, EpochFence.UNENFORCED, LockRequest.polite(alpha.identity, SETTINGS)));
+                alpha.device,
+                EpochFence.UNENFORCED,
+                LockRequest.nonPreemptive(alpha.identity, SETTINGS)));
     alpha.loop.pause(60_000 * MILLI);
     Host beta = new Host(2, "beta");
     got(
@@ -339,7 +343,8 @@ final class VolumeLockTest {
   @Test
   void readOnlyMountBecomesTheWriterInPlaceAndItsOpenFilesStayOpen() throws IOException {
     Host alpha = new Host(1, "alpha");
-    PfsVolume old = PfsVolume.mountReadWrite(alpha.device, got(alpha.polite()), alpha.loop.clock());
+    PfsVolume old =
+        PfsVolume.mountReadWrite(alpha.device, got(alpha.nonPreemptive()), alpha.loop.clock());
     write(old, "/a", 1);
     MemoryVolumeDevice reading = volume.reopen(true);
     Host beta = new Host(2, "beta");

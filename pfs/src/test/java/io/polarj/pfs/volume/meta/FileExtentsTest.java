@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A file's extents in memory and in the objects of the volume, without a volume. */
+/** Tests a file's extent map and its metadata objects without a volume. */
 final class FileExtentsTest {
   private static final int OBJECTS = 1 << 14;
   private static final VolumeLayout LAYOUT = VolumeLayout.of(64 << 10, 1 << 20, OBJECTS);
@@ -45,7 +45,7 @@ final class FileExtentsTest {
     return made;
   }
 
-  /** Fills a hole and returns how many objects that has changed. */
+  /** Fills a hole and returns the number of objects changed. */
   private int fill(int fileBlock, int volumeBlock) {
     Change change = new Change(writer);
     change.addBlocks(file, List.of(new Extent(fileBlock, volumeBlock, 1)));
@@ -53,7 +53,7 @@ final class FileExtentsTest {
     return change.images().size();
   }
 
-  /** What somebody has who loads all objects, in any order. */
+  /** Returns the extent map obtained by loading all objects in random order. */
   private ExtentMap loaded(Random random) {
     List<Integer> numbers = new ArrayList<>();
     for (int at = 1; at < OBJECTS; at++) {
@@ -80,7 +80,7 @@ final class FileExtentsTest {
     }
   }
 
-  /** The same as the model says, block by block, in as few extents as that takes. */
+  /** Asserts that the map matches the model block by block, using the fewest possible extents. */
   private static void assertSame(ExtentMap map, int[] model) {
     int extents = 0;
     int mapped = 0;
@@ -119,7 +119,7 @@ final class FileExtentsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void areWhatAModelSaysAlsoForThoseWhoFollowAndLoad(long seed) {
+  void extentsMatchTheModelOnWriterFollowerAndReload(long seed) {
     Random random = new Random(seed);
     Namespace follower = namespace();
     follower.apply(Map.of(2, writer.object(2)));
@@ -141,7 +141,7 @@ final class FileExtentsTest {
       } else {
         planned = file.map();
         List<Extent> runs = new ArrayList<>();
-        int shift = random.nextInt(3) * BLOCKS; // the same one joins neighbours
+        int shift = random.nextInt(3) * BLOCKS; // equal shifts merge neighbors
         for (int block = from; block < to; block++) {
           if (model[block] == HOLE) {
             model[block] = block + shift;
@@ -170,7 +170,7 @@ final class FileExtentsTest {
     assertThat(writer.usedBlocks()).isZero();
   }
 
-  /** Who reads a file takes no lock that keeps a truncation out on a read-only mount. */
+  /** On a read-only mount, no lock protects a read from a concurrent truncation. */
   @Test
   void sizeAndMapThatWereTakenTogetherStayTogether() {
     Change growth = new Change(writer);
@@ -189,7 +189,7 @@ final class FileExtentsTest {
   }
 
   @Test
-  void oneOfAHundredThousandIsAddedWithThreeObjects() {
+  void addingAnExtentChangesAtMostThreeObjects() {
     int count = 100_000;
     List<Extent> runs = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
@@ -207,7 +207,7 @@ final class FileExtentsTest {
     for (int i = 0; i < 1000; i++) {
       int hole = 2 * random.nextInt(count);
       if (file.map().volumeBlock(hole) == HOLE) {
-        // a third lies just between its neighbours: three extents become one
+        // Every third block is contiguous with both neighbors, merging three extents into one.
         int volumeBlock = i % 3 == 0 ? hole : 1_000_000 + 2 * i;
         assertThat(fill(hole, volumeBlock)).isLessThanOrEqualTo(3);
         assertThat(file.map().volumeBlock(hole)).isEqualTo(volumeBlock);
@@ -216,7 +216,7 @@ final class FileExtentsTest {
   }
 
   @Test
-  void thatOverlapOrAreMissingAreDamage() {
+  void overlappingOrMissingExtentsAreRejected() {
     Inode image = (Inode) writer.object(2);
     Extent first = new Extent(10, 10, 5);
     Extents more = new Extents(file.id(), List.of(new Extent(14, 100, 1)));

@@ -24,10 +24,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * One thread has changed a file, and its transaction is held up on the way to the device. Who is
- * told that something is durable meanwhile, and relies on that change, would lose it by a crash.
+ * Holds one thread's transaction back from the device. Operations that depend on that change must
+ * wait, or a crash could lose something reported as durable.
  */
-final class OthersChangesTest {
+final class PendingChangesTest {
   private static final int BLOCK = 16384;
   private static final int JOURNAL_BYTES = 64 << 10;
   private MemoryVolumeDevice device;
@@ -47,7 +47,7 @@ final class OthersChangesTest {
     looped.loop.shutdown();
   }
 
-  /** Has a step begin whose transaction does not reach the device. */
+  /** Starts {@code step} and holds its journal write. */
   private Background holdUp(Background.Step step) {
     looped.holds = looped::inJournal;
     Background begun = Background.start(step);
@@ -55,7 +55,7 @@ final class OthersChangesTest {
     return begun;
   }
 
-  private void letGo(Background... waiting) throws Exception {
+  private void releaseHeld(Background... waiting) throws Exception {
     looped.loop.execute(looped.held);
     looped.held = null;
     for (Background each : waiting) {
@@ -71,39 +71,39 @@ final class OthersChangesTest {
       assertThat(same.size()).isEqualTo(BLOCK);
       Background sync = Background.start(same::sync);
       boolean waits = sync.waitsForTheJournal();
-      letGo(growth, sync);
+      releaseHeld(growth, sync);
       assertThat(waits).isTrue();
       assertThat(reader(device).stat("/f").size()).isEqualTo(BLOCK);
     }
   }
 
   @Test
-  void writeWaitsForTheBlocksThatItGoesTo() throws Exception {
+  void writeWaitsUntilItsBlocksAreDurable() throws Exception {
     try (PolarFile file = fs.open("/f", NEW);
         PolarFile same = fs.open("/f", NEW);
         PolarFile other = fs.open("/other", NEW)) {
       other.allocate(0, BLOCK);
       Background growth = holdUp(() -> file.allocate(0, BLOCK));
       MemorySegment sector = MemorySegment.ofArray(new byte[4096]);
-      Background.start(() -> other.write(0, sector)).join(); // its blocks are its own for long
+      Background.start(() -> other.write(0, sector)).join(); // its blocks are already durable
       Background write = Background.start(() -> same.write(0, sector));
       boolean waits = write.waitsForTheJournal();
-      letGo(growth, write);
+      releaseHeld(growth, write);
       assertThat(waits).isTrue();
     }
   }
 
   @Test
-  void asynchronousWriteWaitsForThemWithoutHoldingUpTheDevice() throws Exception {
+  void asyncWriteWaitsForItsBlocksWithoutBlockingTheDevice() throws Exception {
     try (PolarFile file = fs.open("/f", NEW);
         PolarFile same = fs.open("/f", NEW);
         Arena arena = Arena.ofShared()) {
       Background growth = holdUp(() -> file.allocate(0, BLOCK));
       CompletableFuture<IOException> write = new CompletableFuture<>();
       same.writeAsync(0, arena.allocate(4096, 4096), write::complete);
-      looped.loop.submit(() -> {}).get(30, TimeUnit.SECONDS); // the device has told of its end
+      looped.loop.submit(() -> {}).get(30, TimeUnit.SECONDS); // the data write has completed
       boolean waits = !write.isDone();
-      letGo(growth);
+      releaseHeld(growth);
       assertThat(waits).isTrue();
       assertThat(write.get(30, TimeUnit.SECONDS)).isNull();
     }
@@ -114,13 +114,13 @@ final class OthersChangesTest {
     Background first = holdUp(() -> fs.open("/f", NEW).close());
     Background second = Background.start(() -> fs.open("/f", NEW).close());
     boolean waits = second.waitsForTheJournal();
-    letGo(first, second);
+    releaseHeld(first, second);
     assertThat(waits).isTrue();
     assertThat(reader(device).exists("/f")).isTrue();
   }
 
   @Test
-  void namesAreToldOfWhenTheyAreDurable() throws Exception {
+  void lookupsWaitUntilNamesAreDurable() throws Exception {
     fs.mkdir("/d");
     Background creation = holdUp(() -> fs.mkdir("/d/new"));
     List<Background> looks =
@@ -129,8 +129,8 @@ final class OthersChangesTest {
             Background.start(() -> fs.readdir("/d")),
             Background.start(() -> assertThat(fs.exists("/d/none")).isFalse()));
     boolean allWait = looks.stream().allMatch(Background::waitsForTheJournal);
-    fs.stat("/"); // rests on nothing that is under way
-    letGo(creation);
+    fs.stat("/"); // does not depend on the pending change
+    releaseHeld(creation);
     for (Background look : looks) {
       look.join();
     }
@@ -138,7 +138,7 @@ final class OthersChangesTest {
   }
 
   @Test
-  void refusalsAreToldWhenWhatTheyRestOnIsDurable() throws Exception {
+  void errorsWaitUntilTheirCauseIsDurable() throws Exception {
     fs.mkdir("/old");
     fs.mkdir("/d");
     Background rename = holdUp(() -> fs.rename("/old", "/new"));
@@ -148,7 +148,7 @@ final class OthersChangesTest {
             fails(Errno.ENOENT, () -> fs.rmdir("/old")),
             fails(Errno.ENOENT, () -> fs.rename("/old", "/d/old")));
     boolean allWait = refused.stream().allMatch(Background::waitsForTheJournal);
-    letGo(rename);
+    releaseHeld(rename);
     for (Background each : refused) {
       each.join();
     }

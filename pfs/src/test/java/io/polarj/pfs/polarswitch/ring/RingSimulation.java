@@ -16,16 +16,16 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One client with one or several rings, daemons one after another, and ChunkServers behind a slow
- * network that repeats and reorders, all on virtual time.
+ * Simulates one client with one or more rings, successive daemons, and ChunkServers behind a slow
+ * network that duplicates and reorders messages.
  */
-final class RingWorld {
+final class RingSimulation {
   private static final long CLIENT_ID = 77;
   static final int LEFT = 0x5a;
   private static final long NOTICE_NANOS = 50_000;
   private static final long START_NANOS = 100_000;
 
-  /** Longer than it takes to hear of a daemon's death, and to find the next one. */
+  /** Longer than detecting a daemon's death and connecting to the next one. */
   private static final long COPY_NANOS = 300_000;
 
   private static final long DATA_BYTES = 1 << 20;
@@ -33,70 +33,70 @@ final class RingWorld {
   final VirtualLoop time = new VirtualLoop();
   final FakeChunkServers servers;
 
-  /** One for each ring; the first one writes. */
+  /** One per ring. The first carries the writes. */
   final List<RingClient> clients = new ArrayList<>();
 
   final RingClient client;
   final List<Daemon> daemons = new ArrayList<>();
   final List<String> broken = new ArrayList<>();
 
-  /** Why the client left daemons that were not dead. */
+  /** The reasons for which the client abandoned live daemons. */
   final List<String> left = new ArrayList<>();
 
-  /** For each daemon after how many steps it dies; the last one lives. */
-  private final int[] lives;
+  /** The number of steps after which each daemon dies. The next daemon after these survives. */
+  private final int[] stepLimits;
 
-  /** How long the client takes to wake up; sometimes longer than to hear of the daemon's death. */
+  /** The client's wakeup latency, which may exceed the time to detect a daemon's death. */
   private final long wakeNanos;
 
   private boolean clientDead;
   private boolean ticking;
   private int copies;
 
-  RingWorld(int rings, long seed, int... lives) {
+  RingSimulation(int rings, long seed, int... stepLimits) {
     for (int ring = 0; ring < rings; ring++) {
       long epoch = ring == 0 ? 1 : 0;
       clients.add(
           new RingClient("the test", CLIENT_ID, epoch, FakeChunkServers.VOLUME.sizeBytes()));
     }
     this.client = clients.getFirst();
-    this.lives = lives;
+    this.stepLimits = stepLimits;
     this.wakeNanos = seed % 3 * NOTICE_NANOS;
     this.servers = new FakeChunkServers(time, seed);
-    servers.mostDelayNanos = 200_000;
+    servers.maxDelayNanos = 200_000;
     servers.slow = 0.2;
     servers.duplication = 0.3;
     startDaemon();
   }
 
-  /** A daemon with its session, and the client's way to it. */
+  /** A daemon with its session and the client's connection to it. */
   final class Daemon implements RingClient.Daemon {
-    final Life life;
+    final SimProcess process;
     final MemorySegment memory =
         Arena.ofAuto().allocate(clients.size() * RingArea.bytesFor(DATA_BYTES), RingArea.UNIT);
 
-    /** One for each ring, once the volume is open. */
+    /** One per ring, once the volume is open. */
     final List<ServedClient> served = new ArrayList<>();
 
     private PolarSwitch device;
 
-    /** Where the client sees the memory; closed when it has given it back. */
+    /** The client's mapping of the shared memory, closed on release. */
     private final Arena mapping = Arena.ofShared();
 
     private int copies;
     private boolean over;
 
     Daemon(int steps) {
-      this.life = new Life(time, servers, steps, this::died);
-      life.execute(() ->
+      this.process = new SimProcess(time, servers, steps, this::died);
+      process.execute(() ->
           PolarSwitch.open(
-                  life,
-                  life,
+                  process,
+                  process,
                   servers.routeSource(),
                   new VolumeOpener.Request(
                       FakeChunkServers.VOLUME, client.wantedEpoch(), 0, client.clientId()),
                   SwitchSettings.DEFAULT)
-              .thenAccept(device -> life.live(() -> opened(device))));
+              .thenAccept(device -> process.live(() -> opened(device))));
     }
 
     private void opened(PolarSwitch made) {
@@ -104,11 +104,11 @@ final class RingWorld {
       long each = RingArea.bytesFor(DATA_BYTES);
       for (int i = 0; i < clients.size(); i++) {
         RingArea area = RingArea.create(memory.asSlice(i * each, each), made.size());
-        long epoch = i == 0 ? client.wantedEpoch() : ServedClient.READS_ALONE;
+        long epoch = i == 0 ? client.wantedEpoch() : ServedClient.READ_ONLY_RING;
         served.add(new ServedClient(made, epoch, area, this::tellClient, broken::add));
       }
       time.execute(() -> {
-        if (!clientDead && !life.dead()) {
+        if (!clientDead && !process.dead()) {
           List<RingArea> areas = mapped();
           for (int i = 0; i < areas.size(); i++) {
             long epoch = i == 0 ? client.wantedEpoch() : 0;
@@ -146,7 +146,7 @@ final class RingWorld {
         over = true;
         release();
         tell();
-        time.schedule(START_NANOS, RingWorld.this::startDaemon);
+        time.schedule(START_NANOS, RingSimulation.this::startDaemon);
       }
     }
 
@@ -168,41 +168,42 @@ final class RingWorld {
     }
 
     private void tellClient(int sleeper) {
-      life.step();
-      time.schedule(wakeNanos, RingWorld.this::poll);
-      life.step();
+      process.step();
+      time.schedule(wakeNanos, RingSimulation.this::poll);
+      process.step();
     }
 
     @Override
     public void ring() {
-      life.execute(() -> served.forEach(ServedClient::poll));
+      process.execute(() -> served.forEach(ServedClient::poll));
     }
 
     @Override
     public void raise(long epoch) {
-      life.execute(() ->
+      process.execute(() ->
           served
               .getFirst()
               .raiseEpoch(epoch)
               .thenAccept(done ->
-                  life.live(() ->
+                  process.live(() ->
                       time.execute(() -> {
                         client.raised(epoch);
                         tell();
                       }))));
     }
 
-    /** The daemon hears of it when it can, and does first what it has been told before. */
+    /** The daemon processes earlier requests before it sees the disconnect. */
     @Override
     public void abandon(String why) {
       left.add(why);
-      life.execute(this::close);
+      process.execute(this::close);
       time.execute(() -> lost(why));
     }
   }
 
   private void startDaemon() {
-    int steps = daemons.size() < lives.length ? lives[daemons.size()] : Life.FOR_EVER;
+    int steps =
+        daemons.size() < stepLimits.length ? stepLimits[daemons.size()] : SimProcess.FOREVER;
     daemons.add(new Daemon(steps));
   }
 
@@ -217,7 +218,7 @@ final class RingWorld {
     }
   }
 
-  /** Copying takes a while, in which others go on and daemons die. */
+  /** Copying takes time, during which other requests proceed and daemons may die. */
   void submit(ClientRequest request) {
     long page = request.offset / RingArea.UNIT;
     RingClient ring = request.writes() ? client : clients.get((int) (page % clients.size()));
@@ -271,24 +272,22 @@ final class RingWorld {
   }
 
   private void tell(RingClient ring) {
-    for (RingClient.News news : ring.takeNews()) {
-      if (news.read() == null) {
-        news.tell().run();
+    for (RingClient.Completion completion : ring.takeCompletions()) {
+      if (completion.read() == null) {
+        completion.callback().run();
       } else {
-        ClientRequest read = news.read();
+        ClientRequest read = completion.read();
         copy(
             read::copyOut,
             () -> {
               ring.fetched(List.of(read), time.nanoTime());
-              news.tell().run();
+              completion.callback().run();
             });
       }
     }
   }
 
-  /**
-   * The client's process ends; the daemon hears of it a little later, and lets go of the memory.
-   */
+  /** Kills the client. The daemon notices shortly afterward and releases the memory. */
   void killClient() {
     clientDead = true;
     Daemon daemon = daemons.getLast();
@@ -306,7 +305,7 @@ final class RingWorld {
     return memory.mismatch(MemorySegment.ofArray(expected)) < 0;
   }
 
-  /** Writes versions one after another to one place, reading each; the last one has to stay. */
+  /** Writes successive versions to one offset and reads each back. The last one must survive. */
   final class Lane {
     private final long offset;
     private final int bytes;

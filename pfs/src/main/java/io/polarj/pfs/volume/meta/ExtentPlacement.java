@@ -11,41 +11,44 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which objects of the volume a file's extents stand in, while a change gives it some or takes some
- * away. They stand there in any order: an extent that grows or shrinks stays where it is, a new one
- * goes where there is room, so one of a hundred thousand is changed with no more than the inode and
- * two objects. An object that has none left is freed.
+ * Assigns a file's extents to metadata objects while a change adds or removes some. Extents are
+ * stored in any order: one that grows or shrinks stays in its object, and a new one takes any free
+ * position. A change to one extent therefore rewrites at most the inode and two objects, however
+ * many the file has. An object without extents is freed.
  */
-final class ExtentPlaces {
+final class ExtentPlacement {
   private final Change change;
   private final InodeState inode;
   private final int own;
-  private final Iterator<Integer> roomy;
+  private final Iterator<Integer> candidates;
 
-  /** What the objects that the change concerns are to hold. */
+  /** The new content of each affected object. */
   private final Map<Integer, List<Extent>> contents = new HashMap<>();
 
   private ExtentMap map;
   private int filling;
 
-  ExtentPlaces(Change change, InodeState inode) {
+  ExtentPlacement(Change change, InodeState inode) {
     this.change = change;
     this.inode = inode;
     this.own = MetadataObject.objectOf(inode.id());
-    this.roomy = inode.roomyObjects().iterator();
+    this.candidates = inode.objectsWithSpace().iterator();
     this.map = inode.map();
     this.filling = own;
   }
 
-  /** Gives the file blocks where it has a hole. */
+  /** Fills a hole with the run. */
   void add(Extent run) {
     List<ExtentNode> joined = map.joinedBy(run);
     joined.forEach(this::remove);
-    put(ExtentMap.whole(run, joined), joined.isEmpty() ? room() : joined.getFirst().objectNo());
+    put(
+        ExtentMap.whole(run, joined),
+        joined.isEmpty() ? objectWithSpace() : joined.getFirst().objectNo());
   }
 
   /**
-   * Takes the blocks of [from, to) away that stand in the first so many objects, and returns them.
+   * Removes and returns the blocks of [from, to) that are stored in the first {@code objects}
+   * objects.
    */
   List<Extent> remove(int from, int to, int objects) {
     List<Extent> removed = new ArrayList<>();
@@ -61,7 +64,7 @@ final class ExtentPlaces {
         put(extent.within(0, from), place);
       }
       if (extent.fileEnd() > to) {
-        put(extent.within(to, Integer.MAX_VALUE), hasRoom(place) ? place : room());
+        put(extent.within(to, Integer.MAX_VALUE), hasSpace(place) ? place : objectWithSpace());
       }
     }
     return removed;
@@ -81,23 +84,23 @@ final class ExtentPlaces {
     return contents.computeIfAbsent(objectNo, no -> new ArrayList<>(change.object(no).extents()));
   }
 
-  private boolean hasRoom(int objectNo) {
-    int most = objectNo == own ? MetadataObject.INODE_EXTENTS : MetadataObject.MORE_EXTENTS;
-    return contents(objectNo).size() < most;
+  private boolean hasSpace(int objectNo) {
+    int max = objectNo == own ? MetadataObject.INODE_EXTENTS : MetadataObject.MORE_EXTENTS;
+    return contents(objectNo).size() < max;
   }
 
-  /** The inode is written in any case: its own room is taken first. */
-  private int room() {
-    if (hasRoom(own)) {
+  /** Finds an object with a free position. Prefers the inode, which is written in any case. */
+  private int objectWithSpace() {
+    if (hasSpace(own)) {
       return own;
     }
-    while (!hasRoom(filling)) {
-      filling = roomy.hasNext() ? roomy.next() : change.reserveObject();
+    while (!hasSpace(filling)) {
+      filling = candidates.hasNext() ? candidates.next() : change.reserveObject();
     }
     return filling;
   }
 
-  /** Puts the images of all that has changed into the change. */
+  /** Adds the images of all affected objects to the change. */
   void store() {
     Inode image = (Inode) change.object(own);
     change.images().put(own, image.with(map.size(), contents(own)));

@@ -3,7 +3,7 @@ package io.polarj.pfs.volume;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.volume.format.MetadataObject;
-import io.polarj.pfs.volume.format.MetadataObject.HomeArea;
+import io.polarj.pfs.volume.format.MetadataObject.SlotArea;
 import io.polarj.pfs.volume.format.VolumeLayout;
 import io.polarj.pfs.volume.meta.BlockMap.Run;
 import io.polarj.pfs.volume.meta.Change;
@@ -14,38 +14,38 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Gives the writer's mount room for more metadata objects when all are in use: free data blocks
- * become homes. They hold zeros before the transaction that names them, so there is no state in
- * which they would show anything else; a crash before it leaves them free. They are homes in memory
- * as soon as it is queued, also when the journal can't be written just then.
+ * Converts free data blocks into metadata slots when a read-write mount has used all of them. The
+ * blocks are zeroed before the transaction that adds them, so they never expose other data, and a
+ * crash before it leaves them free. The slots exist in memory as soon as the transaction is queued,
+ * even if the journal cannot be written yet.
  */
-final class MoreHomes {
-  /** Steps in proportion to what there is: the areas that object 0 can name are enough then. */
-  private static final int PART_OF_HOMES = 4;
+final class SlotGrowth {
+  /** Growth is proportional, so that the number of areas that object 0 can list is enough. */
+  private static final int SLOTS_DIVISOR = 4;
 
-  /** Names must not take the room that files would need for their data. */
-  private static final int PART_OF_FREE = 4;
+  /** Metadata must not take the space that files need for their data. */
+  private static final int FREE_DIVISOR = 4;
 
   private final VolumeMetadata metadata;
 
-  MoreHomes(VolumeMetadata metadata) {
+  SlotGrowth(VolumeMetadata metadata) {
     this.metadata = metadata;
   }
 
-  /** Returns when there are more than {@code had}; one thread adds them, others find them. */
+  /** Returns once there are more than {@code had} slots. One thread adds them for all. */
   synchronized void add(String what, int had) throws IOException {
-    if (metadata.look(Namespace::objectCount) > had) {
+    if (metadata.withReadLock(Namespace::objectCount) > had) {
       return;
     }
-    if (metadata.look(Namespace::addedHomes).size() == MetadataObject.MOST_HOME_AREAS) {
-      throw full(what, "its " + had + " metadata objects are the most that it can have", null);
+    if (metadata.withReadLock(Namespace::addedSlots).size() == MetadataObject.MAX_SLOT_AREAS) {
+      throw full(what, "its " + had + " metadata objects are the maximum", null);
     }
     Blocks blocks = metadata.checkWritable(what).blocks();
-    VolumeLayout layout = metadata.look(Namespace::layout);
-    long homes = (long) had * MetadataObject.BYTES;
-    long most = Math.max(1, blocks.free() / PART_OF_FREE);
+    VolumeLayout layout = metadata.withReadLock(Namespace::layout);
+    long slots = (long) had * MetadataObject.BYTES;
+    long max = Math.max(1, blocks.free() / FREE_DIVISOR);
     Run run =
-        take(what, blocks, (int) Math.clamp(homes / PART_OF_HOMES / layout.blockBytes(), 1, most));
+        take(what, blocks, (int) Math.clamp(slots / SLOTS_DIVISOR / layout.blockBytes(), 1, max));
     try {
       blocks.zero(layout.offsetOfBlock(run.block()), (long) run.count() * layout.blockBytes());
     } catch (IOException e) {
@@ -56,12 +56,12 @@ final class MoreHomes {
         what,
         now -> {
           Change change = new Change(now);
-          change.addHomes(new HomeArea(run.block(), run.count()));
+          change.addSlots(new SlotArea(run.block(), run.count()));
           return metadata.submit(change, List.of());
         });
   }
 
-  /** The longest run that so many blocks come in. */
+  /** Reserves the wanted number of blocks, and keeps only their longest run. */
   private static Run take(String what, Blocks blocks, int wanted) throws IOException {
     List<Run> runs;
     try {
@@ -81,7 +81,7 @@ final class MoreHomes {
         what
             + ": the volume has no space for more names and extents: "
             + why
-            + "; remove files, or make it larger with `polarj pfs growfs`",
+            + "; remove files, or enlarge it with `polarj pfs growfs`",
         cause);
   }
 }

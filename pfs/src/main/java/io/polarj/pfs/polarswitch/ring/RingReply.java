@@ -9,25 +9,25 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 
 /**
- * An answer in the ring: the request's number, and of a failure the errno's name, a blank and what
- * the daemon says of it, in UTF-8. A read's data is in place when its answer is there.
+ * A reply in the ring: the request number, followed on failure by the errno name, a space and the
+ * reason in UTF-8. Read data is in shared memory before the reply is published.
  *
- * @param error null when the request was done
+ * @param error null on success
  */
-record RingAnswer(long number, PfsException error) {
+record RingReply(long number, PfsException error) {
   private static final int TYPE = 1;
-  private static final int MOST_TEXT_BYTES = 440;
+  private static final int MAX_TEXT_BYTES = 440;
   private static final byte[] NOTHING = new byte[0];
 
-  static RingAnswer of(long number, IOException error) {
+  static RingReply of(long number, IOException error) {
     return switch (error) {
-      case null -> new RingAnswer(number, null);
-      case PfsException known -> new RingAnswer(number, known);
-      default -> new RingAnswer(number, new PfsException(Errno.EIO, error.toString(), error));
+      case null -> new RingReply(number, null);
+      case PfsException known -> new RingReply(number, known);
+      default -> new RingReply(number, new PfsException(Errno.EIO, error.toString(), error));
     };
   }
 
-  /** False when the ring is full, which it never is with a client that reads it. */
+  /** Returns false if the ring is full, which cannot happen with a well-behaved client. */
   boolean put(OneToOneRingBuffer ring) {
     byte[] text = error == null ? NOTHING : text();
     int at = ring.tryClaim(TYPE, Long.BYTES + text.length);
@@ -42,20 +42,20 @@ record RingAnswer(long number, PfsException error) {
 
   private byte[] text() {
     byte[] all = (error.errno() + " " + error.reason()).getBytes(StandardCharsets.UTF_8);
-    return all.length > MOST_TEXT_BYTES ? Arrays.copyOf(all, MOST_TEXT_BYTES) : all;
+    return all.length > MAX_TEXT_BYTES ? Arrays.copyOf(all, MAX_TEXT_BYTES) : all;
   }
 
-  static RingAnswer take(int type, DirectBuffer ring, int at, int length) {
-    if (type != TYPE || length < Long.BYTES || length > Long.BYTES + MOST_TEXT_BYTES) {
-      throw new BrokenPeerException("an answer of type " + type + " and " + length + " bytes");
+  static RingReply take(int type, DirectBuffer ring, int at, int length) {
+    if (type != TYPE || length < Long.BYTES || length > Long.BYTES + MAX_TEXT_BYTES) {
+      throw new BrokenPeerException("invalid reply of type " + type + " and " + length + " bytes");
     }
     long number = ring.getLong(at);
     if (length == Long.BYTES) {
-      return new RingAnswer(number, null);
+      return new RingReply(number, null);
     }
     byte[] bytes = new byte[length - Long.BYTES];
     ring.getBytes(at + Long.BYTES, bytes);
-    return new RingAnswer(number, error(new String(bytes, StandardCharsets.UTF_8)));
+    return new RingReply(number, error(new String(bytes, StandardCharsets.UTF_8)));
   }
 
   static PfsException error(String text) {

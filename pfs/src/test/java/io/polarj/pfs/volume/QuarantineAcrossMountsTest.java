@@ -15,18 +15,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a mount knows of the blocks that are free when it begins: after one that left none at rest
- * it has them at once, after any other they rest, here for longer than any test lasts.
+ * Tests whether a new mount quarantines the free blocks. It may reuse them at once only if the
+ * previous mount drained its quarantine. The quarantine here outlasts the test.
  */
-final class RestedVolumeTest {
+final class QuarantineAcrossMountsTest {
   private static final MkfsOptions OPTIONS = new MkfsOptions(16384, 64 << 10, 256, false);
   private static final int FILE_BYTES = 16384;
-  private static final long FOR_EVER = TimeUnit.DAYS.toNanos(1);
+  private static final long FOREVER = TimeUnit.DAYS.toNanos(1);
 
   private MemoryVolumeDevice device;
   private PfsVolume first;
 
-  /** A volume whose blocks were all used once; those of one file are free again. */
+  /** Uses every block once, then frees one file. */
   @BeforeEach
   void useAllAndFreeOne() throws IOException {
     device = formatted(4 << 20, OPTIONS);
@@ -36,16 +36,16 @@ final class RestedVolumeTest {
     first.unlink("/gone");
   }
 
-  private PfsVolume next(long restNanos) throws IOException {
+  private PfsVolume next(long quarantineNanos) throws IOException {
     device = device.reopen(false);
-    return PfsVolume.mountReadWrite(device, lock(device), SystemClock.INSTANCE, restNanos);
+    return PfsVolume.mountReadWrite(device, lock(device), SystemClock.INSTANCE, quarantineNanos);
   }
 
-  /** Whether a file can have the free block without waiting for it. */
-  private static boolean hasRoom(PfsVolume volume) throws Exception {
+  /** Returns whether a write gets the free block without waiting. */
+  private static boolean allocatesWithoutWaiting(PfsVolume volume) throws Exception {
     Background writing = Background.start(() -> write(volume, "/new", 0, 3, FILE_BYTES));
     if (writing.waitsIn(Blocks.class)) {
-      volume.close(); // who waits hears of it
+      volume.close(); // wakes the waiting writer
       return false;
     }
     writing.join();
@@ -53,40 +53,40 @@ final class RestedVolumeTest {
   }
 
   @Test
-  void blocksThatHaveRestedAreTheNextMountsAtOnce() throws Exception {
+  void drainedBlocksAreReusableImmediately() throws Exception {
     first.close();
-    PfsVolume next = next(FOR_EVER);
-    assertThat(hasRoom(next)).isTrue();
+    PfsVolume next = next(FOREVER);
+    assertThat(allocatesWithoutWaiting(next)).isTrue();
     assertThat(TestMounts.read(next, "/new")).hasSize(FILE_BYTES).containsOnly(3);
     next.close();
   }
 
   @Test
-  void blocksOfAWriterThatDiedRest() throws Exception {
-    assertThat(hasRoom(next(FOR_EVER))).isFalse();
+  void freeBlocksAreQuarantinedAfterACrash() throws Exception {
+    assertThat(allocatesWithoutWaiting(next(FOREVER))).isFalse();
   }
 
   @Test
-  void blocksThatAnUnmountFoundAtRestGoOnResting() throws Exception {
+  void quarantinePendingAtUnmountContinues() throws Exception {
     first.close();
-    PfsVolume hasty = next(FOR_EVER);
+    PfsVolume hasty = next(FOREVER);
     hasty.unlink("/rest");
     hasty.close();
-    assertThat(hasRoom(next(FOR_EVER))).isFalse();
+    assertThat(allocatesWithoutWaiting(next(FOREVER))).isFalse();
   }
 
   @Test
-  void blocksRestAfterAnEpochOfWhichTheVolumeDoesNotTell() throws Exception {
+  void freeBlocksAreQuarantinedAfterAnUnrecordedEpoch() throws Exception {
     first.close();
-    device.reopen(false).withNewEpoch(); // as a restore of a snapshot takes one
-    assertThat(hasRoom(next(FOR_EVER))).isFalse();
+    device.reopen(false).withNewEpoch(); // as a snapshot restore does
+    assertThat(allocatesWithoutWaiting(next(FOREVER))).isFalse();
   }
 
   @Test
-  void nobodyWaitsForBlocksThatWereFreedWhileTheVolumeWasUnmounted() throws Exception {
+  void allocationDoesNotWaitForBlocksFreedAfterUnmount() throws Exception {
     Blocks blocks = first.metadata().writer().blocks();
     first.close();
-    blocks.freed(List.of(new Extent(0, 1, 1))); // of another thread's last transaction
+    blocks.freed(List.of(new Extent(0, 1, 1))); // as by another thread's last transaction
     Background reserving = Background.start(() -> blocks.reserve(blocks.free() + 1));
     assertThat(reserving.waitsIn(Blocks.class)).isFalse();
   }

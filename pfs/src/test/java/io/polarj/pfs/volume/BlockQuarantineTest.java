@@ -28,14 +28,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A read-only mount that has not heard of a change never reads another file's bytes (F2,
- * INV-PFS-4); in virtual time.
+ * A read-only mount that has missed a change never reads another file's data (F2, INV-PFS-4). Runs
+ * in virtual time.
  */
-final class RestingBlocksTest {
+final class BlockQuarantineTest {
   private static final MkfsOptions OPTIONS = new MkfsOptions(16384, 64 << 10, 256, false);
   private static final int BLOCK = 16384;
   private static final long MILLI = 1_000_000L;
-  private static final long REST = RestingBlocks.REST_NANOS + MILLI;
+  private static final long QUARANTINE = BlockQuarantine.QUARANTINE_NANOS + MILLI;
 
   private final SimScheduler scheduler = new SimScheduler(1);
   private MemoryVolumeDevice device;
@@ -52,7 +52,7 @@ final class RestingBlocksTest {
     reader = PfsVolume.mountReadOnly(readersDevice, scheduler.newLoop("reader", 0).clock());
   }
 
-  private void pass(long nanos) {
+  private void advance(long nanos) {
     scheduler.runUntil(scheduler.nowNanos() + nanos);
   }
 
@@ -72,7 +72,7 @@ final class RestingBlocksTest {
             PfsException.class, e -> assertThat(e.errno()).as(e.getMessage()).isEqualTo(errno));
   }
 
-  /** Fills what is free at once, so that whatever is freed later is the next to be taken. */
+  /** Fills the free space, so that the next allocation must use blocks freed later. */
   private void fill(PfsVolume fs, String path) throws IOException {
     write(fs, path, 0, 9, (int) fs.space().freeBytes());
   }
@@ -88,7 +88,7 @@ final class RestingBlocksTest {
       writer.unlink("/a");
       write(writer, "/secret", 0, 42, BLOCK);
       assertThat(firstByte(file)).isEqualTo(1);
-      pass(REST);
+      advance(QUARANTINE);
       write(writer, "/next", 0, 43, BLOCK);
       assertThat(blockOf(writer, "/next")).as("the block is used again").isEqualTo(block);
       fails(Errno.ESTALE, () -> firstByte(file));
@@ -96,12 +96,12 @@ final class RestingBlocksTest {
   }
 
   @Test
-  void readerOfAReplacedFileReadsItToItsEndButNoLongerThanItsBlocksRest() throws IOException {
+  void replacedFileIsReadableOnlyDuringTheQuarantine() throws IOException {
     write(writer, "/b", 0, 2, BLOCK);
     reader.refresh();
     try (PolarFile file = open(reader, "/a")) {
       writer.rename("/b", "/a");
-      pass(RestingBlocks.TRUST_NANOS / 2);
+      advance(BlockQuarantine.TRUST_NANOS / 2);
       reader.refresh();
       try (PolarFile next = open(reader, "/a")) {
         assertThat(firstByte(next)).isEqualTo(2);
@@ -109,7 +109,7 @@ final class RestingBlocksTest {
       assertThat(file.size()).isEqualTo(BLOCK);
       assertThat(firstByte(file)).isEqualTo(1);
       assertThat(file.read(BLOCK, MemorySegment.ofArray(new byte[1]))).as("its end").isZero();
-      pass(RestingBlocks.TRUST_NANOS / 2);
+      advance(BlockQuarantine.TRUST_NANOS / 2);
       reader.refresh();
       fails(Errno.ESTALE, () -> firstByte(file));
       fails(Errno.ESTALE, file::size);
@@ -117,12 +117,12 @@ final class RestingBlocksTest {
   }
 
   @Test
-  void endThatAFileHadBeforeItsLastChangesIsNotTakenForItsEnd() throws IOException {
+  void staleSizeIsNotReportedAsEndOfFile() throws IOException {
     try (PolarFile file = open(reader, "/a")) {
       write(writer, "/a", BLOCK, 1, BLOCK);
       writer.unlink("/a");
       for (int i = 0; i < 20; i++) {
-        writer.mkdir("/" + i); // the journal tells neither of the growth nor of the removal now
+        writer.mkdir("/" + i); // overwrites the journal records of the growth and the removal
       }
       assertThat(firstByte(file)).isEqualTo(1);
       fails(Errno.ESTALE, () -> file.read(BLOCK, MemorySegment.ofArray(new byte[1])));
@@ -133,7 +133,7 @@ final class RestingBlocksTest {
   @Test
   void fileThatIsOpenedByAnOldNameShowsNoOtherFile() throws IOException {
     writer.unlink("/a");
-    pass(REST);
+    advance(QUARANTINE);
     write(writer, "/secret", 0, 42, BLOCK);
     try (PolarFile file = open(reader, "/a")) {
       fails(Errno.ESTALE, () -> firstByte(file));
@@ -141,42 +141,42 @@ final class RestingBlocksTest {
   }
 
   @Test
-  void fileThatHasOtherBlocksMeanwhileIsReadFromThose() throws IOException {
+  void relocatedFileIsReadFromItsNewBlocks() throws IOException {
     try (PolarFile file = open(reader, "/a");
         Arena arena = Arena.ofShared()) {
       try (PolarFile same = writer.open("/a", TestMounts.NEW)) {
         same.truncate(0);
       }
       write(writer, "/a", 0, 2, BLOCK);
-      pass(REST);
+      advance(QUARANTINE);
       write(writer, "/secret", 0, 42, BLOCK);
       MemorySegment page = arena.allocate(4096, 4096);
       CompletableFuture<IOException> read = new CompletableFuture<>();
       file.readAsync(0, page, read::complete);
       assertThat(read.join()).isNull();
       assertThat(page.get(ValueLayout.JAVA_BYTE, 0)).isEqualTo((byte) 2);
-      pass(REST);
+      advance(QUARANTINE);
       assertThat(firstByte(file)).isEqualTo(2);
     }
   }
 
   @Test
-  void readThatTheJournalCanNotVouchForFails() throws IOException {
+  void readFailsIfItCannotBeValidated() throws IOException {
     try (PolarFile file = open(reader, "/a")) {
-      pass(REST);
-      readersDevice.failReadAfter(1); // the data comes, the journal does not
+      advance(QUARANTINE);
+      readersDevice.failReadAfter(1); // the data read succeeds and the journal read fails
       assertThatThrownBy(() -> firstByte(file))
           .isInstanceOf(PfsException.class)
-          .hasMessageContaining("/a: its blocks may be another file's by now")
+          .hasMessageContaining("/a: its blocks may have been reused")
           .hasMessageContaining("this read failed");
       assertThat(firstByte(file)).isEqualTo(1);
     }
   }
 
   @Test
-  void readSoonAfterALookCostsNothingMore() throws IOException {
+  void readSoonAfterAPollNeedsNoValidation() throws IOException {
     try (PolarFile file = open(reader, "/a")) {
-      pass(REST);
+      advance(QUARANTINE);
       reader.refresh();
       long before = readersDevice.reads();
       for (int i = 0; i < 100; i++) {
@@ -187,12 +187,17 @@ final class RestingBlocksTest {
   }
 
   @Test
-  void fullVolumeWaitsForBlocksThatRest() throws Exception {
+  void fullVolumeWaitsForQuarantinedBlocks() throws Exception {
     fill(writer, "/full");
     long freedAt = scheduler.nowNanos();
     writer.unlink("/a");
     assertThat(device.discardedBytes()).isZero();
-    fails(Errno.ENOSPC, () -> write(writer, "/two", 0, 5, 2 * BLOCK)); // at once: never enough
+    fails(
+        Errno.ENOSPC,
+        () ->
+            write(
+                writer, "/two", 0, 5,
+                2 * BLOCK)); // fails at once: the quarantined blocks are not enough
     CompletableFuture<Void> written =
         CompletableFuture.runAsync(
             () -> {
@@ -203,48 +208,48 @@ final class RestingBlocksTest {
               }
             },
             Thread::startVirtualThread);
-    pass(REST - 2 * MILLI);
+    advance(QUARANTINE - 2 * MILLI);
     assertThat(written).isNotDone();
     assertThat(device.discardedBytes()).isZero();
-    pass(3 * MILLI);
+    advance(3 * MILLI);
     written.join();
-    assertThat(scheduler.nowNanos() - freedAt).isGreaterThanOrEqualTo(REST - MILLI);
+    assertThat(scheduler.nowNanos() - freedAt).isGreaterThanOrEqualTo(QUARANTINE - MILLI);
     assertThat(device.discardedBytes()).isEqualTo(BLOCK);
   }
 
   @Test
-  void mountThatWaitsForTheRestOfItsBlocksLeavesNone() throws Exception {
+  void awaitQuarantineDrainsAllBlocks() throws Exception {
     writer.unlink("/a");
-    Background waiting = Background.start(writer::awaitRest);
-    pass(REST - 2 * MILLI);
+    Background waiting = Background.start(writer::awaitQuarantine);
+    advance(QUARANTINE - 2 * MILLI);
     assertThat(waiting.done()).isFalse();
     assertThat(device.discardedBytes()).isZero();
-    pass(2 * MILLI);
+    advance(2 * MILLI);
     waiting.join();
     assertThat(device.discardedBytes()).isEqualTo(BLOCK);
   }
 
   @Test
-  void nextOwnerLeavesAloneWhatWasFreedJustBefore() throws IOException {
+  void nextWriterDoesNotReuseRecentlyFreedBlocks() throws IOException {
     long block = blockOf(writer, "/a");
     try (PolarFile file = open(reader, "/a")) {
       writer.unlink("/a");
       device = device.reopen(false);
-      PfsVolume next = writer(device, scheduler); // the other one has vanished without a word
-      write(next, "/secret", 0, 42, BLOCK); // at once: there are blocks that nobody ever had
+      PfsVolume next = writer(device, scheduler); // the previous writer crashed
+      write(next, "/secret", 0, 42, BLOCK); // does not wait: never-used blocks are available
       assertThat(firstByte(file)).isEqualTo(1);
       assertThat(device.discardedBytes()).isZero();
-      pass(REST);
-      assertThat(device.discardedBytes()).as("its room is given back").isPositive();
+      advance(QUARANTINE);
+      assertThat(device.discardedBytes()).as("its space is released").isPositive();
       write(next, "/next", 0, 43, BLOCK);
       assertThat(blockOf(next, "/next")).isEqualTo(block);
       fails(Errno.ESTALE, () -> firstByte(file));
     }
   }
 
-  /** Every file holds one value of its own, in all its bytes that are not zeros. */
+  /** Each file is filled with its own value, apart from zeros. */
   @Test
-  void readerThatIsNeverToldReadsNoOtherFileHoweverFilesChange() throws IOException {
+  void readerWithoutNotificationsNeverReadsAnotherFile() throws IOException {
     RandomStream random = new RandomStream(5);
     Map<Long, Integer> valueOf = new HashMap<>();
     valueOf.put(writer.stat("/a").inode(), 1);
@@ -264,7 +269,7 @@ final class RestingBlocksTest {
         }
         write(writer, path, 0, valueOf.get(writer.stat(path).inode()), BLOCK);
       }
-      pass(random.nextLong(600 * MILLI));
+      advance(random.nextLong(600 * MILLI));
       if (reader.exists(path) && !open.containsKey(reader.stat(path).inode())) {
         open.put(reader.stat(path).inode(), open(reader, path));
       }

@@ -19,15 +19,15 @@ import java.lang.foreign.MemorySegment;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Many homes are read while the writer goes around its small ring several times. */
-final class LoadBesideWriterTest {
+/** Loads many metadata slots while the writer wraps its small ring several times. */
+final class LoadDuringWritesTest {
   private static final int DIRECTORIES = 40_000;
   private static final MkfsOptions OPTIONS =
       new MkfsOptions(16384, 64 << 10, 2 * DIRECTORIES + 2000, false);
   private static final VolumeLayout LAYOUT =
       VolumeLayout.of(16384, OPTIONS.journalBytes(), OPTIONS.objects());
 
-  /** After every MiB of homes that is read the writer makes a directory, a batch of one sector. */
+  /** Creates a directory (a one-sector batch) on the writer for every MiB of slots read. */
   private static final class Beside implements VolumeDevice {
     private final VolumeDevice inner;
     private final PfsVolume writer;
@@ -62,7 +62,7 @@ final class LoadBesideWriterTest {
 
     @Override
     public void write(long offset, MemorySegment source, IoCallback done) {
-      throw new IllegalStateException("a write of a reader");
+      throw new IllegalStateException("a reader must not write");
     }
 
     @Override
@@ -90,7 +90,7 @@ final class LoadBesideWriterTest {
   }
 
   @Test
-  void mountSucceedsAlthoughTheWriterOvertakesWhatTheMountBeganWith() throws IOException {
+  void mountSucceedsWhileTheWriterWrapsTheJournal() throws IOException {
     MemoryVolumeDevice device = formatted(64 << 20, OPTIONS);
     PfsVolume writer = writer(device);
     makeDirectories(writer);

@@ -5,7 +5,7 @@ import io.polarj.pfs.device.IoWait;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.volume.format.MetadataObject;
-import io.polarj.pfs.volume.format.ObjectHomes;
+import io.polarj.pfs.volume.format.ObjectSlots;
 import io.polarj.pfs.volume.format.VolumeLayout;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -16,14 +16,17 @@ import java.util.BitSet;
 import java.util.Map;
 
 /**
- * The durable state of all metadata objects, and which home sectors are behind it. It takes in a
- * transaction only once its batch is durable, so that a home is never written before its journal.
+ * The durable state of all metadata objects, and the slot sectors that do not reflect it yet. A
+ * transaction is added only once its batch is durable, so a slot is never written before its
+ * journal record.
  */
-public final class HomeImages {
+public final class SlotImages {
   private static final int RUN_SECTORS = 256;
-  private static final int RUNS_AT_ONCE = 4;
+  private static final int MAX_CONCURRENT_RUNS = 4;
 
-  /** Generations are 32 bits of a count that goes on: what seems further ahead is old. */
+  /**
+   * Generations are the low 32 bits of a counter. One that seems further ahead than this is old.
+   */
   private static final long GENERATIONS_AHEAD = 1 << 24;
 
   private final VolumeLayout layout;
@@ -32,22 +35,23 @@ public final class HomeImages {
   private int usedObjects;
   private long generation;
 
-  /** {@code generation}: no inode before had a newer one, says the anchor. */
-  public HomeImages(VolumeLayout layout, long generation) {
+  /** {@code generation} is the anchor's upper bound on the generations of earlier inodes. */
+  public SlotImages(VolumeLayout layout, long generation) {
     this.layout = layout;
     this.durable = new MetadataObject[layout.objectCount()];
     this.generation = generation;
   }
 
-  /** At mount: what the homes hold. */
+  /** Adds an object read from its slot at mount. */
   public void load(int objectNo, MetadataObject object) {
     put(objectNo, object);
   }
 
   private void put(int objectNo, MetadataObject object) {
-    if (object instanceof MetadataObject.VolumeSize) { // with the lowest number it comes first
-      int count = ObjectHomes.of(layout, object).objectCount();
-      durable = Arrays.copyOf(durable, Math.max(durable.length, count)); // replay may go back
+    if (object instanceof MetadataObject.VolumeSize) { // object 0 comes first
+      int count = ObjectSlots.of(layout, object).objectCount();
+      durable =
+          Arrays.copyOf(durable, Math.max(durable.length, count)); // replay may see an older size
     }
     usedObjects = Math.max(usedObjects, objectNo + 1);
     durable[objectNo] = object;
@@ -68,12 +72,12 @@ public final class HomeImages {
     });
   }
 
-  /** Replayed at a read-write mount. */
+  /** Adds a transaction replayed at mount. */
   public void replay(Map<Integer, MetadataObject> change) {
     take(change);
   }
 
-  /** The newest generation that an inode ever had, also one that is gone. */
+  /** The newest generation of any inode, including removed ones. */
   public long generation() {
     return generation;
   }
@@ -83,29 +87,28 @@ public final class HomeImages {
     return durable[0] == null ? MetadataObject.FREE : durable[0];
   }
 
-  /** No home from this object on holds anything. */
+  /** All slots from this object number on are empty. */
   int usedObjects() {
     return usedObjects;
   }
 
   /**
-   * Writes the homes that are behind, neighbours together and some of these runs at once, and
-   * returns when all are durable.
+   * Writes the dirty slots in contiguous runs, a few at a time, and waits until all are durable.
    */
   void write(DeviceIo io) throws IOException {
-    ObjectHomes homes = ObjectHomes.of(layout, durable[0]);
-    ArrayDeque<Write> underWay = new ArrayDeque<>();
+    ObjectSlots slots = ObjectSlots.of(layout, durable[0]);
+    ArrayDeque<Write> inFlight = new ArrayDeque<>();
     IOException failure = null;
     int from = dirtySectors.nextSetBit(0);
     while (from >= 0 && failure == null) {
       int behind = dirtySectors.nextClearBit(from) - from;
-      ObjectHomes.Run run = homes.runFrom(from, Math.min(RUN_SECTORS, behind));
-      underWay.add(start(io, from, run));
-      failure = underWay.size() == RUNS_AT_ONCE ? underWay.remove().end(io) : null;
+      ObjectSlots.Run run = slots.runFrom(from, Math.min(RUN_SECTORS, behind));
+      inFlight.add(start(io, from, run));
+      failure = inFlight.size() == MAX_CONCURRENT_RUNS ? inFlight.remove().end(io) : null;
       from = dirtySectors.nextSetBit(from + run.sectors());
     }
-    while (!underWay.isEmpty()) { // also after a failure: their memory is in use until then
-      IOException error = underWay.remove().end(io);
+    while (!inFlight.isEmpty()) { // even after a failure, since their buffers are in use
+      IOException error = inFlight.remove().end(io);
       failure = failure == null ? error : failure;
     }
     if (failure != null) {
@@ -115,7 +118,7 @@ public final class HomeImages {
   }
 
   private record Write(IoWait done, MemorySegment memory, long offset, int bytes) {
-    /** Waits; null when it went well. */
+    /** Waits for the write, and returns its error or null. */
     IOException end(DeviceIo io) {
       try {
         await(io);
@@ -123,7 +126,7 @@ public final class HomeImages {
       } catch (IOException e) {
         return e;
       } finally {
-        io.giveBack(memory);
+        io.release(memory);
       }
     }
 
@@ -139,18 +142,18 @@ public final class HomeImages {
     }
   }
 
-  private Write start(DeviceIo io, int from, ObjectHomes.Run run) {
+  private Write start(DeviceIo io, int from, ObjectSlots.Run run) {
     int bytes = run.sectors() * VolumeLayout.SECTOR;
     MemorySegment memory = io.borrow(bytes);
     int first = from * MetadataObject.PER_SECTOR;
     for (int i = 0; i < run.sectors() * MetadataObject.PER_SECTOR; i++) {
       MetadataObject object = durable[first + i];
-      MemorySegment home = memory.asSlice((long) i * MetadataObject.BYTES, MetadataObject.BYTES);
+      MemorySegment slot = memory.asSlice((long) i * MetadataObject.BYTES, MetadataObject.BYTES);
       if (object == null || object instanceof MetadataObject.Free) {
-        home.fill((byte) 0);
+        slot.fill((byte) 0);
       } else {
         MemorySegment.copy(
-            object.encode(), 0, home, ValueLayout.JAVA_BYTE, 0, MetadataObject.BYTES);
+            object.encode(), 0, slot, ValueLayout.JAVA_BYTE, 0, MetadataObject.BYTES);
       }
     }
     IoWait wait = new IoWait();

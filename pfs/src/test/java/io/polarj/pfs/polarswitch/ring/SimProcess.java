@@ -11,15 +11,16 @@ import io.polarj.platform.net.MessageHandler;
 import io.polarj.platform.net.Network;
 
 /**
- * A process on virtual time that is killed after a number of steps. A step is a task, or the moment
- * before or after something that others can see: a message that it sends, memory that it shares.
- * What it has sent still arrives; of itself nothing runs any more. It may also stand still for a
- * while, between two tasks, and go on where it was.
+ * A simulated process that is killed after a given number of steps.
+ *
+ * <p>A step is a task, or the point before or after an externally visible action such as a send or
+ * a write to shared memory. Messages already sent are still delivered. The process can also pause
+ * between two tasks.
  */
-final class Life implements EventLoop, Network {
-  static final int FOR_EVER = Integer.MAX_VALUE;
+final class SimProcess implements EventLoop, Network {
+  static final int FOREVER = Integer.MAX_VALUE;
 
-  /** Unwinds whatever the process was doing. */
+  /** Unwinds the stack of a killed process. */
   private static final class Killed extends Error {
     private static final long serialVersionUID = 1L;
   }
@@ -29,10 +30,10 @@ final class Life implements EventLoop, Network {
   private final Runnable atDeath;
   private int stepsLeft;
   private boolean dead;
-  private int tasksToSleep = FOR_EVER;
+  private int tasksToSleep = FOREVER;
   private long awakeAgain;
 
-  Life(VirtualLoop world, Network network, int steps, Runnable atDeath) {
+  SimProcess(VirtualLoop world, Network network, int steps, Runnable atDeath) {
     this.world = world;
     this.network = network;
     this.stepsLeft = steps;
@@ -43,7 +44,7 @@ final class Life implements EventLoop, Network {
     return dead;
   }
 
-  /** After so many tasks, for so long. */
+  /** Pauses the process for {@code nanos} after the given number of tasks. */
   void sleepAfter(int tasks, long nanos) {
     tasksToSleep = tasks;
     awakeAgain = nanos;
@@ -66,7 +67,7 @@ final class Life implements EventLoop, Network {
   }
 
   void live(Runnable task) {
-    if (tasksToSleep > 0 && tasksToSleep != FOR_EVER && --tasksToSleep == 0) {
+    if (tasksToSleep > 0 && tasksToSleep != FOREVER && --tasksToSleep == 0) {
       awakeAgain += world.nanoTime();
     }
     if (slept() && world.nanoTime() < awakeAgain) {

@@ -24,11 +24,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** All that holds for a client of the daemon, for one with three rings; and what these are for. */
-final class SeveralRingsTest extends DaemonDeviceTest {
+/** Runs {@link DaemonDeviceTest} with three rings, and tests how the rings are used. */
+final class MultipleRingsTest extends DaemonDeviceTest {
   private static final int RINGS = 3;
 
-  SeveralRingsTest() {
+  MultipleRingsTest() {
     rings = RINGS;
   }
 
@@ -36,7 +36,7 @@ final class SeveralRingsTest extends DaemonDeviceTest {
     void run() throws Exception;
   }
 
-  /** On a new thread that reads through that ring. */
+  /** Runs {@code step} on a new thread that reads through the given ring. */
   private static void onThreadOf(int ring, Step step) throws Exception {
     CompletableFuture<Void> done = new CompletableFuture<>();
     Thread thread;
@@ -56,7 +56,7 @@ final class SeveralRingsTest extends DaemonDeviceTest {
     }
   }
 
-  /** The memory that daemons of this JVM share, by what the kernel tells it apart by. */
+  /** Returns the shared memory of the daemons in this JVM, by file key. */
   private static Map<Object, SharedMemory.Name> sharedMemories() throws IOException {
     Map<Object, SharedMemory.Name> found = new HashMap<>();
     try (DirectoryStream<Path> files = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
@@ -83,7 +83,7 @@ final class SeveralRingsTest extends DaemonDeviceTest {
     return SharedMemory.open(all.values().iterator().next());
   }
 
-  /** How far each ring's requests have come. */
+  /** Returns the producer position of each request ring. */
   private static List<Long> positions(SharedMemory memory) {
     try {
       return RingArea.split(memory.segment()).stream()
@@ -95,7 +95,7 @@ final class SeveralRingsTest extends DaemonDeviceTest {
   }
 
   @Test
-  void groupsOfThreadsReadThroughRingsOfTheirOwnAndAllWriteThroughTheFirst() throws Exception {
+  void readsUseTheThreadsRingAndWritesUseTheFirst() throws Exception {
     Set<Object> others = sharedMemories().keySet();
     try (FencedDevice device = writer();
         SharedMemory memory = openedSince(others)) {
@@ -123,7 +123,7 @@ final class SeveralRingsTest extends DaemonDeviceTest {
   }
 
   @Test
-  void daemonDoesNotWriteForARingOfReads() throws Exception {
+  void daemonRejectsWritesOnAReadOnlyRing() throws Exception {
     VolumeInfo volume = volume();
     long epoch = newEpoch(volume, "rogue");
     try (SharedMemory bell = SharedMemory.create("bell", 4096);
@@ -164,7 +164,7 @@ final class SeveralRingsTest extends DaemonDeviceTest {
   }
 
   @Test
-  void restoreThatOneRingHasHeardOfIsTheVolumes() throws Exception {
+  void restoreSeenOnOneRingAppliesToTheVolume() throws Exception {
     VolumeInfo volume = volume();
     long epoch = newEpoch(volume, "writer");
     List<FencedDevice> readers = new ArrayList<>();
@@ -192,7 +192,7 @@ final class SeveralRingsTest extends DaemonDeviceTest {
   }
 
   @Test
-  void nextDaemonGivesAsManyRingsAsTheClientHasWhateverItsSettings() throws Exception {
+  void ringCountSurvivesADaemonWithDifferentSettings() throws Exception {
     try (FencedDevice device = writer()) {
       DeviceIo io = new DeviceIo(device);
       MemorySegment page = bytes(4096, 1);
@@ -208,6 +208,8 @@ final class SeveralRingsTest extends DaemonDeviceTest {
         }
       }
       assertThat(host.description()).contains(RINGS + " MiB");
+    } finally {
+      rings = RINGS; // the test instance is shared
     }
   }
 }

@@ -1,5 +1,3 @@
-// An answer in the making. Its body begins at a page, so that a read goes from the volume into it
-// without a copy; the header stands before it. One thread.
 package io.polarj.pfs.fuse;
 
 import io.polarj.pfs.file.Access;
@@ -9,7 +7,11 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 
-final class Answer {
+/**
+ * Builds a FUSE reply. The body is page-aligned, with the header just before it, so the volume can
+ * read into it without a copy. Not thread-safe.
+ */
+final class Reply {
   private static final int HEADER_BYTES = 16;
   private static final int PAGE = 4096;
   private static final int BLOCK = 512;
@@ -24,7 +26,7 @@ final class Answer {
   private int validSeconds;
   private int transferred;
 
-  Answer(Arena arena, int bodyBytes, MountOptions options) {
+  Reply(Arena arena, int bodyBytes, MountOptions options) {
     this.memory = arena.allocate(PAGE + bodyBytes, PAGE);
     this.body = memory.asSlice(PAGE, bodyBytes);
     this.options = options;
@@ -35,7 +37,7 @@ final class Answer {
     transferred = 0;
   }
 
-  /** So many bytes of a file's content were read or written. */
+  /** Records the number of file data bytes read or written. */
   void transferred(int bytes) {
     transferred = bytes;
   }
@@ -48,8 +50,8 @@ final class Answer {
     return length;
   }
 
-  /** Where the bytes of a read go; they count with {@link #filled}. */
-  MemorySegment room(int bytes) {
+  /** Returns the buffer for read data. Call {@link #filled} afterward. */
+  MemorySegment buffer(int bytes) {
     return body.asSlice(0, Math.min(bytes, body.byteSize()));
   }
 
@@ -57,34 +59,34 @@ final class Answer {
     length = bytes;
   }
 
-  Answer putInt(int value) {
+  Reply putInt(int value) {
     body.set(INT, length, value);
     length += 4;
     return this;
   }
 
-  Answer putLong(long value) {
+  Reply putLong(long value) {
     body.set(LONG, length, value);
     length += 8;
     return this;
   }
 
-  /** How long the kernel may believe the names and attributes that it is told. */
+  /** Sets how long the kernel may cache the names and attributes in this reply. */
   void validSeconds(int seconds) {
     validSeconds = seconds;
   }
 
-  Answer putValidity() {
+  Reply putValidity() {
     return putLong(validSeconds);
   }
 
-  /** {@code generation}: a node that had another one is not this file. */
+  /** {@code generation} distinguishes files that had the same node ID. */
   void putEntry(long node, int generation, FileStat stat) {
     putLong(node).putLong(generation).putValidity().putValidity().putInt(0).putInt(0);
     putAttributes(stat);
   }
 
-  /** What was set, or the mount's defaults. */
+  /** Returns the file's owner and mode, falling back to the mount's defaults. */
   Access accessOf(FileStat stat) {
     return stat.access().orDefaults(stat.directory(), options.owner(), options.group());
   }
@@ -100,7 +102,7 @@ final class Answer {
     putInt(access.owner()).putInt(access.group()).putInt(0).putInt(PAGE).putInt(0);
   }
 
-  /** Adds an entry of a directory; false when it would go beyond {@code limit}. */
+  /** Adds a directory entry. Returns false if it would exceed {@code limit}. */
   boolean putDirectoryEntry(long inode, long next, int mode, String name, int limit) {
     byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
     int padded = (DIRENT_BYTES + bytes.length + 7) / 8 * 8;
@@ -115,7 +117,7 @@ final class Answer {
     return true;
   }
 
-  /** The whole message. {@code errno}: 0, or the number of an error, which has no body. */
+  /** Returns the complete message. If {@code errno} is not 0, the body is omitted. */
   MemorySegment message(long unique, int errno) {
     long bodyBytes = errno == 0 ? length : 0;
     long start = PAGE - HEADER_BYTES;

@@ -26,8 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** More names than mkfs made room for: a volume of a few objects takes blocks for more of them. */
-final class MoreHomesTest {
+/** Tests adding metadata slots when a volume needs more than mkfs created. */
+final class SlotGrowthTest {
   private static final int OBJECTS = 64;
   private static final MkfsOptions FEW = new MkfsOptions(16384, 64 << 10, OBJECTS, false);
 
@@ -49,7 +49,7 @@ final class MoreHomesTest {
   }
 
   @Test
-  void namesFindRoomWhileReadersFollowAndAfterACrash() throws IOException {
+  void addedSlotsAreVisibleToReadersAndAfterACrash() throws IOException {
     MemoryVolumeDevice device = formatted(4 << 20, FEW);
     PfsVolume fs = writer(device);
     PfsVolume follower = reader(device);
@@ -68,7 +68,7 @@ final class MoreHomesTest {
   }
 
   @Test
-  void volumeThatHasGrownHasRoomForMoreNames() throws IOException {
+  void grownVolumeAcceptsMoreNames() throws IOException {
     MemoryVolumeDevice device = new MemoryVolumeDevice(2 << 20, 8 << 20);
     Mkfs.run(device, FEW, 7, 1000);
     PfsVolume fs = writer(device);
@@ -79,7 +79,7 @@ final class MoreHomesTest {
             PfsException.class, e -> assertThat(e.errno()).isEqualTo(Errno.ENOSPC))
         .hasMessageContaining("no space for more names")
         .hasMessageContaining("growfs");
-    device.growUp();
+    device.grow();
     fs.grow();
     assertThat(fs.inodes().free()).isGreaterThan(2000);
     makeFiles(fs, 0, 2000);
@@ -89,7 +89,7 @@ final class MoreHomesTest {
   }
 
   @Test
-  void whoFindsNoRoomLooksWhetherTheVolumeHasGrown() throws IOException {
+  void enospcChecksWhetherTheVolumeHasGrown() throws IOException {
     makeFiles(grownWhileFull(), 0, OBJECTS);
     grownWhileFull().symlink("/link", new byte[] {'x'}, Access.ofLink(0, 0));
   }
@@ -99,15 +99,15 @@ final class MoreHomesTest {
     Mkfs.run(device, FEW, 7, 1000);
     PfsVolume fs = writer(device);
     write(fs, "/data", 0, 1, (int) fs.space().freeBytes());
-    device.growUp(); // and nobody tells this mount
+    device.grow(); // without notifying this mount
     return fs;
   }
 
   @Test
-  void scatteredFileFindsRoomForItsExtents() throws IOException {
+  void fragmentedFileGetsSlotsForItsExtents() throws IOException {
     MemoryVolumeDevice device = formatted(32 << 20, FEW);
     PfsVolume fs = writer(device);
-    int extents = OBJECTS * 15; // an object has 14 of them
+    int extents = OBJECTS * 15; // an object holds 14 extents
     try (PolarFile file = fs.open("/sparse", NEW)) {
       for (int i = 0; i < extents; i++) {
         file.write(2L * i * FEW.blockBytes(), MemorySegment.ofArray(new byte[] {4}));
@@ -118,13 +118,13 @@ final class MoreHomesTest {
   }
 
   @Test
-  void whatWasAcknowledgedIsThereWhereverTheWriterDies() throws IOException {
+  void acknowledgedChangesSurviveACrashAtAnyWrite() throws IOException {
     boolean survived = false;
     for (int death = 0; !survived; death++) {
       MemoryVolumeDevice device = formatted(2 << 20, FEW);
       PfsVolume fs = writer(device);
       makeFiles(fs, 0, 28);
-      device.dieAtWrite(death / 2, death % 2); // with nothing of the last write, or a sector
+      device.dieAtWrite(death / 2, death % 2); // tear the last write after zero or one sector
       List<String> acknowledged = new ArrayList<>();
       try {
         for (int i = 28; i < 80; i++) {
@@ -145,7 +145,7 @@ final class MoreHomesTest {
   }
 
   @Test
-  void homesAreFoundAlthoughTheObjectThatNamesThemIsDamaged() throws IOException {
+  void slotAreasAreRecoveredWhenObjectZeroIsDamaged() throws IOException {
     MemoryVolumeDevice device = formatted(4 << 20, FEW);
     PfsVolume fs = writer(device);
     makeFiles(fs, 0, 500);
